@@ -8,6 +8,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 servers=$SL_SOURCE/tests/servers
@@ -64,11 +65,10 @@ accepts() { # TRUSTEE
     fi
 }
 shows() { # HOW MANY have accepted, and WHO is among them; and nobody is accused
-    as maker status >.status 2>&1 && grep -q "^trustees: $1 of 3 have accepted" .status &&
-        grep -q "^ *$2  *has accepted" .status &&
-        ! grep -E "lacks|('|data) is missing|lied" .status && return 0
-    cat .status
-    return 1
+    yields 0 "(j.accepted, len(j.trustees)) == ($1, 3) and
+        any(t.alias == '$2' and t.accepted and not t.lied for t in j.trustees) and
+        not any(k.lied_shards + k.lied_slips + k.lacks_shards + k.lacks_slips for k in j.keepers)
+        and not said('keeper-missing') and not said('keeper-damaged')" as maker status
 }
 asks() {
     if [ "$way" = keepers ]; then

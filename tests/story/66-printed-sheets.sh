@@ -8,6 +8,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/printed_sheet.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 cheap_scrypt
 command -v python3 >/dev/null || no_story "no python3 here"
 
@@ -40,7 +41,9 @@ words=$(tr -s ' \n' '  ' <.heard | grep -oE 'verification code \(inviter\):( [a-
     sed -n '1s/.*: //p')
 mv away keepers
 that "send__brings_it" types "send"
-that "  to_the_maker" says "ana              has accepted" as maker status
+that "  to_the_maker" \
+    yields 0 "any(t.alias == 'ana' and t.accepted and not t.lied for t in j.trustees)" \
+    as maker status
 that "the_maker__finds_their_own_words" types "person list" "safelight" \
     "safelight --home ../homes/maker"
 that "  and_reads_the_same" hears "verification code (administrator): ${words:?}"
@@ -137,14 +140,14 @@ orders() { # LINE: the last one, which stands on the sheet, where there are 3 di
     grep -qF "| \`$(echo "$1" | sed 's/ 5 disks/ 3 disks/')\` |" "$sheet" &&
         is "$(tail -n 1 .heard)" "$1"
 }
-explains() { # LINE: the sheet has it, and so has the laptop
+explains() { # LINE: the sheet quotes it, so a new wording must change the sheet too
     grep -qF "| \`$1\` |" "$sheet" && hears "$1"
 }
 mv keepers away
 that "offload__without_a_network" ends 7 "$line" /media/card "$work/card"
 that "  leaves_the_tape_on" orders "do not format: A001"
 that "  and_says_why" explains "copied to this machine, not yet safe"
-spoken=$(sed -n 's/^ *roll number.*: //p' .heard)
+spoken=$(grep -oE '[0-9]{3}-[0-9]{3}-[0-9]{3}' .heard | head -n 1)
 mkdir keepers && mv away/1 away/2 keepers
 that "the_same_line__with_two_keepers" ends 7 "$line" /media/card "$work/card"
 that "  still_leaves_it_on" orders "do not format: A001"

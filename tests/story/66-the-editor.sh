@@ -57,8 +57,9 @@ that "  and_no_others" test "$(find disk -name '*.MXF' | wc -l)" = 1
 
 mkdir ed/cut && cp disk/cut.xml ed/cut
 that "offload__sends_the_cut_back" types "offload ~/cut --kit cut.kit --to cut --roll cut-12"
-last() { tail -n 1 .heard | grep -q "^$1"; }
-that "  and_says_that_it_is_kept" last "kept: cut-12"
+# Of all verdicts, only that on a folder does not speak of formatting.
+is_kept() { tail -n 1 .heard | grep -F "$1" | grep -v format; }
+that "  and_says_that_it_is_kept" is_kept cut-12
 that "the_production__has_it" as maker restore cut/cut-12 back
 that "  as_it_was" cmp back/cut.xml ed/cut/cut.xml
 

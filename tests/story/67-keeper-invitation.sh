@@ -5,6 +5,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 keep() { # WHAT NUMBER [OPTION...]
     what=$1 at=$work/srv/$2
@@ -34,7 +35,7 @@ that "the_third_keeper__has_no_room" full
 that "keeper_add__says_so" fails 1 "the keeper is full" adds
 that "the_third_keeper__has_room" room
 that "keeper_add__goes_on_with_its_invitation" adds
-that "status__counts_all_three" says "3 of 3 keepers" as other status
+that "status__counts_all_three" yields 0 "j.left == len(j.keepers) == 3" as other status
 that "the_second_keeper__invites_them_to_another_folder" keep fresh 2
 that "keeper_add__takes_no_second_folder_there" fails 2 "keeper 'k2' is already in" \
     as other keeper add "k4=@$work/srv/2/keeper.access"

@@ -8,6 +8,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/votes.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 refused() { # REASON WHO ARGUMENT...: it writes no file "out"
@@ -31,6 +32,14 @@ joins() { # NAME INVITE-OPTION...
 }
 kit() { as "$1" kit "$2" --out "$3.kit" --new-no-passphrase; }
 omits() { unwanted=$1 && shift && "$@" >.heard && ! grep -- "$unwanted" .heard; }
+exposed() { # LOCKER CERTAIN
+    yields 0 "('$1', 'ed', $2) in [(e.locker, e.alias, e.certain) for e in j.exposed_lockers]" \
+        as maker status
+}
+writes_to() { # REPLACEMENT WHO LOCKER ROLL
+    fails 0 "'$1'" as "$2" offload card --to "$3" --roll "$4" &&
+        says "$1/$4" as maker ls "$1"
+}
 tiny_card card
 echo "They held me for three days" >text.txt
 
@@ -57,15 +66,14 @@ that "only__says_what_it_leaves_out" \
 that "  and_names_the_silent_keeper" grep -q "^ *'k3'$" .heard
 that "kit__warns_if_it_cannot_know" \
     without '1 2' fails 0 "may not know of a recent seizure" kit stale camera unaware
-that "status__flags_the_locker_left_out" \
-    fails 0 "locker 'notes': the revoked key of 'ed' can read it" as maker status
-that "  and_the_kit_that_missed_the_seizure" grep -q "kit 'unaware' does not know" .heard
+that "status__flags_the_locker_left_out" exposed notes True
+that "  and_the_kit_that_missed_the_seizure" result_has "'unaware' in [k.alias for k in j.old_kits]"
 that "kit__refuses_the_locker_left_out" \
     refused locker-exposed maker kit notes --out out --new-no-passphrase
 that "seized__replaces_the_rest" fails 0 "new kits write to 'notes-2'" as maker seized ed
-that "status__flags_no_locker_then" omits "exposed locker" as maker status
-that "a_copied_key_folder__follows" \
-    fails 0 "writing to 'camera-2'" as copy offload card --to camera --roll A001
+that "status__flags_no_locker_then" \
+    yields 0 "j.exposed_lockers == j.exposed_kits == []" as maker status
+that "a_copied_key_folder__follows" writes_to camera-2 copy camera A001
 
 that "hand_over__refuses_the_revoked" \
     refused contact-revoked maker hand-over camera/A001 --to cards/ed.card --out out
@@ -84,13 +92,14 @@ that "  and_makes_no_page_even_without_keepers" \
 that "the_administrator__encrypts_that_file_anew" \
     fails 0 "anew to locker 'notes-2'" as maker record add sent.age
 that "the_thief__reads_only_the_first_text" is "$(as ed record list 2>&1 | grep -c 'three days')" 1
-remarks() { as fay --json offload card --to camera --roll B001 >.json && field remarks .json; }
-that "a_members_card__has_a_warning_beside_the_verdict" fails 0 "key may be stolen: for" remarks
+that "a_members_card__has_a_warning_beside_the_verdict" \
+    yields 0 "'locker-exposed' in [remark.kind for remark in j.remark_messages]" \
+    as fay offload card --to camera --roll B001
 
 # ARREST-9
 that "the_member__is_granted_the_replacement" as maker locker grant notes-2 cards/fay.card
 that "  and_uses_it_for_testimony" fails 0 "writing to 'notes-2'" as fay record add text.txt
-that "  and_for_cards" fails 0 "writing to 'notes-2'" as fay offload card --to notes --roll B002
+that "  and_for_cards" writes_to notes-2 fay notes B002
 that "  which_the_thief_does_not_read" is "$(as ed record list 2>&1 | grep -c 'three days')" 1
 
 rm -r keepers/1 keepers/2
@@ -115,8 +124,7 @@ that "the_roll__brings_the_revocation" \
 that "  and_the_other_replacements" fails 6 "locker 'notes-2'" as copy record page --out out
 that "another_seizure__waits_for_a_disk" fails 6 "connect 1 of" as maker seized fay --only camera
 mv disk1 keepers/1
-that "the_next_card__uses_that_disk_for_the_replacement" \
-    fails 0 "replaced: writing to 'camera-3'" as maker offload card --to camera --roll C002
+that "the_next_card__uses_that_disk_for_the_replacement" writes_to camera-3 maker camera C002
 
 # --- with trustees, and two key folders of the administrator
 begin_again() {
@@ -127,8 +135,7 @@ begin_again() {
         as maker seized ed --only camera && as maker locker new --instead-of camera-2
 }
 that "the_story__has_a_production_with_trustees" begin_again
-that "status__suspects_a_request_in_a_file" \
-    fails 0 "locker 'sound': the revoked key of 'ed' may have" as maker status
+that "status__suspects_a_request_in_a_file" exposed sound False
 that "the_other_folder__makes_no_kit" fails 5 "locker new --instead-of camera" kit abroad camera a
 both_make_kits() {
     as abroad locker new --instead-of camera && kit abroad camera a && kit maker camera b

@@ -8,6 +8,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/votes.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 refused() { # REASON WHO ARGUMENT...: it writes no file "out"
@@ -40,6 +41,9 @@ kit() { as "$1" kit camera --out "$2.kit" --new-no-passphrase; }
 no_kit() { refused "$1" "$2" kit "${3:-camera}" --out out --new-no-passphrase; }
 replaces() { as "$1" locker new --instead-of "${2:-camera}"; }
 offloads() { as "$1" offload card --to camera --roll "$2"; }
+fay_is_warned() { # ROLL KIND TEXT
+    with_json 0 as fay offload card --to camera --roll "$1" && heard_kind "$2" "$3"
+}
 thief_misses() { as ed ls 'camera*' >.listed && grep -q A001 .listed && ! grep "$1" .listed; }
 safe_kit() { # WHO [COUNT]: without a warning, except that so many entries are untrusted
     fails 0 "this kit writes to" kit "$1" safe &&
@@ -73,14 +77,15 @@ that "a_paused_locker__gets_no_kit" no_kit locker-paused reza
 that "  nor_does_its_replacement" no_kit locker-paused reza camera-2
 that "  no_page" refused locker-paused fay record page --out out
 that "  and_no_testimony" refused locker-paused fay record add text.txt
-that "a_card__goes_on_with_a_warning" fails 0 "is undecided" offloads fay A002
+that "a_card__goes_on_with_a_warning" fay_is_warned A002 locker-paused "'camera'"
 that "the_list__names_both_lockers" fails 0 "which replaces 'camera'" as reza kit believe
 that "the_successor__makes_another" fails 0 "which replaces 'camera'" replaces reza camera-2
 that "  and_a_kit_that_names_the_paused_key" fails 0 "the key of 'ed' may be" kit reza first
 yes_to_both() { answers "$1" revocation && answers "$1" locker; }
 that "yes_to_both__is_recorded" yes_to_both reza
 that "  and_outdates_a_locker_that_missed_the_revocation" no_kit locker-replaced reza
-that "  as_status_says" fails 0 "locker 'camera-3': the revoked key of 'ed' may" as reza status
+that "  as_status_says" yields 0 "('camera-3', 'ed', False) in
+    [(e.locker, e.alias, e.certain) for e in j.exposed_lockers]" as reza status
 that "  until_it_is_replaced" replaces reza camera-3
 that "  which_ends_the_danger" safe_kit reza
 
@@ -90,13 +95,17 @@ that "a_member__is_sent_to_the_trustees" fails 5 "unlock camera-4 --reason" \
 that "  and_confirms_no_locked_locker" fails 5 "is locked" as fay unlock camera-4 --write
 that "  nor_a_former_administrators" refused not-writable fay unlock camera-2 --write
 that "the_key__arrives" opens fay camera-4 ana bo
-that "  and_redirects_nothing" fails 0 "call the administrator 'reza'" offloads fay A003
+that "  and_redirects_nothing" fay_is_warned A003 replacement-unconfirmed "'reza'"
 that "one_keeper__proves_too_little" \
     without '1 2' fails 6 "connect another keeper" as fay unlock camera-4 --write
 that "  until_a_second_was_read" without '2 3' as fay unlock camera-4 --write
 that "testimony__follows" fails 0 "writing to 'camera-4'" as fay record add text.txt
-closes_and_offloads() { as fay locker close camera-4 && offloads fay A004; }
-that "cards__follow_even_if_it_is_locked_again" fails 0 "writing to 'camera-4'" closes_and_offloads
+closes_and_offloads() {
+    as fay locker close camera-4 && yields 0 "not said('locker-exposed') and
+        any(m.say == 'info' and 'camera-4' in m.text for m in messages)" \
+        as fay offload card --to camera --roll A004
+}
+that "cards__follow_even_if_it_is_locked_again" closes_and_offloads
 that "  and_the_thief_misses_them" thief_misses A004
 long_form || the_end
 
@@ -144,10 +153,10 @@ in_doubt() {
         --answer "$(as reza --json motion settle --dry-run | ids work locker)=unsure"
 }
 that "a_confirmed_replacement__becomes_undecided" in_doubt
-that "  and_takes_cards_with_a_warning" fails 0 "locker 'camera-2' may be" offloads fay B001
+that "  and_takes_cards_with_a_warning" fay_is_warned B001 locker-paused "'camera-2'"
 that "  that_the_thief_misses" thief_misses B001
-rejected() { answers reza locker --reject && offloads fay B002; }
-that "  until_it_is_rejected" fails 0 "no longer writes to locker 'camera-2'" rejected
+rejected() { answers reza locker --reject && fay_is_warned B002 replacement-cancelled camera-2; }
+that "  until_it_is_rejected" rejected
 
 for answer in no unsure; do
     back_to begun
@@ -155,7 +164,7 @@ for answer in no unsure; do
         as fay locker grant camera cards/reza.card && as maker person revoke fay \
             --answer "$(as maker --json person revoke fay --dry-run | ids work grant)=$answer" &&
             fails 0 camera as maker person revoke reza &&
-            fails 0 "can read it" as maker status &&
+            yields 0 "any(e.certain for e in j.exposed_lockers)" as maker status &&
             fails 0 "can read locker 'camera' for ever" as maker seized reza
     }
     that "a_grant_answered_${answer}__still_shows_who_has_the_key" cancelled_grant

@@ -8,6 +8,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/votes.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 # values ARRAY FIELD...: these fields of each object in an array of the last JSON output, sorted
@@ -109,7 +110,7 @@ waits_under_the_old_key() {
     mv keepers/2 away
     shoots "$old.kit" A004
     mv away keepers/2
-    fails 0 "stays encrypted to the old key" as crew send --kit "$old.kit" --new-kit "$old-3.kit"
+    with_json 0 as crew send --kit "$old.kit" --new-kit "$old-3.kit" && heard_kind locker-exposed
 }
 that "send__says_that_the_spool_keeps_the_old_key" waits_under_the_old_key
 that "printed_commands__revoke_the_old_kits" pasted maker " kit revoke "

@@ -11,6 +11,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/votes.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 [ -w /dev/fuse ] || no_story "this user may not use /dev/fuse"
 
 current=$SAFELIGHT
@@ -65,7 +66,7 @@ new_tokens() {
 }
 that "seized__prints_the_command_that_takes_new_tokens" new_tokens
 exits 6 "  and_the_thiefs_are_refused" as ed keeper test "ana's"
-that "  and_the_data_is_still_there" says "3 of 3 keepers list all" as maker status
+that "  and_the_data_is_still_there" yields 0 "j.rolls[0].keepers_full == 3" as maker status
 that "kit__is_made" as maker kit camera --out cam-2.kit --new-no-passphrase
 that "locker__is_granted" as maker locker grant camera-2 cards/fay.card
 that "crew__types_the_same_command" earlier shoots cam-2.kit A002

@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/votes.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 # Each of these runs as $admin, in round $n.
@@ -99,7 +100,7 @@ that "a_copy_of_the_home__learns_of_it_unasked" \
     as early kit sound --out early.kit --name early --new-no-passphrase
 that "a_trustee__accepts_offline" as cy trustee accept cards/cy.invite --out ack.txt --yes
 that "acks__reads_what_was_written_for_the_founder" as ed acks ack.txt
-that "status__counts_it" says "3 of 3 have accepted" as ed status
+that "status__counts_it" yields 0 "j.accepted == len(j.trustees) == 3" as ed status
 that "voice__is_made" as ed voice --out voice
 that "revoke__does_not_take_the_administrators_own_key" fails 5 "was appointed administrator" \
     as ed person revoke ed

@@ -7,6 +7,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/votes.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 place() { mkdir -p "keepers/$1" && echo "$work/keepers/$1,device=$1"; }
@@ -63,7 +64,8 @@ that kit__is_made as ed kit camera --out new.kit --name new --new-no-passphrase
 that kit__offloads offloads cap B1 --kit new.kit
 that send__waits_for_nothing as ed send
 that fill__is_refused fails 5 "keeper add attic=" as ed keeper fill attic
-that status__explains says "thief may have added it" as ed status
+that status__explains yields 0 "any(k.name == 'attic' and k.cancelled for k in j.keepers)" \
+    as ed status
 mv keepers/2 away
 exits 7 cancelled_keepers__make_no_card_safe offloads ed B2
 exits 7 cancelled_keepers__make_no_old_roll_safe as ed check camera/A1

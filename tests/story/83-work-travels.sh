@@ -5,6 +5,7 @@
 # (ARREST-10).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 only() { # KEEPER...: these disks are connected
@@ -108,7 +109,7 @@ closed_set() { # ARREST-10
 that "the_disks_of_a_closed_set__are_named_and_filled" closed_set
 later_grant() {
     only d e && member ed && fails 0 "lack a grant" as admin locker grant camera ed.card &&
-        as admin status >.out 2>&1 && ! grep "lack a grant" .out
+        yields 0 "not said('grant-not-at-keepers')" as admin status
 }
 that "status__does_not_ask_for_them_after_each_grant" later_grant
 

@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/votes.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 five_keepers() { for n in 1 2 3 4 5; do echo "--keeper k$n=$work/keepers/$n,device=d$n"; done; }
@@ -72,7 +73,8 @@ waits_for_keepers() { # LOCKER-5; $1: which half of the story
     tiny_card B001
     that "$1__no_offload_to_it_until_then" \
         refused 6 locker-unproved maker offload B001 --roll B001 --to camera-2
-    that "$1__the_old_name_still_offloads" says "still writing to 'camera'" \
+    that "$1__the_old_name_still_offloads" \
+        yields 0 "said('locker-exposed', \"'camera'\")" \
         as maker offload B001 --roll B001 --to camera --dry-run
     only_keepers 2 3
     that "$1__a_third_keeper_on_another_day_completes_it" \
@@ -152,15 +154,19 @@ that "a_pattern_of_rolls__covers_both" has_rolls eva 'camera/A00?' "A001 A002"
 that "used_in__covers_both" edit_covers_both
 that "check__finds_a_new_roll" as eva check camera/A002
 that "person_list__names_it" says camera-2 as maker person list
+warned_of_old_key() { # WHO ROLL KIND
+    tiny_card "$2" && with_json 0 as "$1" offload "$2" --roll "$2" --to camera &&
+        grep '^{"say":"warning"' .heard | grep "\"kind\":\"$3\"" | grep "'camera-2'"
+}
 that "a_reader__cannot_write_to_it" \
     refused 5 not-writable eva offload B001 --roll B001 --to camera-2
-that "a_member__is_warned_and_offloads" fails 0 "still writes to the old one" offloads eva E001
+that "a_member__is_warned_and_offloads" warned_of_old_key eva E001 replacement-unconfirmed
 that "another_administrator_home__makes_no_kit_for_it" \
     refused 5 not-writable copy kit camera-2 --out x.kit --new-no-passphrase
 that "another_administrator_home__makes_no_kit_for_the_old_one" \
     refused 5 locker-replaced copy kit camera --out stale.kit --new-no-passphrase
 that "  and_opens_the_old_locker" opens copy camera ana bo
-that "  and_is_warned_when_it_offloads" fails 0 "still writes to the old one" offloads copy E002
+that "  and_is_warned_when_it_offloads" warned_of_old_key copy E002 locker-exposed
 that "the_vault_files__do_not_have_it" vault_is_unchanged
 that "two_homes__both_replace_it" both_replace
 that "a_name_that_two_have__is_refused" refused 2 ambiguous-name eva open camera-3 --reason cut

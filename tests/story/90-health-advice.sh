@@ -5,6 +5,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/health.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 start() { rm -rf keepers abroad on-set && found "$@" && abroad repair; }
 shards() { find "keepers/$1" -type f -path '*/f/*'; }
@@ -14,7 +15,8 @@ that the_story__has_any_1_of_3 start 3 1
 unplug 3
 that a_card__is_safe_on_two_disks offload A001 A001
 that health__names_the_missing_disk health_is good none
-that "  in_its_line" grep -q "\"says\":\"health: good[^\"]*keeper 'k3' is elsewhere" status.json
+that "  in_its_line" grep -q \
+    "\"says\":\"[^\"]*'k3'.*\"unreachable\":\[{\"name\":\"k3\",\"elsewhere\":true}]" status.json
 in_norway() { abroad --json keeper list | grep -q '"country":"Norway"'; }
 that country__is_recorded_for_a_missing_disk abroad keeper move k3 --country Norway
 that "  and_listed" in_norway
@@ -34,8 +36,8 @@ that "  and_says_so" heard "were sent"
 mv keepers/1 keepers/moved
 that a_keeper__moves abroad keeper move k1 "$PWD/keepers/moved"
 that "  and_gets_a_country" abroad keeper move k1 --country Norway
-reports_a_move() { abroad status 2>&1 | grep -q "the administrator says"; }
-exits 1 country__is_not_reported_as_the_administrators_change reports_a_move
+that country__is_not_reported_as_the_administrators_change \
+    yields 0 "not said('keeper-moved')" abroad status
 mv keepers/2 keepers/private
 that a_private_path__is_chosen abroad keeper choose k2 "$PWD/keepers/private"
 that "  and_gets_a_country" abroad keeper move k2 --country Norway

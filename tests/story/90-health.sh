@@ -4,6 +4,7 @@
 # every margin, and never takes an unplugged disk for damage (REPAIR-7, REPAIR-8).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 use_seed 1
 
 # status_has EXPRESSION: in Python, over the status `s`, its health `h` and its first roll `r`
@@ -28,7 +29,7 @@ one=$(echo keepers/1/*/f/*/*) two=$(echo keepers/2/*/f/*/*) three=$(echo keepers
 that "health__is_unknown_before_any_repair" \
     health_is unknown repair "h['unverified_percent'] == 100"
 that "repair__verifies_everything" leaves 0 abroad repair
-that "health__is_then_good" says "health: good: any 2 of 4 keepers may be lost" abroad status
+that "health__is_then_good" health_is good none "(h['may_be_lost'], h['keepers']) == (2, 4)"
 no_health() { on_set --json status >status.json && ! grep '"health"' status.json; }
 that "health__is_not_claimed_by_a_write_only_home" no_health
 
@@ -45,7 +46,8 @@ that "restore__names_repair" says "safelight repair" abroad restore camera/A001 
 that "status__leaves_out_what_restore_found" health_is good none "h['may_be_lost'] == 1 and \
     r['may_be_lost'] == 1 and s['left'] == 3 and r['health']['damaged'] == [1, 0, 0, 0] and \
     r['health']['held'] == [0, 1, 1, 1] and s['next'][0].endswith(' repair')"
-that "status_of_a_roll__leaves_it_out_too" says "any 1 of the 3 verified" abroad status A001
+that "status_of_a_roll__leaves_it_out_too" \
+    yields 0 "[(roll.may_be_lost, roll.proved) for roll in j.rolls] == [(1, 3)]" abroad status A001
 
 rot "$two"
 that "check__finds_the_second" leaves 7 abroad check A001
@@ -55,8 +57,9 @@ rot "$three"
 that "check__finds_the_roll_beyond_repair" leaves 4 abroad check A001
 that "health__is_damaged" health_is damaged salvage "h['packs'] == 1 and r['may_be_lost'] == 0 and \
     not r['safe_by_lists'] and not any(raid['suffice'] for raid in s['raids'])"
-that "status__keeps_its_exit_code" leaves 0 abroad status
-that "status__says_damaged" heard "health: damaged: 1 pack of roll camera/A001 cannot be rebuilt"
+that "status__keeps_its_exit_code" with_json 0 abroad status
+that "status__says_damaged" \
+    result_has "(j.health.level, j.health.packs, j.health.roll) == ('damaged', 1, 'camera/A001')"
 mend "$one" "$two" "$three"
 that "damage__is_remembered_until_it_is_verified" health_is damaged salvage
 that "check__verifies_the_mended_shards" leaves 0 abroad check A001

@@ -4,6 +4,7 @@
 # and never counts as a copy.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 set_up() {
     found 2 1 && mkdir -p card/CLIP saved && head -c 3000 /dev/urandom >card/CLIP/A.MXF &&
@@ -23,7 +24,9 @@ misplace() { # HOW PATTERN
 }
 delete_clutter() { find keepers -name '* (*' -prune -exec rm -r {} +; }
 reads() { rm -rf out && abroad restore camera/A001 out && cmp card/CLIP/A.MXF out/CLIP/A.MXF; }
-is_not_called_safe() { says A001 abroad status "$@" && ! grep 'by .*: safe' .heard; }
+is_not_called_safe() {
+    yields 0 "[(r.roll, r.safe_by_lists) for r in j.rolls] == [('A001', False)]" abroad status "$@"
+}
 repairs() { abroad repair && abroad check A001 && delete_clutter && abroad check A001; }
 play() { # NAME HOW PATTERN
     misplace "$2" "$3"

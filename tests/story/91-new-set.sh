@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/sets.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 shards() { is "$(find "keepers/$1"/*/f -type f 2>/dev/null | wc -l)" "$2"; }
@@ -60,7 +61,8 @@ that "  and_names_its_disks" heard "connect 1 of: 'a', 'b', 'c'" # SHOOT-6
 that "restore__names_the_disks_of_a_roll" \
     fails 4 "restore again: 'a', 'b', 'c'" as maker restore camera/A001 none
 that "  and_no_other" sh -c "! grep \"'f'\" .heard"
-that "status__repeats_that_absent_disks_were_declared" says "only if 3 disks" as maker status
+that "status__repeats_that_absent_disks_were_declared" \
+    yields 0 "[roll.said_disks for roll in j.rolls if roll.roll == 'A001'] == [3]" as maker status
 only a
 that "an_old_set__is_not_the_whole_locker" \
     fails 6 "later rolls are left out" as maker restore camera film

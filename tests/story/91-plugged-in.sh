@@ -11,6 +11,7 @@ if [ -z "${SL_OWN_MOUNTS:-}" ]; then
 fi
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 cheap_scrypt
 
 for top in /media /run/media /mnt; do # what is plugged into this machine is hidden
@@ -32,7 +33,7 @@ silent() { ! grep -F -- "$1" .heard; }
 
 that "cards__none" leaves 3 "$SAFELIGHT" cards
 that "offload__without_words_or_a_card" asked 3 80 -- "$SAFELIGHT" offload
-that "offload__says_that_there_is_none" heard "no card is plugged in"
+that "offload__says_that_there_is_none" hears "safelight cards"
 
 clip card/XDROOT/Clip/A004C001_260308AB.MXF 3
 clip card/XDROOT/Clip/A004C002_260308AB.MXF 4
@@ -50,8 +51,9 @@ found 3 2 >/dev/null
 mkdir stick && abroad kit camera --out stick/cam.kit --new-no-passphrase >/dev/null
 is_card() { # true|false FILE
     rm -rf other/* && mkdir -p "other/$(dirname "$2")" && echo x >"other/$2" || return 1
-    abroad send --parcels /media/ana/other/out --dry-run >.heard 2>&1
-    if $1; then heard "camera card"; else silent "cannot"; fi &&
+    if $1; then expected=2; else expected=0; fi
+    with_json "$expected" abroad send --parcels /media/ana/other/out --dry-run &&
+        { ! $1 || heard_kind parcels-folder; } &&
         "$SAFELIGHT" --json cards | grep -E "/other\", ?\"card\": ?$1"
 }
 plug other
@@ -61,10 +63,10 @@ that "cards_and_parcels__agree_on_one_loose_clip" is_card true take.braw
 unplug other
 export SAFELIGHT_HOME="$work/here" # of this machine
 that "offload__without_a_kit" asked 3 80 -- "$SAFELIGHT" offload
-that "offload__says_what_it_lacks" heard "no kit was found"
+that "offload__says_what_it_lacks" hears "safelight init"
 plug stick
 that "script__is_not_asked" leaves 2 "$SAFELIGHT" offload
-that "script__hears_what_it_heard_before" heard "missing arguments: expected CARD"
+that "script__hears_what_it_heard_before" heard CARD
 that "offload__left_at_the_question" asked 130 80 ^C -- "$SAFELIGHT" offload
 that "offload__has_written_nothing_then" [ ! -e here ]
 that "offload__asks_once" asked 0 60 "" -- "$SAFELIGHT" offload
@@ -76,8 +78,7 @@ clip two/DCIM/100CANON/MVI_0001.MP4 2
 touch -d 2026-03-09T12:00 two/DCIM/100CANON/MVI_0001.MP4
 plug two
 that "offload__takes_all_cards_that_are_in" asked 0 80 one one B-cam -- "$SAFELIGHT" offload
-that "offload__gives_no_two_of_them_one_name" \
-    heard "'one' is already the name of another card's roll"
+that "offload__gives_no_two_of_them_one_name" heard "'one'"
 that "offload__proposes_day_and_minute" heard "[2026-03-09-1200]"
 that "offload__ends_with_one_order_for_all" \
     heard "safe to format: one, B-cam, if 3 disks are what you said"
@@ -88,15 +89,17 @@ that "offload__leaves_one_out" asked 7 80 - monday -- "$SAFELIGHT" offload
 that "offload__says_where_the_other_one_is" \
     heard "do not format: monday (card '/media/ana/two')"
 mv 2 3 keepers
+shards() { find keepers/1 -path '*/f/*' -type f | sort; }
+stored=$(shards)
 that "offload__takes_enter_for_the_name_that_is_not_done" asked 0 80 - "" -- "$SAFELIGHT" offload
-that "offload__goes_on_with_it" heard "of this, 2.0 MB was encrypted by an earlier run"
+that "offload__goes_on_with_it" is "$(shards)" "$stored"
 that "offload__says_where_the_safe_one_is" heard "safe to format: monday (card '/media/ana/two')"
 that "offload__of_a_card_that_is_pulled_out_while_names_are_asked" \
     asked 3 80 "" "!umount /media/ana/two" -- "$SAFELIGHT" offload
 that "offload__has_saved_the_other_one" heard "safe to format: A004 (card '/media/ana/card')"
 that "offload__calls_only_that_one_safe" \
     heard "do not format: 2026-03-09-1200 is not safe (cards: A004, 2026-03-09-1200)"
-that "offload__says_which_to_offload_again" heard "offload only the unsafe cards again"
+that "offload__says_which_to_offload_again" grep -iw unsafe .heard # only in the text
 that "offload__while_another_card_comes" \
     asked 0 80 "!mount --bind $work/two /media/ana/two" -- "$SAFELIGHT" offload
 that "offload__says_then_where_the_safe_one_is" \
@@ -105,7 +108,7 @@ unplug card
 unplug two
 mkdir -p bare/XDROOT/Clip && plug bare
 that "offload__of_a_card_without_clips" asked 3 80 -- "$SAFELIGHT" offload
-that "offload__says_that_it_has_none" heard "has no clips"
+that "offload__says_that_it_has_none" heard "'/media/ana/bare'"
 unplug bare
 unplug stick
 
@@ -162,7 +165,7 @@ that "init__tells_them_apart" hears "cannot tell whether that disk is separate f
 plug card
 that "offload__goes_on_from_there" asked 0 80 "" "$near" -- "$SAFELIGHT" offload
 that "offload__needs_no_more_for_it" heard "safe to format: A004"
-that "offload__says_how_to_see_it_again" hears "key folder: safelight restore A004 DIR"
+that "offload__says_how_to_see_it_again" hears "safelight restore A004 DIR"
 unplug card
 for who in ali bea cid; do
     "$SAFELIGHT" --home "$work/$who" trustee new --name $who --out $who.card --no-passphrase
@@ -186,8 +189,9 @@ that "ls__finds_the_roll" heard "A004"
 unplug STICK
 back() { asked 0 80 "" "$far" -- "$SAFELIGHT" restore camera/A004 back-4 && same card back-4; }
 that "restore__needs_one_of_the_two_sticks" back
+no_copy_advised() { ! hears "home abroad --out"; }
 that "status__knows_that_there_is_another" asked 0 80 "" "$far" -- "$SAFELIGHT" status
-that "status__does_not_call_it_the_only_key" silent "the only key"
+that "status__does_not_call_it_the_only_key" no_copy_advised
 unplug SPARE
 that "ls__without_a_stick" leaves 3 "$SAFELIGHT" ls
 that "ls__says_what_to_plug_in" heard "plug in the disk that holds the decryption key"
@@ -206,7 +210,7 @@ that "init__says_how_to_go_on" heard "run again: safelight init"
 that "init__leaves_no_kit_without_a_copy" [ ! -e third/third.kit ]
 that "status__says_so_until_there_is_one" \
     asked 0 80 "$far" -- "$SAFELIGHT" --home /media/ana/STICK/safelight --production third status
-that "status__names_the_only_key" heard "the only key"
+that "status__names_the_only_key" hears "home abroad --out"
 that "init__left_before_the_kit_is_made" asked 130 80 2 "$far" 9 1 spare ^C -- "$SAFELIGHT" init
 that "init__has_read_the_copy_back" \
     heard "the key folder was copied to '/media/ana/SPARE/safelight-2'"
@@ -225,7 +229,7 @@ that "init__has_made_the_kit_with_them" [ -s fourth/fourth.kit ]
 that "init__says_what_the_paper_does" hears "your recovery record, it can restore the key folder"
 that "status__knows_of_the_paper" \
     asked 0 80 "$far" -- "$SAFELIGHT" --home /media/ana/STICK/safelight --production fourth status
-that "status__does_not_call_that_home_the_only_key" silent "the only key"
+that "status__does_not_call_that_home_the_only_key" no_copy_advised
 
 export SAFELIGHT_HOME="$work/third"
 plug card

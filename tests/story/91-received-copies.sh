@@ -5,6 +5,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 keep() { sh "$SL_SOURCE/tests/servers/keep.sh" "$1" "$work/server" >>.keeps 2>&1; }
@@ -22,6 +23,8 @@ clone() { cp -a "homes/$1" "homes/$2"; }
 person() { as "$1" person new --name "$1" --out "$1.card" --no-passphrase; }
 names() { find "$1" -type f | sort; }
 health() { as "$1" --json status >.status; field health .status; }
+# The advice about a copy from parcels is only in the text, in its last line.
+advises() { leaves 0 as "$1" status && tail -n 1 .heard | grep -F "$2"; } # WHO COMMAND
 
 set_up() {
     mkdir homes && as maker init film --need 2 --locker camera --no-passphrase \
@@ -64,9 +67,11 @@ that receive__works_abroad as ed receive parcels to
 that restore__reads_the_copy reads ed
 that restore__blames_no_keeper silent_on 'lacks|lied|repair|plugged'
 that ls__reads_the_copy says A001 as ed ls camera
-that status__names_the_copy says "copy from parcels" as ed status
-that status__counts_no_keeper heard "0 of 3 keepers, 2 needed: a restore depends"
-that status__does_not_advise_a_check silent_on "safelight check"
+that status__names_the_copy yields 0 j.received_copy as ed status
+that status__counts_no_keeper \
+    result_has "(j.left, len(j.keepers), j.need, j.health.parcels_exhausted) == (0, 3, 2, False)"
+advises_no_check() { leaves 0 as ed status && silent_on "safelight check"; }
+that status__does_not_advise_a_check advises_no_check
 cp -a to moved
 that choose__finds_a_moved_copy as chooser keeper choose a moved
 that restore__reads_the_moved_copy reads chooser
@@ -80,7 +85,7 @@ exports() { as "$1" record export --for court --out export; }
 that export__counts_no_answer fails 6 "no keeper answers" exports back
 for name in a b c; do as lost keeper lost "$name" >/dev/null 2>&1; done
 that export__counts_none_after_keeper_lost fails 6 "no keeper answers" exports lost
-that status__advises_new_keepers fails 0 "fills new ones from that copy" as lost status
+that status__advises_new_keepers advises lost "keeper add NAME=PLACE"
 that status__gives_up_no_roll silent_on --lost
 forwarded() {
     cp -a homes/ed homes/ed2 && rm -r homes/ed2/productions &&
@@ -102,17 +107,17 @@ that the_new_keepers__suffice reads back
 # --- disks that left the country before the roll was shot
 rm -r keepers && mv early keepers
 that receive__works_beside_old_disks as old receive parcels to
-that status__mentions_the_unread_copy fails 0 "counts only the keepers" as old status
+that status__mentions_the_unread_copy yields 0 "said('received-is-no-keeper')" as old status
 that restore__reads_both reads old
 that restore__advises_a_fill heard "keeper fill"
-that status__advises_it_too fails 0 "fill each keeper from it" as old status
+that status__advises_it_too advises old "keeper fill NAME"
 that repair__warns_before_giving_up fails 4 "before you give anything up" as old repair
 that fill__counts_what_it_takes_from_the_copy says "copied: 1 shard" as old keeper fill a
 fills() { for each in b c; do as old keeper fill "$each" || return 1; done; }
 that fill__completes_the_old_disks fills
 for shard in keepers/*/*/f/*/*; do flip "$shard" 5000; done
 that restore__passes_over_rotten_disks reads old
-that status__knows_of_the_rot says damaged as old status
+that status__knows_of_the_rot yields 0 "any(j.rolls[0].health.damaged)" as old status
 
 # --- a raid interrupts an upload, and the advice must come to an end
 rm -r homes keepers parcels to
@@ -131,12 +136,13 @@ advises_no_fill() { fails "$1" "repair --lost" as far "$2" && silent_on 'keeper 
 that new_keepers__get_a_part_of_the_roll interrupted
 that status__does_not_advise_another_fill advises_no_fill 0 status
 that repair__does_not_either advises_no_fill 4 repair
-late() { as far receive late to; fails 0 "fill each keeper from it" as far status; }
+late() { as far receive late to; advises far "keeper fill NAME"; }
 that a_late_parcel__brings_the_advice_back late
 that fill__takes_the_late_parcel fails 4 "copied: 1 shard" as far keeper fill x
 gives_up() {
     leaves 4 as far keeper fill y && advises_no_fill 0 status && as far repair --lost camera/BIG
-    as far repair && fails 0 "health: good" as far status && silent_on 'keeper fill'
+    as far repair && yields 0 "j.health.level == 'good' and j.rotation.fill == []" as far status &&
+        ! grep 'keeper fill' .heard .json
 }
 that the_last_advice__ends_in_good_health gives_up
 

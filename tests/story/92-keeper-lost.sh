@@ -5,9 +5,11 @@
 # after all, and `keeper fill` counts it again.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 that "the_story__has_a_production" found 3 1
 silent() { ! grep -F -- "$1" .heard; }
+counts() { yields 0 "j.left == j.health.keepers == $1 and j.need == 1" abroad status; }
 clip card/DCIM/C0001.MP4 2
 clip two/DCIM/C0002.MP4 2
 that "offload__brings_a_card" offload card A001
@@ -28,7 +30,7 @@ assert [k["name"] for k in json.load(open("list.json"))["keepers"] if k["lost"]]
 that "send__waits_for_nobody" leaves 0 abroad send
 that "check__needs_it_no_more" leaves 0 abroad check A001
 that "check__counts_the_others" heard "loss of any 1 of the 2 verified keepers"
-that "status__counts_the_others" says "left now: 2 of 2 keepers, 1 needed" abroad status
+that "status__counts_the_others" counts 2
 that "kit__can_be_handed_out" leaves 0 abroad kit camera --out new.kit --new-no-passphrase
 that "kit__warns_of_nothing" silent "too few keepers"
 left_out() { grep "^keeper .* k3 " new.kit && ! grep "^keeper .* k2 " new.kit; }
@@ -56,7 +58,7 @@ mkdir away && mv keepers/1 keepers/3 away/
 that "restore__reads_from_the_lost_one" comes_back card back A001
 mv away/1 away/3 keepers/
 that "keeper_fill__counts_it_again" leaves 0 abroad keeper fill k2
-that "status__counts_all" says "left now: 3 of 3 keepers, 1 needed" abroad status
+that "status__counts_all" counts 3
 that "send__has_nothing_left" leaves 0 abroad send
 that "check__finds_everything_there" leaves 0 abroad check
 that "check__says_three" heard "loss of any 2 of the 3 verified keepers"

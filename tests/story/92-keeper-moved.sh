@@ -4,6 +4,7 @@
 # journal: a new kit says where it lies, and what waits goes there. Two keepers never share a place.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 that "the_story__has_a_production" found 3 1
 that "the_story__has_a_kit" abroad kit camera --out old.kit --new-no-passphrase
@@ -19,11 +20,12 @@ that "keeper_move__says_so" leaves 0 abroad keeper move k3 "$work/moved/3"
 that "kit__that_is_made_after_that" abroad kit camera --out new.kit --new-no-passphrase
 that "send__says_what_to_do_where_one_has_moved" leaves 6 on_set send
 that "send__names_the_option" heard "--new-kit FILE"
-that "send__goes_where_the_new_kit_says" leaves 0 on_set send --new-kit new.kit
-that "send__leaves_nothing" heard "still waiting: 0 objects"
-that "send__of_a_kit_goes_there_too" leaves 0 with_kit send --new-kit new.kit
-that "send__of_a_kit_leaves_nothing" heard "still waiting: 0 objects"
-that "status__counts_the_keeper_that_moved" says "3 of 3 keepers list all of this" abroad status
+that "send__goes_where_the_new_kit_says" with_json 0 on_set send --new-kit new.kit
+that "send__leaves_nothing" grep '"waiting":0,' .json
+that "send__of_a_kit_goes_there_too" with_json 0 with_kit send --new-kit new.kit
+that "send__of_a_kit_leaves_nothing" grep '"waiting":0,' .json
+that "status__counts_the_keeper_that_moved" \
+    yields 0 "[roll.keepers_full for roll in j.rolls] == [3, 3]" abroad status
 that "send__of_who_reads_the_journal_takes_no_kit" leaves 2 abroad send --new-kit new.kit
 other() { "$SAFELIGHT" --home "$work/others" "$@"; }
 other_kit() {
@@ -33,8 +35,8 @@ other_kit() {
         other kit camera --out other.kit --new-no-passphrase
 }
 that "the_story__has_another_production" other_kit
-that "send__takes_no_kit_of_another_production" leaves 2 on_set send --new-kit other.kit
-that "send__says_that_it_is_of_another" heard "'other.kit' is a kit of another production"
+that "send__takes_no_kit_of_another_production" with_json 2 on_set send --new-kit other.kit
+that "send__says_that_it_is_of_another" heard_kind file-for-other "'other.kit'"
 that "send__takes_no_other_file" leaves 2 on_set send --new-kit card/Clip/A001C001.MXF
 mv keepers/2/* moved/3/
 that "keeper_move__names_no_place_twice" leaves 2 abroad keeper move k2 "$work/moved/3"

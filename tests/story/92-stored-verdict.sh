@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 cheap_scrypt
 command -v python3 >/dev/null || no_story "no python3 here"
 
@@ -28,14 +29,19 @@ qualifications() { as maker entry list | grep -c qualification; }
 
 that "the_story__has_a_production" set_up
 clip "$HOME/cut/cut.mov" 1
-that "a_kit__keeps_a_cut" kept as crew offload "$HOME/cut" --kit cam.kit --to camera --roll cut-12
+keeps_cut() { # Of all verdicts, only that on a folder does not speak of formatting.
+    leaves 0 as crew offload "$HOME/cut" --kit cam.kit --to camera --roll cut-12 &&
+        tail -n 1 .heard | grep -F cut-12 | grep -v format && never "to format"
+}
+that "a_kit__keeps_a_cut" keeps_cut
 that "a_home__is_restored" from_paper paper back --keeper keepers/1
 that "check__calls_it_kept" kept as maker check cut-12
 that "check__calls_it_kept_without_the_locker" kept as friend check
 that "check__calls_it_kept_in_the_restored_home" kept as back check
-that "status__calls_it_kept" kept as maker status cut-12
-that "status__lists_the_condition" says "only if 2 disks are what you said" as friend status
-that "status__lists_it_as_kept" says "by cam: kept" as friend status
+that "status__calls_it_kept" yields 0 "[r.kept for r in j.rolls] == [True]" as maker status cut-12
+that "status__lists_the_condition" yields 0 "j.rolls[0].said_disks == 2" as friend status
+that "status__lists_it_as_kept" \
+    result_has "[(r.author, r.kept) for r in j.rolls] == [('cam', True)]"
 that "report__calls_it_kept" kept as maker report cut-12
 
 clip card/CLIP/C0001.MXF 1 && clip card/CLIP/C0002.MXF 1
@@ -73,8 +79,11 @@ that "check__repeats_the_declaration" says "declared them deleted on purpose" as
 if command -v ffmpeg >/dev/null && bwrap --unshare-all --ro-bind / / true 2>/dev/null; then
     clip sony/M4ROOT/CLIP/C0001.MP4 1 && clip sony/M4ROOT/SUB/C0001S03.MP4 1
     ffmpeg -v error -f lavfi -i testsrc=s=320x180:r=25:d=0.2 -c:v mpeg4 sony/M4ROOT/CLIP/C0002.MP4
-    that "proxies__are_stored_in_two_runs" \
-        says "proxy clips generated: 1" as maker offload sony --to camera --roll C001 --proxies
+    generates_one() {
+        as maker offload sony --to camera --roll C001 --proxies &&
+            says Proxy/C0002.MP4 as maker ls -r camera/C001-proxies
+    }
+    that "proxies__are_stored_in_two_runs" generates_one
     that "check__calls_them_kept" kept as maker check C001-proxies
     that "check__accepts_them_without_the_locker" ends 0 "safe to format" as friend check
     that "check__sees_one_roll_of_them" is "$(grep -c '^kept: ' .heard)" 2

@@ -5,6 +5,7 @@
 # wrong file changes nothing.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 apache() { sh "$SL_SOURCE/tests/servers/apache.sh" "$1" "$work/dav"; }
 trap 'apache stop >/dev/null 2>&1; tidy' EXIT
@@ -57,7 +58,8 @@ that "  and_is_told_of_nobody" sh -c '! grep -q "still have" .heard'
 that "  and_reaches_it" leaves 0 ed keeper test cloud
 that "a_home_on_set__is_given_it" leaves 0 on_set keeper move cloud --access new
 that "  and_offloads_there" leaves 0 offload card A002
-that "  where_all_three_have_it" says "3 of 3 keepers list all of this" abroad status
+that "  where_all_three_have_it" \
+    yields 0 "{roll.keepers_full for roll in j.rolls} == {3}" abroad status
 
 # --- once more, when a new kit has taken the place of the old one
 anew() {

@@ -8,6 +8,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 use_seed 1
 
 server() { sh "$SL_SOURCE/tests/servers/$1.sh" "$2" "$work/$1"; }
@@ -85,7 +86,7 @@ that "the_sftp_server__rots" rot sshd/data/keeper
 rm -rf disks/1
 that "repair__finds_the_rot" leaves 7 as archive repair
 that "  and_waits_for_the_missing_disk" heard "health: weak"
-that "status__remembers_it" says "health: weak" as archive status
+that "status__remembers_it" yields 0 "j.health.level == 'weak'" as archive status
 replace_disk() {
     mkdir disks/new && as maker keeper lost d1 &&
         as maker keeper add "new=$work/disks/new,device=new" && as archive keeper lost d1 &&

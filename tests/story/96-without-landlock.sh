@@ -4,6 +4,8 @@
 here=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=tests/story/tap.sh
 . "$here/tap.sh"
+# shellcheck source=tests/story/result.sh
+. "$here/result.sh"
 server=$SL_SOURCE/tests/servers/keep.sh
 trap 'sh "$server" stop "$work/keep" >/dev/null 2>&1; rm -rf "$work"' EXIT
 mkdir keep a b
@@ -21,8 +23,9 @@ that status__says_nothing_for_folders says_nothing without
 that server__starts sh "$server" start "$work/keep"
 that remote_keeper__is_added without keeper add "remote=@$work/keep/keeper.access,device=r"
 says_so() {
-    without status >said && cat said && grep -q 'remote  *reachable' said &&
-        grep -q 'lacks Landlock' said && without status --json | grep '"no_landlock": *true'
+    without status >said && cat said && grep -qi landlock said &&
+        yields 0 "j.no_landlock and [(k.away, k.lost, k.first_trouble)
+            for k in j.keepers if k.name == 'remote'] == [(False, False, '')]" without status
 }
 that status__reaches_it_and_names_landlock says_so
 

@@ -21,7 +21,11 @@ TESTS = pathlib.Path(__file__).resolve().parent.parent
 os.environ.update(LC_ALL="C", SAFELIGHT=PROGRAM, PYTHONDONTWRITEBYTECODE="1")
 SHARDS, ENTRIES, OBJECTS = (rf"^(GET|HEAD|POST).*/{kind}/../" for kind in ("f", "s", "[fs]"))
 BLAME = re.compile(r"\blied\b|altered|damaged|intact|lost cloud|lacks|is missing|to rebuild")
+BLAME_IN_JSON = re.compile(r'"(keeper-(damaged|missing|lacks|lies)|cannot-rebuild|damaged)"[,\]}]'
+                           r'|"(lied|lacks)_\w+":[1-9]|lost cloud')
 LIMIT, NO_ACCESS = "limit is reached; try again later", "the server refuses access"
+KINDS = {LIMIT: "server-limit", NO_ACCESS: "server-refuses"}
+AS_JSON = ("--json", "--progress=json")
 PASSWORD = "the-password"
 
 
@@ -60,7 +64,7 @@ def read(path):
 def run(*args, code=0, home="home"):
     done = subprocess.run([PROGRAM, "--home", home, *args], text=True, check=False,
                           stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                          stderr=subprocess.DEVNULL if "--json" in args else subprocess.STDOUT)
+                          stderr=subprocess.DEVNULL if args[0] == "--json" else subprocess.STDOUT)
     assert code in (None, done.returncode), (args, done.returncode, done.stdout)
     return done.stdout
 
@@ -140,6 +144,17 @@ class World(contextlib.ExitStack):
         assert not BLAME.search(said), (args, said)
         return said
 
+    def refused_in_json(self, pattern, after, *args, code):
+        """As refused(), but by the kind of the message and the server's own text."""
+        sentence, _, quoted = self.shown.partition(".*")
+        self.behave(f"refuses {after} {pattern} {self.response}")
+        said = run(*args, *AS_JSON, code=code)
+        self.behave("honest")
+        causes = [json.loads(text) for text in re.findall(
+            rf'"text":("(?:[^"\\]|\\.)*"),"kind":"{KINDS[sentence]}"', said)]
+        assert any(re.search(quoted, text) for text in causes), (args, said)
+        assert PASSWORD not in said and not BLAME_IN_JSON.search(said), (args, said)
+
 
 def recorded_state():
     status = json.loads(run("--json", "status"))
@@ -174,8 +189,8 @@ def the_only_reachable_keeper_is_not_called_lost(w):
     w.refused(SHARDS, 1, "check", "A001", code=7)
     w.refused(ENTRIES, 1, "check", "A001", code=7)
     w.refused(SHARDS, 1, "repair")
-    w.refused(SHARDS, 0, "send", "--parcels", "parcels", "A001", code=6)
-    w.refused(".", 0, "status", code=6)
+    w.refused_in_json(SHARDS, 0, "send", "--parcels", "parcels", "A001", code=6)
+    w.refused_in_json(".", 0, "status", code=6)
     w.refused(SHARDS, 0, "report", "A001", code=6)
     os.mkdir("new")
     w.refused(SHARDS, 0, "keeper", "add", f"new={os.getcwd()}/new,device=3")
@@ -189,18 +204,21 @@ def the_only_reachable_keeper_is_not_called_lost(w):
 def status_does_not_suspect_a_seizure(w):
     w.behave(f"refuses 0 . {w.response}")
     run("check", "A001", code=7)
-    said = run("status")
-    assert LIMIT in " ".join(said.split()) and "does someone have it" not in said, said
+    said = run("status", "--progress=json")
+    # Above the health's line, status offers this command if somebody may have taken the keeper.
+    above_health = said.rstrip().rpartition("\n")[0]
+    assert '"kind":"server-limit"' in said and "keeper lost cloud" not in above_health, said
     w.behave("honest")
-    said = run("status")
-    assert "unreachable" not in said and "by maker: safe" in said, said
+    status = json.loads(run("--json", "status"))
+    assert not any(keeper["away"] for keeper in status["keepers"]), status
+    assert [roll["safe_by_lists"] for roll in status["rolls"]] == [True], status
 
 
 def a_card_is_safe_only_after_the_limit(w):
     pathlib.Path("card/clip").write_bytes(os.urandom(1000))
     offload = ("offload", "card", "--to", "camera", "--roll", "A002")
-    w.refused(OBJECTS, 1, *offload, code=7)
-    w.refused("^PUT", 0, "send", code=6)
+    w.refused_in_json(OBJECTS, 1, *offload, code=7)
+    w.refused_in_json("^PUT", 0, "send", code=6)
     run("send")
     run(*offload)
     w.refused("^GET.*/t/", 0, "keeper", "try", w.address, "--access", "access", code=6)
@@ -248,7 +266,7 @@ def forbidden_files_are_replaced_once(w, *command):
     run("check", "A001")
     run(*command)
     assert stored("[fs]") == after
-    assert not BLAME.search(run("status", home="set"))
+    assert not BLAME_IN_JSON.search(run("status", *AS_JSON, home="set"))
     os.rename("disk", "taken")
     run("restore", "camera/A001", "out")
 

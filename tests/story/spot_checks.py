@@ -156,7 +156,7 @@ def disk_that_fails__is_not_elsewhere():
     folder = pathlib.Path("c", status()["keepers"][2]["folder"])
     folder.rename("aside")
     folder.touch()
-    assert "unreachable" in run("status").stderr
+    assert '"kind":"keeper-unreachable"' in run("--progress=json status").stderr
     assert holders(status()) == ("ab", "", "", "c", "no")
 
 
