@@ -5,6 +5,7 @@
 CONTRIBUTING.md describes the tiers and the suites. The last line printed is the sum of all cases.
 """
 import argparse
+import dataclasses
 import fcntl
 import os
 import pathlib
@@ -16,18 +17,20 @@ import tempfile
 import traceback
 
 from check_builds import ASAN, GCC, TIDY, TOP, TSAN, Build, compile_targets, configure
+from check_history import History, source_fingerprint
 from check_runner import NOBODY, Job, Runner, as_ordinary_user
-from check_selection import (PROGRAM, Test, UnknownName, in_starting_order, named, read_table,
-                             short_forms, tests_of)
+from check_selection import (PROGRAM, SECOND_TIER, Test, UnknownName, in_starting_order, named,
+                             read_table, second_tier_tests, short_forms, tests_of)
+from check_times import report_shares
 
 TOOLS = TOP / "tools"
 WORK = TOP / "build-check"
-# Clean results of clang-tidy and of the proofs. Deleting it costs only time.
+# Clean results of clang-tidy and of the proofs, and check_history.py's files.
+# Deleting it costs only time.
 CACHE = pathlib.Path(os.environ.get("SL_CHECK_MEMORY", WORK / "memory"))
 JOBS = len(os.sched_getaffinity(0)) + 1  # one more, because many tests wait for a disk or a server
 FAST_CHECKERS = ["modules", "shape", "calls", "verdict", "spec", "fuzz", "references", "format"]
 PARALLEL_CHECKERS = {"format", "tidy", "proofs"}
-SECOND_TIER = ["faults", "long", "root", "stored", "wine"]
 FUZZ_SECONDS_EACH = 5
 # Tests see nothing that differs between machines or runs.
 FIXED_ENVIRONMENT = {
@@ -64,7 +67,7 @@ def install_prover() -> bool:
 
 def checker(name: str, *arguments: str | pathlib.Path) -> Job:
     return Job(name, [sys.executable, TOOLS / f"check_{name}.py", *arguments], cwd=TOP,
-               alone=name in PARALLEL_CHECKERS)
+               alone=name in PARALLEL_CHECKERS, suite="linters")
 
 
 def download_settings() -> dict[str, str]:
@@ -78,10 +81,29 @@ def cross_compile(runner: Runner, folder: str) -> bool:
     return runner.step(Job(f"build {folder}", [TOP / folder / "build"], download_settings()))
 
 
-def guest_tests(runner: Runner) -> None:
-    """They build and install the package, so they belong to no meson suite."""
-    runner.step(Job("guest", [TOP / "tests/guest/guest.py"], download_settings(), timeout=10000,
-                    build="package"))
+def run_proofs(runner: Runner) -> None:
+    if install_prover():
+        runner.step(dataclasses.replace(checker("proofs", "--memory", CACHE / "proofs"),
+                                        name="proofs of the decoders"))
+    else:
+        runner.tally.add("check", "proofs of the decoders", "check", "skip",
+                         "this system has no Frama-C")
+
+
+def run_fuzzing(runner: Runner) -> None:
+    install("sanitizers")
+    if configure(runner, [ASAN]):
+        runner.step(Job("fuzzing", [TOOLS / "fuzz.sh", FUZZ_SECONDS_EACH, "*", ASAN.folder],
+                        suite="asan"))
+
+
+def run_guest(runner: Runner) -> None:
+    runner.step(Job("guest", [TOP / "tests/guest/guest.py"], download_settings(), timeout=6000,
+                    build="package", suite="package"))
+
+
+# The last steps of --all. They belong to no meson suite, and each can be named like a module.
+LAST_STEPS = {"proofs": run_proofs, "fuzzing": run_fuzzing, "guest": run_guest}
 
 
 def build_tests(runner: Runner, build: Build, tests: list[Test], *more: str) -> bool:
@@ -94,32 +116,38 @@ def build_tests(runner: Runner, build: Build, tests: list[Test], *more: str) -> 
     return True
 
 
-def run_tests(runner: Runner, title: str, tests: list[Test], *others: Job) -> None:
+def run_tests(runner: Runner, title: str, tests: list[Test]) -> None:
     possible = []
     for test in tests:
         if test.suites & {"root", "stored"} and os.geteuid() != 0:
             runner.tally.add(test.name, "runs as root", test.job.build, "skip", "this is not root")
         else:
             possible.append(test)
-    runner.run(title, [*others, *in_starting_order(possible)])
+    runner.run(title, in_starting_order(possible))
+
+
+def run_checkers(runner: Runner, with_linters: bool) -> None:
+    """Everything that reads only the source, and so needs no build."""
+    if with_linters:
+        install("linters")
+    runner.run("checkers", [checker(name) for name in ["lint"] * with_linters + FAST_CHECKERS])
 
 
 def lint_c(runner: Runner, deep: bool) -> None:
+    """clang-tidy remembers clean files by their headers, which it learns from the builds."""
     runner.step(checker("tidy", *["--deep"] * deep, TOP, TIDY.folder, CACHE / "tidy",
                         GCC.folder, ASAN.folder))
 
 
 def only_linters(runner: Runner) -> None:
-    """clang-tidy remembers clean files by their headers, which it learns from the build."""
-    install("sanitizers", "linters")
-    runner.run("checkers", [checker(name) for name in ("lint", *FAST_CHECKERS)])
+    run_checkers(runner, with_linters=True)
+    install("sanitizers")
     if configure(runner, [GCC, ASAN, TIDY]) and compile_targets(runner, GCC, PROGRAM):
         lint_c(runner, deep=False)
 
 
 def first_tier(runner: Runner, suite: str) -> bool:
-    """The fast checkers, one build and one suite. Returns whether the program could be built."""
-    runner.run("checkers", [checker(name) for name in FAST_CHECKERS])
+    """One build and one suite. Returns whether the program could be built."""
     if not configure(runner, [GCC]):
         return False
     tests = tests_of(GCC, suite)
@@ -130,47 +158,48 @@ def first_tier(runner: Runner, suite: str) -> bool:
 
 
 def second_tier(runner: Runner, everything: bool) -> None:
-    """The fixed set of .ci/run, or all the rest. A failed build costs only its own tests."""
+    """The fixed set of .ci/run, or all other tests. A failed build costs only its own tests."""
     # Not before the first tier, so that a bare system proves that tier's list of packages.
-    install("sanitizers", "linters", "second", "windows", "wine", *["all"] * everything)
-    has_prover = everything and install_prover()
-    suites = {GCC: SECOND_TIER, ASAN: ["asan"], **({TSAN: ["tsan"]} if everything else {})}
-    if not configure(runner, [*suites, TIDY]):
+    install("sanitizers", "second", "windows", "wine", *["all"] * everything)
+    if everything:
+        install_prover()  # for the test of check_proofs.py
+    builds = [GCC, ASAN, *[TSAN] * everything]
+    if not configure(runner, [*builds, TIDY]):
         return
     tests = []
-    for build, names in suites.items():
-        own = tests_of(build, *names)
+    for build in builds:
+        own = second_tier_tests(build, everything)
         if build_tests(runner, build, own, *PROGRAM, *["benchmarks"] * (build == GCC)):
             tests += own
+    lint_c(runner, deep=everything)
     if not cross_compile(runner, "windows"):
         tests = [test for test in tests if "wine" not in test.suites]
     if not everything:
         tests = short_forms(tests, read_table("tests/slow.txt"))
-    run_tests(runner, "second tier", tests, checker("lint"))
-    lint_c(runner, deep=everything)
-    if everything:
-        if has_prover:
-            runner.step(checker("proofs", "--memory", CACHE / "proofs"))
-        else:
-            runner.tally.add("check", "proofs", "check", "skip", "this system has no Frama-C")
-        runner.step(Job("fuzzing", [TOOLS / "fuzz.sh", FUZZ_SECONDS_EACH, "*", ASAN.folder]))
-        guest_tests(runner)
+    run_tests(runner, "second tier", tests)
 
 
-def named_tests(runner: Runner, chosen: argparse.Namespace) -> None:
+def both_tiers(runner: Runner, everything: bool) -> None:
+    """The plan of --ci and of --all. What fails quickly comes first."""
+    run_checkers(runner, with_linters=True)
+    cross_compile(runner, "page")  # the program embeds the pages
+    if first_tier(runner, "main"):
+        second_tier(runner, everything)
+        for step in LAST_STEPS.values() if everything else []:
+            step(runner)
+
+
+def named_tests(runner: Runner, names: list[str], long_forms: bool) -> None:
     """The tests of some modules, all in the gcc build."""
-    names = [name for name in chosen.names if pathlib.PurePath(name).name != "guest"]
-    if names != chosen.names:
-        guest_tests(runner)
-    if not names or not configure(runner, [GCC]):
+    if not configure(runner, [GCC]):
         return
     tests = named(tests_of(GCC, "main", "asan", "tsan", *SECOND_TIER), names,
-                  {} if chosen.all else read_table("tests/slow.txt"))
+                  {} if long_forms else read_table("tests/slow.txt"))
     suites = {suite for test in tests for suite in test.suites}
     if not suites.isdisjoint(SECOND_TIER):
         install("sanitizers", "linters", "second", *["wine"] * ("wine" in suites),
-                *["all"] * chosen.all)
-    if any(test.name == "proofs" for test in tests):
+                *["all"] * long_forms)
+    if any(test.name == "prover" for test in tests):
         install_prover()
     if suites & {"browser", "wine"} and not cross_compile(runner, "page"):
         return
@@ -180,26 +209,43 @@ def named_tests(runner: Runner, chosen: argparse.Namespace) -> None:
         run_tests(runner, "tests", tests)
 
 
+def run_chosen(runner: Runner, chosen: argparse.Namespace) -> None:
+    if chosen.names:
+        names = [pathlib.PurePath(name).name for name in chosen.names]  # as in tests/guest/
+        if modules := [name for name in names if name not in LAST_STEPS]:
+            named_tests(runner, modules, chosen.all)
+        for name, step in LAST_STEPS.items():
+            if name in names:
+                step(runner)
+    elif chosen.lint:
+        only_linters(runner)
+    elif chosen.ci or chosen.all:
+        both_tiers(runner, chosen.all)
+    else:
+        run_checkers(runner, with_linters=False)
+        first_tier(runner, "unit" if chosen.quick else "main")
+
+
 def check(runner: Runner, chosen: argparse.Namespace) -> int:
     """Runs what was chosen, and prints the results. Returns the exit status."""
+    if chosen.all:
+        runner.history.continue_with(source_fingerprint(TOP, os.environ.get("SL_SEED", "1")),
+                                     chosen.again)
     try:
-        if chosen.names:
-            named_tests(runner, chosen)
-        elif chosen.lint:
-            only_linters(runner)
-        elif chosen.ci or chosen.all:
-            cross_compile(runner, "page")  # the program embeds the pages, so they come first
-            if first_tier(runner, "main"):
-                second_tier(runner, chosen.all)
-        else:
-            first_tier(runner, "unit" if chosen.quick else "main")
+        run_chosen(runner, chosen)
     except UnknownName as error:
         print(f"check: {error}", file=sys.stderr)
         return 2
     except Exception:
         runner.tally.add("check", "runs to its end", "check", "fail", traceback.format_exc())
-    runner.write_lists()
+    finally:
+        runner.write_lists()
     runner.tally.report()
+    if chosen.ci:
+        print(report_shares(runner.logs / "times.tsv"))
+    if runner.not_repeated:
+        print(f"jobs that had passed on this source, and were not repeated: {runner.not_repeated}\n"
+              "  to repeat them, add --again")
     passed, failed, skipped = runner.tally.counts()
     print(f"{passed} passed, {failed} failed, {skipped} skipped", flush=True)
     return 1 if failed or not passed else 0
@@ -217,6 +263,7 @@ def check_in_a_copy(home: str) -> int:
     if shared.is_dir():  # real clips and other people's test vectors
         shutil.copytree(shared, copy.parent / "shared", symlinks=True)
     env = {name: value for name, value in os.environ.items() if name != "SL_SHARED"}
+    env["SL_CHECK_MEMORY"] = str(CACHE)
     try:
         return subprocess.run([sys.executable, copy / "tools/check.py", *sys.argv[1:]], env=env,
                               check=False).returncode
@@ -231,10 +278,13 @@ def parse_arguments() -> argparse.Namespace:
     tier = parser.add_mutually_exclusive_group()
     for option in ("--quick", "--lint", "--ci", "--all"):
         tier.add_argument(option, action="store_true")
+    parser.add_argument("--again", action="store_true")
     parser.add_argument("names", nargs="*", metavar="MODULE")
     chosen = parser.parse_intermixed_args()
     if chosen.names and (chosen.quick or chosen.lint or chosen.ci):
         parser.error("only --all can be combined with a module")
+    if chosen.again and not chosen.all:
+        parser.error("--again needs --all: other runs always repeat their tests")
     seed = os.environ.get("SL_SEED", "1")
     if not (seed.isascii() and seed.isdigit() and int(seed) > 0):
         parser.error("SL_SEED must be a whole number above 0")
@@ -254,7 +304,7 @@ def main() -> int:
         WORK.mkdir(exist_ok=True)
         with (WORK / "lock").open("w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            return check(Runner(WORK, environment(home), JOBS), chosen)
+            return check(Runner(WORK, environment(home), JOBS, History(CACHE)), chosen)
     except BlockingIOError:
         print("check: another ./check is running in this folder", file=sys.stderr)
         return 2
@@ -263,7 +313,7 @@ def main() -> int:
               "  if root has run ./check here, delete the build-* folders as root", file=sys.stderr)
         return 2
     except KeyboardInterrupt:
-        print("interrupted")
+        print("interrupted" + "; the same command continues" * (chosen.all and not chosen.again))
         return 130
     finally:
         shutil.rmtree(home, ignore_errors=True)

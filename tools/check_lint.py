@@ -5,6 +5,8 @@ tests/, mypy also requires types. The files in tools/older.txt are exempt.
 
 usage: check_lint.py [SOURCE-FOLDER]
 """
+import concurrent.futures
+import functools
 import os
 import pathlib
 import re
@@ -35,15 +37,13 @@ def is_shell(path: pathlib.Path) -> bool:
         return bool(SHELL.match(text.readline(100).rstrip()))
 
 
-def findings(top: pathlib.Path, tools: list[list[str]], files: list[str]) -> list[str]:
-    """What these programs say of the files."""
-    said = []
-    for tool in tools if files else []:
-        done = subprocess.run([*tool, *files], cwd=top, capture_output=True, text=True, check=False,
-                              env=ENVIRONMENT)
-        if done.returncode != 0:
-            said += (done.stdout + done.stderr).splitlines() or [f"{tool[0]}: {done.returncode}"]
-    return said
+def findings(top: pathlib.Path, command: list[str]) -> list[str]:
+    """What one program says of its files."""
+    done = subprocess.run(command, cwd=top, capture_output=True, text=True, check=False,
+                          env=ENVIRONMENT)
+    if done.returncode == 0:
+        return []
+    return (done.stdout + done.stderr).splitlines() or [f"{command[0]}: {done.returncode}"]
 
 
 def main() -> None:
@@ -56,10 +56,13 @@ def main() -> None:
     shell = [str(path.relative_to(top)) for path in new if is_shell(path)]
     scripts = ["page"] if (top / "page").is_dir() else []
     typed = [name for name in python if not name.startswith("tests/")]
-    bad = [*findings(top, PYTHON_TOOLS, python), *findings(top, PYTHON_TYPE_TOOLS, typed),
-           *findings(top, SHELL_TOOLS, shell), *findings(top, SCRIPT_TOOLS, scripts)]
-    for page in sorted(top.glob("page/**/tsconfig.json")):
-        bad += findings(top, PAGE_TOOLS, [str(page.relative_to(top))])
+    pages = [str(page.relative_to(top)) for page in sorted(top.glob("page/**/tsconfig.json"))]
+    work = [(SCRIPT_TOOLS, scripts), (SHELL_TOOLS, shell), (PYTHON_TOOLS, python),
+            (PYTHON_TYPE_TOOLS, typed), *((PAGE_TOOLS, [page]) for page in pages)]
+    commands = [[*tool, *files] for tools, files in work if files for tool in tools]
+    with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        bad = [line for lines in pool.map(functools.partial(findings, top), commands)
+               for line in lines]
     c_text.verdict(bad, f"{len(python)} files of Python and {len(shell)} of shell, nothing found")
 
 

@@ -13,10 +13,13 @@ import sys
 import time
 from typing import Mapping, Sequence
 
-from tally import Tally
+from check_history import History
+from check_times import JobTime, Times, processor_seconds
+from tally import Tally, cases_of
 
 Command = Sequence[str | int | pathlib.Path]
 
+BUILDS = "builds"
 NOBODY = 65534  # the user nobody and the group nogroup, on every Debian
 NINJA_STATUS = re.compile(r"^\[(\d+)/(\d+)\] .*\n", re.M)
 NOTE = re.compile(r"^note: .*", re.M)  # shown even if the step succeeds
@@ -37,6 +40,12 @@ class Job:
     alone: bool = False  # it uses all cores itself, or changes what other jobs read
     drop_root: bool = False
     forbidden_output: re.Pattern[str] | None = None
+    suite: str = BUILDS  # the share of the time that it uses: see check_times.py
+
+    @property
+    def key(self) -> str:
+        """Identifies the job, also in a file's name."""
+        return "-".join(re.findall(r"\w+", f"{self.name} {self.build}"))
 
 
 def as_ordinary_user() -> list[str]:
@@ -52,14 +61,14 @@ class Process:
 
     def __init__(self, job: Job, env: Mapping[str, str], logs: pathlib.Path) -> None:
         self.job, self.began, self.timed_out = job, time.monotonic(), False
-        stem = "-".join(re.findall(r"\w+", f"{job.name} {job.build}"))
-        self.out, self.err = logs / f"{stem}.log", logs / f"{stem}.err"
+        self.time = JobTime(job.name, job.build, job.suite)
+        self.out, self.err = logs / f"{job.key}.log", logs / f"{job.key}.err"
         prefix = as_ordinary_user() if job.drop_root else []
+        for path in (self.out, self.err):  # a job of a killed run may still write to the old ones
+            path.unlink(missing_ok=True)
         with self.out.open("ab") as out, self.err.open("ab") as err:
-            for log in (out, err):
-                log.truncate(0)
-                if prefix:  # or the test could not open /dev/stderr
-                    os.fchown(log.fileno(), NOBODY, NOBODY)
+            for log in (out, err) if prefix else ():  # or the test could not open /dev/stderr
+                os.fchown(log.fileno(), NOBODY, NOBODY)
             # With `env`, a missing program is one failed job and not the end of the run. It also
             # restores the signals that `nohup` or `&` ignore, because tests send them.
             self.child = subprocess.Popen(
@@ -121,10 +130,12 @@ class Progress:
 class Runner:
     """Runs one group of jobs after another, and counts their cases."""
 
-    def __init__(self, work: pathlib.Path, env: Mapping[str, str], limit: int) -> None:
-        self.env, self.limit, self.tally = env, limit, Tally()
+    def __init__(self, work: pathlib.Path, env: Mapping[str, str], limit: int,
+                 history: History) -> None:
+        self.env, self.limit, self.history, self.tally = env, limit, history, Tally()
         self.logs, self.failures = work / "logs", work / "failures"
-        self.times = ["seconds\tprocessor seconds\tjob\tbuild\n"]
+        self.times = Times()
+        self.not_repeated = 0
         self.logs.mkdir(parents=True, exist_ok=True)
         self.failures.mkdir(exist_ok=True)
 
@@ -132,36 +143,53 @@ class Runner:
         return self.run(job.name, [job])
 
     def run(self, title: str, jobs: Sequence[Job]) -> bool:
-        """Starts the jobs in their order, as the limit and the locks allow. True if none failed."""
-        waiting, progress = list(jobs), Progress(title, len(jobs))
+        """Starts the jobs that failed last time, and then the others in their order, as the limit
+        and the locks allow. True if none failed."""
+        progress = Progress(title, len(jobs))
+        earlier = [job for job in jobs if job.key in self.history.passed]
+        outcomes = [outcome for job in earlier for outcome in self.count_earlier_pass(job)]
+        waiting = sorted((job for job in jobs if job.key not in self.history.passed),
+                         key=lambda job: not self.history.failed_last_time(job.key))
         running: list[Process] = []
-        outcomes: list[str] = []
         try:
             while waiting or running:
                 while len(running) < self.limit and (job := next(
                         (job for job in waiting if may_start(job, running, self.limit)), None)):
                     waiting.remove(job)
                     running.append(Process(job, self.env, self.logs))
+                    self.times.add(running[-1].child.pid, running[-1].time)
                 progress.update(len(jobs) - len(waiting) - len(running), running)
                 time.sleep(0.02)
+                self.times.reap_orphans([process.child.pid for process in running])
                 for process in list(running):
                     before = processor_seconds()
                     if process.has_ended():
                         running.remove(process)
-                        outcomes += self.record(process, processor_seconds() - before, progress)
+                        process.time.processor += processor_seconds() - before
+                        outcomes += self.record(process, progress)
         finally:
             for process in running:
                 process.stop()
         counts = (f"{outcomes.count('pass')} passed, {outcomes.count('fail')} failed, "
                   f"{outcomes.count('skip')} skipped")
+        details = [counts] * (outcomes != ["pass"])
+        details += [f"{len(earlier)} of {len(jobs)} jobs passed in an earlier run"] * bool(earlier)
         good = "fail" not in outcomes
-        progress.say(progress.line("ok" if good else "FAILED", counts * (outcomes != ["pass"])))
+        progress.say(progress.line("ok" if good else "FAILED", "; ".join(details)))
         return good
 
-    def record(self, process: Process, processor: float, progress: Progress) -> list[str]:
+    def count_earlier_pass(self, job: Job) -> list[str]:
+        """The last line of a continued run is then the same as that of a whole one."""
+        self.not_repeated += 1
+        cases = self.history.passed[job.key]
+        for case in cases:
+            self.tally.add(job.name if job.build else "check", case, job.build or "check", "pass")
+        return ["pass"] * len(cases)
+
+    def record(self, process: Process, progress: Progress) -> list[str]:
         """Counts the cases of a job that has ended, and shows a failure at once."""
         job, status = process.job, process.child.returncode
-        seconds = time.monotonic() - process.began
+        seconds = process.time.seconds = time.monotonic() - process.began
         out, err = (log.read_text("utf-8", "replace") for log in (process.out, process.err))
         if process.timed_out:
             err += f"\nstopped after {job.timeout:.0f} s\n"
@@ -179,7 +207,12 @@ class Runner:
             self.tally.add("check", job.name, "check", outcomes[0], text)
             for note in NOTE.findall(err):
                 progress.say(note)
-        self.times.append(f"{seconds:.1f}\t{processor:.1f}\t{job.name}\t{job.build}\n")
+        self.history.note_result(job.key, failed="fail" in outcomes)
+        # A build must run again, because its folder may be gone. So must a job that skipped a case,
+        # because the machine may now have what the case needs.
+        if job.suite != BUILDS and set(outcomes) == {"pass"}:
+            self.history.note_pass(
+                job.key, [case for case, _, _ in cases_of(out)[1]] if job.build else [job.name])
         if "fail" in outcomes:
             # The name has the time, so that a second attempt does not replace the evidence.
             kept = self.failures / (time.strftime("%Y%m%d-%H%M%S-") + process.out.name)
@@ -192,10 +225,4 @@ class Runner:
         """Each case with its result, and each job with its time."""
         cases = (f"{': '.join(key)}\t{self.tally.outcome(key)}\n" for key in self.tally.rows)
         (self.logs / "cases.txt").write_text("".join(sorted(cases)), "utf-8")
-        (self.logs / "times.tsv").write_text("".join(self.times), "utf-8")
-
-
-def processor_seconds() -> float:
-    """Of all jobs that have ended."""
-    times = os.times()
-    return times.children_user + times.children_system
+        self.times.write(self.logs / "times.tsv")

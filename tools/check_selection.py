@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Chooses the tests of a run of ./check, and makes a job of each.
 
-The choice depends only on meson's suites, tests/slow.txt and tests/by_module.txt.
+The choice depends only on meson's suites, and on slow.txt, asan.txt and by_module.txt in tests/.
 """
 import dataclasses
 import difflib
@@ -14,7 +14,10 @@ from check_builds import TOP, Build
 from check_runner import Job
 
 SHORT = "short"
+SECOND_TIER = ["faults", "long", "root", "stored", "wine"]
 HEAP_FILL = {"MALLOC_PERTURB_": "165"}  # as in meson.build; `meson test` would pick one at random
+# With gcc, a test uses the time of the first of these suites that it is in, or else that of "long".
+SUITES = ["browser", "wine", "stored", "root", "faults", "unit", "main"]
 PROGRAM = ["safelight", "safelight-gmo"]
 
 
@@ -57,18 +60,41 @@ def tests_of(build: Build, *suites: str) -> list[Test]:
                   # Two tests that run as root would see each other's disks.
                   locks=frozenset(own & {"browser", "root"}), alone=not test["is_parallel"],
                   # Root can read everything, and so cannot test a refusal.
-                  drop_root=own.isdisjoint({"root", "stored", "wine"}))
+                  drop_root=own.isdisjoint({"root", "stored", "wine"}),
+                  suite=next((suite for suite in [build.name, *SUITES] if suite in own), "long"))
         tests.append(Test(test["name"], own, targets, test["priority"], job))
     return tests
+
+
+def look_up(name: str, table: dict[str, str]) -> str | None:
+    """The right column of the first row whose pattern matches."""
+    return next((table[pattern] for pattern in table if fnmatch.fnmatchcase(name, pattern)), None)
+
+
+def second_tier_tests(build: Build, everything: bool) -> list[Test]:
+    """What this build adds to the first tier, before any test is shortened or left out."""
+    own = SECOND_TIER if build.name == "gcc" else [build.name]
+    if everything:
+        return tests_of(build, *own)
+    table = read_table("tests/asan.txt")
+
+    def is_here(test: Test) -> bool:
+        if "asan" not in test.suites:
+            return True
+        repeats_first_tier = build.name == "gcc" and "main" in test.suites
+        return look_up(test.name, table) == build.name and not repeats_first_tier
+
+    return list(filter(is_here, tests_of(build, "asan", *own)))
 
 
 def short_forms(tests: Iterable[Test], slow: dict[str, str]) -> list[Test]:
     """Shortens or leaves out the slow tests, as their table says."""
     chosen = []
     for test in tests:
-        if test.name not in slow:
+        form = look_up(test.name, slow)
+        if form is None:
             chosen.append(test)
-        elif slow[test.name] == SHORT:
+        elif form == SHORT:
             job = dataclasses.replace(test.job, env={**test.job.env, "SL_SHORT": "1"})
             chosen.append(dataclasses.replace(test, job=job, priority=100))
     return chosen

@@ -4,7 +4,7 @@
 
 A story is one line of events: 'init:1,abc kit:admin,cam only:ab offload:cam,R1 restore:admin'.
 Without a choice of stories, this plays the spoilers, 200 lives from SL_SEED on, and the whole
-enumeration; with SL_SHORT, a sample of them.
+enumeration; with --short, a sample of them.
 """
 import argparse
 import collections
@@ -23,6 +23,7 @@ import arrest_checks  # noqa: F401 (the modules with this mark define events)
 import disk_events  # noqa: F401
 import enumeration
 import parcel_events  # noqa: F401
+import parts
 import people_events  # noqa: F401
 import spoilers
 import thief_events  # noqa: F401
@@ -133,6 +134,8 @@ def read_options():
     add("--splits", nargs="?", const=".", metavar="REGEX", help="play the enumeration, or a part")
     add("--sample", type=int, metavar="N", help="only N stories of it, chosen by SL_SEED")
     add("--spoilers", action="store_true", help="show that each invariant can fail")
+    add("--short", action="store_true", help="play the sample that CI plays")
+    add("--part", type=parts.parse, default=parts.WHOLE, metavar="N/M", help="play one of M parts")
     add("--shrink", action="store_true", help="shorten one story for each kind of fault")
     add("--jobs", type=int, default=1)
     add("--list", action="store_true", help="print the stories, and play nothing")
@@ -140,11 +143,12 @@ def read_options():
     options = parser.parse_args()
     options.seed = int(os.getenv("SL_SEED", "1"))
     if not (options.story or options.seeds or options.splits or options.spoilers):
-        short = bool(os.getenv("SL_SHORT"))
+        short = options.short
         options.seeds = range(options.seed, options.seed + (SHORT_LIVES if short else LIVES))
         options.splits, options.sample = ("^init:1", SHORT_SPLITS) if short else (".", None)
         options.spoilers = True
         options.story = [story.split() for story in enumeration.REGRESSIONS]
+    options.seeds = options.part.of(options.seeds)
     return options
 
 
@@ -153,9 +157,9 @@ def chosen_stories(options):
               if options.splits and re.search(options.splits, " ".join(story))]
     if options.sample:
         splits = random.Random(options.seed).sample(splits, min(options.sample, len(splits)))
-    return (splits
-            + [(random_stories.story(n, options.episodes), f"life_{n}") for n in options.seeds]
-            + [(story, f"story_{number}") for number, story in enumerate(options.story, 1)])
+    typed = [(story, f"story_{number}") for number, story in enumerate(options.story, 1)]
+    return (options.part.of(sorted(splits)) + options.part.of(typed)
+            + [(random_stories.story(n, options.episodes), f"life_{n}") for n in options.seeds])
 
 
 def print_faults(options, faults):
@@ -181,7 +185,7 @@ def main():
         results.append(passed)
         print("ok" if passed else "not ok", len(results), "-", name)
 
-    if options.spoilers:
+    if options.spoilers and options.part.number == 1:
         differences = tolerated.differences()
         report(not differences, "tolerated_outcomes__are_those_of_the_threat_model")
         for one in differences:

@@ -5,7 +5,7 @@
 On a copy of each day, a raid takes everything on set. Every card of the earlier days must come
 back, and each statement about copies, raids and room must be true (SHOOT-1 to SHOOT-10).
 If the user sends parcels each night, every day must also play abroad without any disk.
-Without a choice, this plays every variant and the spoilers; with SL_SHORT, a sample of them.
+Without a choice, this plays every variant and the spoilers; with --short, a sample of them.
 """
 import argparse
 import collections
@@ -13,6 +13,7 @@ import dataclasses
 import os
 import sys
 
+import parts
 import shoot_spoilers
 from shoot_machine import new_machine
 from shoot_user import Plan, User
@@ -54,16 +55,19 @@ def read_options():
     add("program", type=os.path.abspath)
     add("--variants", nargs="+", choices=VARIANTS, default=[], metavar="NAME",
         help="play these: " + ", ".join(VARIANTS))
-    add("--days", type=int, default=SHORT_DAYS if os.getenv("SL_SHORT") else Plan.days,
-        help="the length of the shoot; a shorter one has smaller disks")
+    add("--short", action="store_true", help="play the sample that CI plays")
+    add("--part", type=parts.parse, default=parts.WHOLE, metavar="N/M", help="play one of M parts")
+    add("--days", type=int, help="the length of the shoot; a shorter one has smaller disks")
     add("--spoilers", action="store_const", const=ALL_SPOILERS, default=[],
         help="show that each check can fail")
     add("-v", "--verbose", action="store_true", help="print each command, its advice and each trip")
     options = parser.parse_args()
     if not (options.variants or options.spoilers):
         options.variants, options.spoilers = (
-            (SHORT_VARIANTS, [shoot_spoilers.QUICK]) if os.getenv("SL_SHORT")
-            else (VARIANTS, ALL_SPOILERS))
+            (SHORT_VARIANTS, [shoot_spoilers.QUICK]) if options.short else (VARIANTS, ALL_SPOILERS))
+    options.days = options.days or (SHORT_DAYS if options.short else Plan.days)
+    options.variants = options.part.of(options.variants)
+    options.spoilers = options.part.of(options.spoilers)
     return options
 
 

@@ -5,7 +5,7 @@ test('checkers', find_program('test_checkers.py'), args: [meson.project_source_r
   suite: 'long', protocol: 'tap', timeout: 120)
 test('compare_objects', find_program('test_compare_objects.py'),
   args: [meson.project_source_root()], suite: 'long', protocol: 'tap', timeout: 120)
-test('proofs', find_program('test_proofs.py'), args: [meson.project_source_root()],
+test('prover', find_program('test_proofs.py'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 900)
 test('public_headers', find_program('test_public_headers.sh'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 120)
