@@ -12,7 +12,7 @@ foreach story, suites : {
   '14-completion': ['main'],
   '15-readme': ['main'],
   '16-three-disks': ['long'],
-  '30-rehearse': ['main'],
+  '30-rehearse': ['long'],
   '31-demo-script': ['long'],
   '40-recover': ['main'],
   '40-recover-from-parcels': ['long'],
