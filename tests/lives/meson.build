@@ -7,7 +7,7 @@ foreach name, script : {'lives': 'lives.py', 'lives shoot': 'shoot.py'}
   test(name, find_program(script), args: [safelight, '--short'], suite: 'long', protocol: 'tap',
     timeout: 1200, priority: 100, env: lives_env)
   foreach part : range(1, parts + 1)
-    test(f'@name@ part @part@', find_program(script), args: [safelight, '--part', f'@part@/@parts@'],
-      suite: 'long', protocol: 'tap', timeout: 3000, priority: 100, env: lives_env)
+    test(f'@name@ part @part@', find_program(script), suite: 'long', protocol: 'tap',
+      args: [safelight, '--part', f'@part@/@parts@'], timeout: 3000, priority: 100, env: lives_env)
   endforeach
 endforeach

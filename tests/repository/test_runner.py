@@ -159,8 +159,8 @@ def fingerprint__changes_with_the_source_but_not_with_a_build():
         for edit in ("echo 1 >top/src/a", "echo 2 >top/src/a", "mv top/src/a top/src/build",
                      "chmod +x top/src/build", "ln -s nowhere top/link"):
             assert is_new_after(edit), edit
-        assert not is_new_after("cd top; mkdir build build-gcc src/__pycache__; "
-                                "touch build/a build-gcc/a src/__pycache__/a safelight_1.deb src/b*")
+        assert not is_new_after("cd top; mkdir build build-gcc src/__pycache__; touch src/build "
+                                "build/a build-gcc/a src/__pycache__/a safelight_1.deb")
         assert is_new_after("", seed="2")
         if shutil.which("git"):
             assert is_new_after(f"cd top; git init -q; {git} commit -q --allow-empty -m one")
