@@ -17,7 +17,7 @@ import tempfile
 import traceback
 
 from check_builds import ASAN, GCC, TIDY, TOP, TSAN, Build, compile_targets, configure
-from check_history import History, source_fingerprint
+from check_history import History
 from check_runner import NOBODY, Job, Runner, as_ordinary_user
 from check_selection import (PROGRAM, SECOND_TIER, Test, UnknownName, in_starting_order, named,
                              read_table, second_tier_tests, short_forms, tests_of)
@@ -182,7 +182,8 @@ def second_tier(runner: Runner, everything: bool) -> None:
 def both_tiers(runner: Runner, everything: bool) -> None:
     """The plan of --ci and of --all. What fails quickly comes first."""
     run_checkers(runner, with_linters=True)
-    cross_compile(runner, "page")  # the program embeds the pages
+    if not cross_compile(runner, "page"):  # the program embeds the pages
+        runner.history.stop_saving("the pages could not be built")
     if first_tier(runner, "main"):
         second_tier(runner, everything)
         for step in LAST_STEPS.values() if everything else []:
@@ -229,8 +230,7 @@ def run_chosen(runner: Runner, chosen: argparse.Namespace) -> None:
 def check(runner: Runner, chosen: argparse.Namespace) -> int:
     """Runs what was chosen, and prints the results. Returns the exit status."""
     if chosen.all:
-        runner.history.continue_with(source_fingerprint(TOP, os.environ.get("SL_SEED", "1")),
-                                     chosen.again)
+        runner.history.continue_with(TOP, os.environ.get("SL_SEED", "1"), chosen.again)
     try:
         run_chosen(runner, chosen)
     except UnknownName as error:
@@ -238,8 +238,10 @@ def check(runner: Runner, chosen: argparse.Namespace) -> int:
         return 2
     except Exception:
         runner.tally.add("check", "runs to its end", "check", "fail", traceback.format_exc())
-    finally:
+    except (KeyboardInterrupt, SystemExit):
         runner.write_lists()
+        raise
+    runner.write_lists()
     runner.tally.report()
     if chosen.ci:
         print(report_shares(runner.logs / "times.tsv"))

@@ -38,6 +38,15 @@ def source_files(top: pathlib.Path) -> list[pathlib.Path]:
     return sorted(filter(is_source, found))
 
 
+def stamp(path: pathlib.Path) -> tuple[int, int, int] | None:
+    """Changes with any edit of the file, even one that is undone."""
+    try:
+        found = path.lstat()
+    except FileNotFoundError:
+        return None
+    return found.st_mtime_ns, found.st_size, found.st_mode
+
+
 class History:
     """Each result is saved at once, so that a run may be killed at any moment."""
 
@@ -45,27 +54,39 @@ class History:
         self.folder = folder
         self.passes_file: pathlib.Path | None = None
         self.passed: dict[str, list[str]] = {}  # the names of each job's cases
+        self.stamps: dict[pathlib.Path, tuple[int, int, int] | None] = {}
         (folder / "failed").mkdir(parents=True, exist_ok=True)
 
-    def continue_with(self, fingerprint: str, start_again: bool) -> None:
-        """Loads the passes on this source, and saves new ones from now on."""
-        self.passes_file = self.folder / f"passed-{fingerprint}.jsonl"
+    def continue_with(self, top: pathlib.Path, seed: str, start_again: bool) -> None:
+        """Loads the passes on this source, and saves results from now on."""
+        self.stamps = {path: stamp(path) for path in source_files(top)}
+        self.passes_file = self.folder / f"passed-{source_fingerprint(top, seed)}.jsonl"
         if start_again or not self.passes_file.exists():
-            self.passes_file.write_bytes(b"")
+            return
+        latest: dict[str, list[str]] = {}
         for line in self.passes_file.read_bytes().splitlines():
             with contextlib.suppress(ValueError):  # a line that a kill cut short
-                self.passed |= json.loads(line)
+                latest |= json.loads(line)
+        self.passed = {key: cases for key, cases in latest.items()
+                       if cases and not self.failed_last_time(key)}
 
-    def note_pass(self, key: str, cases: list[str]) -> None:
+    def stop_saving(self, why: str) -> None:
+        """Later results would not be those of the source that the fingerprint names."""
         if self.passes_file:
-            with self.passes_file.open("a", encoding="utf-8") as file:
-                file.write("\n" + json.dumps({key: cases}))
+            print(f"{why}: a continued run will repeat the jobs from here on", flush=True)
+        self.passes_file = None
 
-    def note_result(self, key: str, failed: bool) -> None:
+    def note(self, key: str, failed: bool, passed_cases: list[str]) -> None:
+        """A job without `passed_cases` is repeated, even if it has passed before."""
         if failed:
             (self.folder / "failed" / key).touch()
         else:
             (self.folder / "failed" / key).unlink(missing_ok=True)
+        if self.passes_file and any(stamp(path) != was for path, was in self.stamps.items()):
+            self.stop_saving("the source has changed during this run")
+        if self.passes_file:
+            with self.passes_file.open("a", encoding="utf-8") as file:
+                file.write("\n" + json.dumps({key: passed_cases}))
 
     def failed_last_time(self, key: str) -> bool:
         return (self.folder / "failed" / key).exists()

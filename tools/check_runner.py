@@ -207,12 +207,11 @@ class Runner:
             self.tally.add("check", job.name, "check", outcomes[0], text)
             for note in NOTE.findall(err):
                 progress.say(note)
-        self.history.note_result(job.key, failed="fail" in outcomes)
         # A build must run again, because its folder may be gone. So must a job that skipped a case,
         # because the machine may now have what the case needs.
-        if job.suite != BUILDS and set(outcomes) == {"pass"}:
-            self.history.note_pass(
-                job.key, [case for case, _, _ in cases_of(out)[1]] if job.build else [job.name])
+        is_done = job.suite != BUILDS and set(outcomes) == {"pass"}
+        cases = [case for case, _, _ in cases_of(out)[1]] if job.build else [job.name]
+        self.history.note(job.key, "fail" in outcomes, cases if is_done else [])
         if "fail" in outcomes:
             # The name has the time, so that a second attempt does not replace the evidence.
             kept = self.failures / (time.strftime("%Y%m%d-%H%M%S-") + process.out.name)

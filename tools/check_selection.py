@@ -115,6 +115,7 @@ def named(tests: list[Test], names: list[str], slow: dict[str, str]) -> list[Tes
         found = [test for test in tests if belongs(test, name, by_module)]
         if not found:
             modules = {test.name.split()[0] for test in tests if " " in test.name} | set(by_module)
+            modules |= {"fuzzing", "guest", "proofs"}  # check.py runs these itself
             close = difflib.get_close_matches(name, [*modules, *(test.name for test in tests)], 1)
             hint = f"did you mean '{close[0]}'?" if close else "try: " + " ".join(sorted(modules))
             raise UnknownName(f"there is no module or test '{typed}'\n  {hint}")

@@ -95,11 +95,13 @@ def noted(name, ending="echo ok 1; echo ok 2 - b", suite="main", build="gcc"):
     return shell(name, f"echo {name} >>started; echo 1..2; {ending}", build=build, suite=suite)
 
 
-def run_again(jobs, source=None, start_again=False):
+def run_again(jobs, seed=None, start_again=False):
     """Returns the names of the jobs in the order of their start, and the sum of the cases."""
     runner, started = next_runner(), pathlib.Path("started")
-    if source:
-        runner.history.continue_with(source, start_again)
+    if seed:
+        if not pathlib.Path("top").exists():
+            subprocess.run(["sh", "-c", "mkdir top; touch top/.gitignore; echo 1 >top/a"])
+        runner.history.continue_with(pathlib.Path("top"), seed, start_again)
     started.write_text("")
     runner.run("all", jobs)
     return "".join(started.read_text().split()), runner.tally.counts()
@@ -119,14 +121,14 @@ def run_that_was_killed__continues_and_counts_every_case():
             noted("c", suite="linters", build="")]
     with runner_in_a_folder():
         if (child := os.fork()) == 0:
-            run_again(jobs, "commit")
+            run_again(jobs, "1")
             os._exit(0)
         assert os.WIFSIGNALED(os.waitpid(child, 0)[1])
         pathlib.Path("killed").touch()
-        with open("memory/passed-commit.jsonl", "a") as file:
+        with next(pathlib.Path("memory").glob("passed-*")).open("a") as file:
             file.write('\n{"b-gcc": ["case 1", ')
-        assert run_again(jobs, "commit") == ("bc", (5, 0, 0))
-        assert run_again(jobs, "commit") == ("", (5, 0, 0))
+        assert run_again(jobs, "1") == ("bc", (5, 0, 0))
+        assert run_again(jobs, "1") == ("", (5, 0, 0))
 
 
 def continued_run__repeats_builds_failures_and_skipped_cases():
@@ -134,15 +136,35 @@ def continued_run__repeats_builds_failures_and_skipped_cases():
             noted("c", "echo ok 1; echo ok 2; exit 1"), noted("d", suite="builds", build=""),
             noted("e"), noted("e", "exit 1", build="asan")]
     with runner_in_a_folder():
-        _, counts = run_again(jobs, "commit")
-        assert run_again(jobs, "commit") == ("acebd", counts)
+        _, counts = run_again(jobs, "1")
+        assert run_again(jobs, "1") == ("acebd", counts)
 
 
-def earlier_pass__counts_only_on_the_same_source():
+def earlier_pass__counts_only_with_the_same_fingerprint():
     jobs = [noted("a")]
     with runner_in_a_folder():
         assert [run_again(jobs, *how)[0] for how in
                 (["one"], ["two"], [], ["one"], ["one", True])] == ["a", "a", "a", "", "a"]
+
+
+def pass_after_an_edit_during_the_run__is_not_saved():
+    edit = "[ -e edited ] || { touch edited; echo 22 >top/a; }; echo ok 1; echo ok 2"
+    jobs = [noted("a"), noted("b", edit), noted("c")]
+    with runner_in_a_folder():
+        assert run_again(jobs, "1")[0] == "abc"
+        pathlib.Path("top/a").write_text("1\n")
+        assert run_again(jobs, "1")[0] == "bc"
+
+
+def later_failure__cancels_a_pass_but_repeating_one_job_keeps_the_others():
+    jobs = [noted("a"), noted("b", "[ ! -e broken ] && echo ok 1 && echo ok 2")]
+    with runner_in_a_folder():
+        run_again(jobs, "1")
+        assert run_again(jobs[:1], "1", start_again=True)[0] == "a"
+        assert run_again(jobs, "1")[0] == ""
+        pathlib.Path("broken").touch()
+        run_again(jobs)
+        assert run_again(jobs, "1")[0] == "b"
 
 
 def fingerprint__changes_with_the_source_but_not_with_a_build():
