@@ -11,6 +11,7 @@ sources = files(
   'prepare_disk.c',
   'repair.c',
   'repair_lost.c',
+  'report_folder.c',
   'restore.c',
   'restore_advice.c',
   'restore_all.c',

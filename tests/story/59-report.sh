@@ -148,4 +148,14 @@ that "a_card_that_is_pulled__is_not_safe_until_it_is_back" befalls "rm -f $work/
 that "a_killed_offload__leaves_no_picture_and_goes_on" befalls "kill -KILL \$PPID; exit" D002
 that "... and all of it comes back" comes_back pulled back-D002 D002
 
+reports_to() { # CODE FOLDER OPTION...
+    wanted=$1 folder=$2 && shift 2
+    leaves "$wanted" on_set offload noise --to camera --roll D001 --report "$folder" "$@"
+}
+creates_nothing() { reports_to "$@" && [ ! -e "$2" ]; }
+that "new_folder__is_not_created_in_a_dry_run" creates_nothing 0 new --dry-run
+that "new_folder__is_not_created_on_the_card" creates_nothing 2 noise/new
+that "new_folder__is_not_created_on_a_disk_that_is_away" creates_nothing 2 stick/new
+that "new_folder__is_created" reports_to 0 new/ --report-from 'reader two'
+that "report__says_where_the_card_was" grep -q 'reader two' new/D001.json
 the_end

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/report_folder.h"
 #include "base/message.h"
 #include "cli/clear_prompt.h"
 #include "cli/cmd.h"
@@ -155,6 +156,7 @@ static sl_rc offload_cards(struct sl_cli *c, const struct sl_offload *job,
                            const struct offload_args *args, struct sl_err *err)
 {
     struct sl_offload full_job = *job;
+    char report_parent[SL_PATH_MAX + 1];
 
     /* On Windows a read may come from the cache, and so cannot verify a copy. An offload at a
      * terminal therefore guides the user through unplugging the card and the disks, and starts with
@@ -170,6 +172,8 @@ static sl_rc offload_cards(struct sl_cli *c, const struct sl_offload *job,
     if (sl_cli_can_ask(&c->out))
         full_job.unplug_offer = sl_cli_unplug_ask_step;
     SL_TRY(confirm_storing_trash(c, &full_job, args, err));
+    SL_TRY(sl_report_folder_create(c->sl, &full_job, args->cards, args->card_count, report_parent,
+                                   err));
     const struct sl_cli_offload_queue queue = {
         .cards = args->cards,
         .rolls = args->rolls,
