@@ -360,8 +360,10 @@ static sl_rc parse_options(struct sl_cli *c, const struct sl_cli_option *options
         if (rc != SL_E_MISSING)
             return rc;
         const struct sl_cli_option *option = options;
-        while (option->letter != key && OPT_COMMAND_FIRST + (option - options) != key)
+        while (option->name != NULL && option->letter != key &&
+               OPT_COMMAND_FIRST + (option - options) != key)
             option++;
+        assert(option->name != NULL); /* getopt_long() returns only the keys of its tables. */
         SL_TRY(apply_command_option(c, option, err));
         if (before_command)
             return SL_OK;
