@@ -4,6 +4,7 @@
 
 usage: xml_sandbox.py SAFELIGHT
 """
+import contextlib
 import hashlib
 import itertools
 import json
@@ -169,8 +170,10 @@ def confined_child(parent: subprocess.Popen) -> int:
     children = pathlib.Path(f"/proc/{parent.pid}/task/{parent.pid}/children")
     while parent.poll() is None:
         for child in map(int, children.read_text("utf-8").split()):
-            if filters(child) > filters(parent.pid):
-                return child
+            # A short-lived child can end between the listing and the reading of its status.
+            with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+                if filters(child) > filters(parent.pid):
+                    return child
         time.sleep(0.01)
     raise AssertionError("no confined child")
 
