@@ -55,13 +55,13 @@ closes_without_a() {
         as maker keeper lost a && as maker keeper lost b && close_set
 }
 joins_old_set() {
-    says "joins set 1" as maker keeper add "$(disk g)" && heard "keep disk 'a'" &&
+    says "joins set 1" as maker keeper add "$(disk g),set=1" && heard "keep disk 'a'" &&
         ! grep "'a' is elsewhere" .heard
 }
 if [ "$(id -u)" != 0 ]; then
     that "a_failing_disk__is_not_asked_for" failing a ade fails 6 "together: 'b', 'd'" close_set
     that "failing_disks__can_be_given_up" failing ab abcde closes_without_a
-    that "a_new_keeper__joins_the_failing_disks_set" failing a ag joins_old_set
+    that "a_new_keeper__can_join_the_failing_disks_set" failing a ag joins_old_set
 fi
 only ade
 that "one_old_disk__does_not_close" fails 6 "Plug in together: 'b', 'd'" close_set
@@ -82,4 +82,7 @@ only ac
 that "the_old_set_alone__cannot_export" fails 6 "only 0 of 3" export_by reader
 only ef
 that "the_new_set_alone__exports" lacks reader late
+only ag
+that "a_new_disk__joins_the_current_set_whatever_is_connected" \
+    says "joins set 2" as maker keeper add "$(disk g)" --dry-run # AWAY-5
 the_end

@@ -19,7 +19,6 @@
 #include "home/lost_keepers.h"
 #include "journal/answered.h"
 #include "journal/disk_sets.h"
-#include "journal/unread.h"
 #include "keeper/keeper.h"
 #include "keeper/room.h"
 #include "keepers/fill.h"
@@ -47,15 +46,12 @@ static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j)
                 unreachable_count, total);
 }
 
-/* A disk can only be filled from its own set, so by default it joins the set that is connected. */
+/* AWAY-5. The connected disks are no guide: after a raid, they may all be of a full set. */
 static sl_rc choose_set(const struct sl_keeper_add *job, const struct sl_journal *j,
                         struct sl_keeper_info *k, struct sl_err *err)
 {
     const struct sl_vault *v = j->vault;
     const bool labelled = sl_sets_skip_label(k->labels) != k->labels;
-    const uint32_t connected = (sl_disk_sets_answering_keepers(j) | sl_unread_keepers(j)) &
-                               sl_sets_disks(v->keepers, j->keeper_count, UINT32_MAX) &
-                               ~v->cancelled;
     unsigned set = sl_disk_sets_read(j).current;
     size_t old = 0;
 
@@ -75,8 +71,6 @@ static sl_rc choose_set(const struct sl_keeper_add *job, const struct sl_journal
         return SL_OK;
     if (job->replaces != NULL && sl_sets_number_of(&v->keepers[old]) != SL_SET_EVERY)
         set = sl_sets_number_of(&v->keepers[old]);
-    else if (connected != 0 && (connected & sl_sets_members(v->keepers, j->keeper_count, set)) == 0)
-        set = sl_sets_number_of(&v->keepers[__builtin_ctz(connected)]);
     return sl_sets_assign(k, set, err);
 }
 
