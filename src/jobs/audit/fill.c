@@ -334,7 +334,14 @@ static sl_rc record_roll_if_whole(const struct audit *audit, const struct sl_rol
     SL_TRY(sl_journal_io_status(args->journal, err));
     if (whole && audit->filled->lost + audit->filled->disputed_slips == 0)
         sl_ledger_seen_save_whole(args->home, args->vault, roll->last_part_hash, added.read);
-    if (whole)
+    /* A quick fill has skipped what an earlier one read from a cache. */
+    const bool is_cached =
+        audit->filled->weak > 0 ||
+        (args->quick &&
+         (sl_roll_coverage_get_cached(args->home, args->vault, roll) & added.read) != 0);
+    if (whole && is_cached)
+        sl_roll_coverage_add_cached(args->home, args->vault, roll, added.read);
+    else if (whole)
         sl_roll_coverage_add(args->home, args->vault, roll, added);
     return SL_OK;
 }

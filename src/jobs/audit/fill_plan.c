@@ -78,7 +78,8 @@ bool sl_fill_plan_trusts_records(const struct audit *audit)
 
 static uint32_t find_keepers_that_verified(const struct audit *audit, const struct sl_roll *roll)
 {
-    return sl_roll_coverage_get(audit->args->home, audit->args->vault, roll).read;
+    return sl_roll_coverage_get(audit->args->home, audit->args->vault, roll).read |
+           sl_roll_coverage_get_cached(audit->args->home, audit->args->vault, roll);
 }
 
 static uint32_t find_keepers_with_gaps(const struct audit *audit, const struct sl_roll *roll)

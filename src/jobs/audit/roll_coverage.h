@@ -18,3 +18,10 @@ struct sl_roll_coverage sl_roll_coverage_get(struct sl_home *home, const struct 
 /* Adds to the record. After an error the roll merely stays unverified. */
 void sl_roll_coverage_add(struct sl_home *home, const struct sl_vault *v,
                           const struct sl_roll *roll, struct sl_roll_coverage added);
+
+/* A fill may have read its own writes from a cache. That verifies nothing, and only spares the next
+ * quick fill from repeating it. */
+uint32_t sl_roll_coverage_get_cached(struct sl_home *home, const struct sl_vault *v,
+                                     const struct sl_roll *roll);
+void sl_roll_coverage_add_cached(struct sl_home *home, const struct sl_vault *v,
+                                 const struct sl_roll *roll, uint32_t keepers);
