@@ -44,7 +44,7 @@ that "a_kit__packs_its_spool_without_any_disk" from_the_spool
 left_in_the_spool() ( # PLIST-12
     laptop=one
     only 1 2 3 && new_kit next && with_json 3 with next send --parcels disk --courier &&
-        heard_kind earlier-kit && with_json 0 with next status &&
+        heard_kind earlier-kit && heard_kind no-packing-list && with_json 0 with next status &&
         is "$(warnings)" 1 && grep '^{"say":"info"' .heard # this note has no kind
 )
 that "a_new_kit__knows_that_the_old_spool_may_hold_rolls" left_in_the_spool
@@ -88,7 +88,7 @@ night() { # NUMBER WARNINGS-OF-KIT-TWO ABSENT-KEEPER KEEPER KEEPER
     only "$4" "$5" && shoot one "B$1" a.mov --without "k$3" &&
         shoot two "C$1" a.mov --without "k$3" || return 1
     with_json 0 with one send --parcels out && cat .heard && is "$(warnings)" 0 &&
-        yields 0 "j.unknown_packs > 0 and len(messages) == said('earlier-kit') == $2" \
+        yields 0 "j.unknown_packs > 0 and len(messages) / 2 == said('earlier-kit') == $2" \
             with two send --parcels out
 }
 only 1 2 3

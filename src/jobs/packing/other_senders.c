@@ -92,6 +92,8 @@ sl_rc sl_other_senders_report(struct sl_packing *run, struct sl_err *err)
         (void)sl_fail_as(&cause, SL_E_MISSING, SL_TAG("earlier-kit"), "%s", describe_earlier_kit());
     else
         return SL_OK;
+    sl_log_as(run->sl, SL_SAY_DETAIL, SL_TAG("no-packing-list"), "%s",
+              _("the footage of other keys has no packing list here"));
     if (is_required && (run->job->courier || *packs > 0))
         sl_packing_report_omission(run, &cause);
     else

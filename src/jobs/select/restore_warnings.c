@@ -36,9 +36,10 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                     k->alias, sl_shell_quoted(k->alias).text);
         const struct sl_err *cause = SL_MESSAGE_AS_ERROR(k->first_trouble);
         /* With a received copy, sl_received_report_copy_in_use() has named the keeper. */
-        if (k->away && replaced == 0 && (unplugged >> i & 1) == 0)
-            sl_warn(sl, SL_TAG("keeper-unreachable", .keeper = k->alias, .cause = cause),
-                    _("keeper '%s' is unreachable: %s"), k->alias, k->first_trouble);
+        if (k->away && replaced == 0)
+            sl_log_as(sl, (unplugged >> i & 1) != 0 ? SL_SAY_DETAIL : SL_SAY_WARNING,
+                      SL_TAG("keeper-unreachable", .keeper = k->alias, .cause = cause),
+                      _("keeper '%s' is unreachable: %s"), k->alias, k->first_trouble);
         if (k->lied_shards + k->lied_slips > 0)
             sl_warn(sl, SL_TAG("keeper-damaged", .keeper = k->alias, .cause = cause),
                     _("keeper '%s' lied: it returned altered data for %s\n"
