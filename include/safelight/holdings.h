@@ -6,6 +6,7 @@
 #ifndef SAFELIGHT_HOLDINGS_H
 #define SAFELIGHT_HOLDINGS_H
 
+#include <safelight/copies.h>
 #include <safelight/rotation.h>
 
 struct sl_status_disks {
@@ -21,6 +22,9 @@ struct sl_status_disks {
     /* Keepers that lack this person's recovery record, or a grant by or to them, as last seen. */
     uint32_t lack_recovery_record, lack_grant;
     bool needs_kit; /* since a loss, no valid kit writes to enough keepers of the set in use */
+    struct sl_copies copies;
+    /* For each of the status's raids: like its `left`, but only of the keepers that answer. */
+    unsigned left_answering[SL_RAIDS_MAX];
 };
 
 enum sl_raid_outcome { SL_RAID_DESTROYS, SL_RAID_UNKNOWN, SL_RAID_SURVIVED };
@@ -30,6 +34,10 @@ struct sl_roll_holders {
     /* Each keeper of the set that is not marked lost is in one of these, as last seen. */
     uint32_t verified, copied, lacking, unknown;
     enum sl_raid_outcome raid; /* of a raid that takes the connected disks */
+    /* Like `safe_by_lists`, `kept` and `said_disks` of struct sl_status_roll, with the disks that
+     * are away. */
+    bool safe_as_last_seen, kept;
+    unsigned said_disks;
 };
 
 /* Call these during the `show` callback of sl_status_show(). */

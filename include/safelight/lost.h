@@ -22,6 +22,7 @@ struct sl_keeper_doubt {
     char unread[32][65];   /* the keepers that may hold such a record */
     bool must_ask;         /* connecting those that are not lost would not be enough */
     bool confirmed;        /* this call has recorded the confirmation */
+    bool until_seen;       /* the key is write-only, so its mark ends when the disk is found */
 };
 /* Works like sl_keeper_lost_one(), and then reads the keepers that answer. */
 sl_rc sl_keeper_loss_record(struct sl *sl, const struct sl_keeper_loss *job,

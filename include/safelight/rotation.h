@@ -28,6 +28,11 @@ struct sl_rotation_disk {
     enum sl_disk_place place;
     unsigned verified, copied, lacks, unknown; /* copied: stored, but not yet verified */
     int64_t seen_at, verified_at;              /* 0: unknown; a kit records no dates */
+    /* The same counts without rolls of proxy clips. */
+    struct sl_rotation_cards {
+        unsigned verified, copied, lacks, unknown;
+        unsigned behind; /* cards that it lacks, or whose proxy clips it lacks */
+    } cards;
 };
 
 struct sl_rotation_rolls {
@@ -59,6 +64,16 @@ struct sl_rotation {
 
     int64_t cards_left; /* room in the set in use; -1: unknown */
     unsigned next_set;  /* a set that is prepared for afterwards; 0: none */
+
+    /* Like `rolls`, `at_risk` and `uncertain`, but without rolls of proxy clips, and counting the
+     * copy abroad. */
+    unsigned cards;
+    struct sl_rotation_rolls cards_at_risk, cards_uncertain;
+    uint32_t blank; /* lost only because a blank disk is in their place */
+    /* The advice for somebody who knows that a newer kit has taken over from the set in use. */
+    struct sl_rotation_storing {
+        uint32_t take, store, update_there;
+    } if_full;
 };
 
 #endif

@@ -467,7 +467,8 @@ void sl_offload_complete_proxy_rolls(const struct sl_offload *job,
             sl_proxy_roll_shrink(proxy_rolls[i], results[i].verdict.number);
         else if (sl_offload_was_card_copied(&results[i]))
             sl_proxy_roll_generate_missing(proxy_rolls[i]);
-        sl_proxy_roll_finish(proxy_rolls[i], results[i].outcome.rc == SL_OK);
+        sl_proxy_roll_finish(proxy_rolls[i], results[i].verdict.number,
+                             results[i].outcome.rc == SL_OK);
     }
 }
 

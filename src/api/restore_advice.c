@@ -14,13 +14,13 @@
 #include "journal/answered.h"
 #include "journal/disk_sets.h"
 #include "journal/unsent_entries.h"
-#include "keepers/list.h"
 #include "restore/holders.h"
 #include "select/plug_in.h"
 #include "select/proxies.h"
 #include "transfer/ledger_seen.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/spool.h"
+#include "update/whereabouts.h"
 
 static unsigned count_keepers(uint32_t mask)
 {
@@ -213,7 +213,7 @@ uint32_t sl_restore_advice_disks_not_to_name(const struct sl_restore *job,
     uint32_t disks = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].unreachable && sl_keepers_is_unplugged(j->os, j->vault, i, NULL) &&
+        if (j->keepers[i].unreachable && sl_whereabouts_is_unplugged(j->os, j->vault, i, NULL) &&
             (!wants_newer_rolls || sl_sets_number_of(&j->vault->keepers[i]) < current))
             disks |= 1u << i;
     return disks;

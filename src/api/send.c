@@ -242,8 +242,7 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
     }
     /* A dry run must not load the journal, which would send entries. */
     if (job->rotation != NULL && job->dry_run)
-        SL_TRY(sl_update_report_rotation(sl_context_os(sl), prod.home, prod.vault, 0,
-                                         &prod.reporter, job->rotation, err));
+        SL_TRY(sl_status_report_own_rotation(sl, &prod, job->rotation, err));
     else if (job->rotation != NULL && (sent == SL_OK || sent == SL_E_RETRY))
         SL_TRY(sl_status_report_rotation(sl, &prod, job->rotation, err));
     if (updated == SL_OK)

@@ -355,9 +355,9 @@ static void left__is_who_has_everything_now(void)
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        const struct sl_rotation_roll rolls[] = { { .verified = rows[i].full[0] },
-                                                  { .copied = rows[i].full[1] } };
-        struct sl_status_disks disks = { 0 };
+        struct sl_copies_row rolls[] = { { .verified = rows[i].full[0] },
+                                         { .copied = rows[i].full[1] } };
+        struct sl_status_disks disks = { .copies = { .rows = rolls, .row_count = 2 } };
         static struct sl_status s;
         s = (struct sl_status){ .need = 2, .keeper_count = 4, .raid_count = 1, .roll_count = 2 };
         s.raids[0].keepers = 3;
@@ -366,18 +366,19 @@ static void left__is_who_has_everything_now(void)
             s.keepers[k].lied_slips = rows[i].lies >> k & 1;
         }
         s.here = sl_keepers_find_usable(&s);
-        sl_keepers_count_raid_survivors(&s, &disks, rolls, 2);
+        sl_keepers_count_raid_survivors(&s, &disks);
         if (s.left != rows[i].left || s.raids[0].left != rows[i].after_raid)
             printf("# %s: %u, %u\n", rows[i].why, s.left, s.raids[0].left);
         CHECK_EQ(s.left, rows[i].left);
         CHECK_EQ(s.raids[0].left, rows[i].after_raid);
         CHECK_EQ(s.raids[0].suffice, rows[i].suffice);
         disks.unplugged = rows[i].away;
-        sl_keepers_count_raid_survivors(&s, &disks, rolls, 2);
+        sl_keepers_count_raid_survivors(&s, &disks);
         CHECK_EQ(s.left, rows[i].left);
         CHECK_EQ(s.raids[0].left, rows[i].away != 0 ? 2 : rows[i].after_raid);
-        sl_keepers_count_raid_survivors(&s, &disks, NULL,
-                                        0); /* Without rolls, all that answer count. */
+        CHECK_EQ(disks.left_answering[0], rows[i].after_raid);
+        disks.copies.row_count = 0; /* Without rolls, all that answer count. */
+        sl_keepers_count_raid_survivors(&s, &disks);
         CHECK_EQ(s.left, 4 - __builtin_popcount(rows[i].away | rows[i].lies));
     }
 }

@@ -12,8 +12,8 @@
 #define DAYS 30u
 
 static struct sl_keeper_info keepers[SL_KEEPERS_MAX];
-static struct sl_rotation_roll rolls[DAYS];
-static struct sl_rotation_facts facts;
+static struct sl_copies_row rolls[DAYS];
+static struct sl_copy_table table;
 
 static unsigned count(uint32_t disks)
 {
@@ -22,11 +22,11 @@ static unsigned count(uint32_t disks)
 
 static void set_up(unsigned need, unsigned disks_in_set, unsigned sets)
 {
-    facts = (struct sl_rotation_facts){ .keepers = keepers, .need = need, .rolls = rolls };
+    table = (struct sl_copy_table){ .keepers = keepers, .need = need, .copies.rows = rolls };
     for (unsigned i = 0; i < disks_in_set * sets; i++) {
-        keepers[facts.keeper_count++] = (struct sl_keeper_info){ .url = "/disk" };
+        keepers[table.keeper_count++] = (struct sl_keeper_info){ .url = "/disk" };
         (void)snprintf(keepers[i].labels, sizeof keepers[i].labels, "set=%u", i / disks_in_set + 1);
-        facts.free_bytes[i] = UINT64_MAX;
+        table.free_bytes[i] = UINT64_MAX;
     }
 }
 
@@ -34,24 +34,27 @@ static struct sl_rotation look(uint32_t connected)
 {
     struct sl_rotation r;
 
-    facts.connected = connected;
-    sl_rotation_evaluate(&facts, &r);
+    struct sl_whereabouts *at = &table.copies.keepers;
+    at->here = at->answering = connected & ~at->gone;
+    at->away = ((1u << table.keeper_count) - 1) & ~(connected | at->gone);
+    CHECK_EQ(sl_copy_table_evaluate(&table, NULL), SL_OK);
+    sl_rotation_evaluate(&table, &r);
     return r;
 }
 
 static void back_up(uint32_t disks)
 {
-    const uint32_t absent = sl_sets_members(keepers, facts.keeper_count, 1) & ~disks;
+    const uint32_t absent = sl_sets_members(keepers, table.keeper_count, 1) & ~disks;
 
-    rolls[facts.roll_count++] = (struct sl_rotation_roll){
+    rolls[table.copies.row_count++] = (struct sl_copies_row){
         .verified = disks, .lacking = absent, .updatable = absent, .set = 1, .bytes_each = 100
     };
 }
 
 static void update(uint32_t targets, uint32_t present)
 {
-    for (size_t i = 0; i < facts.roll_count; i++)
-        if (count(rolls[i].verified & present) >= facts.need) {
+    for (size_t i = 0; i < table.copies.row_count; i++)
+        if (count(rolls[i].verified & present) >= table.need) {
             rolls[i].verified |= targets & present;
             rolls[i].lacking &= ~rolls[i].verified;
         }
@@ -61,8 +64,8 @@ static unsigned count_lost_in_raid(uint32_t on_set)
 {
     unsigned lost = 0;
 
-    for (size_t i = 0; i < facts.roll_count; i++)
-        lost += count(rolls[i].verified & ~on_set) < facts.need ? 1 : 0;
+    for (size_t i = 0; i < table.copies.row_count; i++)
+        lost += count(rolls[i].verified & ~on_set) < table.need ? 1 : 0;
     return lost;
 }
 
@@ -131,7 +134,7 @@ static void advice__does_not_wait_for_an_update_that_cannot_fit(void)
     back_up(6);
     back_up(3);
     CHECK_EQ(look(3).take, 0);
-    facts.free_bytes[0] = facts.free_bytes[1] = 50;
+    table.free_bytes[0] = table.free_bytes[1] = 50;
     const struct sl_rotation r = look(3);
     CHECK_EQ(count_lost_in_raid((3 & ~r.take) | r.bring), 0);
 }
@@ -146,9 +149,84 @@ static void survival__needs_a_verified_copy_on_a_disk_that_is_not_lost(void)
     CHECK_EQ(look(3).disks[2].unknown, 1);
     rolls[0].copied = 4;
     CHECK_EQ(look(3).uncertain.count, 1);
-    facts.lost = 4;
+    table.copies.keepers.gone = 4;
     CHECK_EQ(look(3).at_risk.count, 1);
     CHECK_EQ(look(3).bring, 0);
+}
+
+static void add_row(const char *number, const char *card, uint32_t verified, uint32_t copied)
+{
+    struct sl_copies_row *row = &rolls[table.copies.row_count++];
+
+    *row = (struct sl_copies_row){ .set = 1,
+                                   .is_proxy = card != NULL,
+                                   .verified = verified,
+                                   .copied = copied,
+                                   .lacking = 7 & ~(verified | copied) };
+    (void)snprintf(row->number, sizeof row->number, "%s", number);
+    (void)snprintf(row->card, sizeof row->card, "%s", card != NULL ? card : "");
+}
+
+/* AWAY-8 */
+static void proxy_clips__are_no_card_but_keep_a_disk_behind(void)
+{
+    set_up(1, 3, 1);
+    add_row("p1", "a", 0, 3);
+    add_row("a", NULL, 7, 0);
+    add_row("p2", "a", 0, 3);
+    add_row("p3", "nobody", 0, 7);
+    const struct sl_rotation r = look(3);
+    CHECK(r.rolls == 4 && r.at_risk.count == 2 && r.uncertain.count == 1);
+    CHECK(r.cards == 1 && r.cards_at_risk.count + r.cards_uncertain.count == 0);
+    CHECK(r.disks[2].cards.verified == 1 && r.disks[2].cards.behind == 1);
+    CHECK(r.disks[0].cards.copied == 0 && r.disks[0].cards.behind == 0);
+    CHECK(rolls[1].next_proxy == 0 && rolls[0].next_proxy == 2);
+    CHECK(rolls[2].next_proxy == SL_COPIES_NO_ROW && rolls[3].card[0] == '\0');
+    CHECK_EQ(table.copies.after_raid, SL_REMAINS_AWAY);
+}
+
+/* Disks 1 and 2 are here, and disk 4 is away. */
+static void losses__follow_from_the_cells(void)
+{
+    enum { NO = SL_REMAINS_NOWHERE, MAYBE, ABROAD, AWAY, HERE };
+    static const struct {
+        uint32_t verified, copied, gone, one_disk;
+        enum sl_abroad abroad;
+        int now, after_raid, after_dead_disk;
+    } rows[] = {
+        { 7, 0, 0, 0, SL_ABROAD_MISSING, HERE, AWAY, HERE },
+        { 3, 0, 0, 0, SL_ABROAD_MISSING, HERE, NO, HERE },
+        { 3, 0, 0, 3, SL_ABROAD_MISSING, HERE, NO, NO },
+        { 5, 0, 0, 0, SL_ABROAD_MISSING, HERE, AWAY, AWAY },
+        { 1, 4, 0, 0, SL_ABROAD_MISSING, HERE, MAYBE, MAYBE },
+        { 5, 0, 4, 0, SL_ABROAD_UNKNOWN, HERE, NO, NO },
+        { 4, 0, 0, 0, SL_ABROAD_MISSING, AWAY, AWAY, NO },
+        { 3, 0, 0, 0, SL_ABROAD_COPIED, HERE, MAYBE, HERE },
+        { 4, 0, 4, 0, SL_ABROAD_VERIFIED, ABROAD, ABROAD, ABROAD },
+    };
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        set_up(1, 3, 1);
+        add_row("a", NULL, rows[i].verified, rows[i].copied);
+        rolls[0].abroad = rows[i].abroad;
+        table.copies.keepers.gone = rows[i].gone;
+        table.same_disk[0] = table.same_disk[1] = rows[i].one_disk;
+        CHECK_EQ(look(3).cards_at_risk.count, rows[i].after_raid == NO);
+        CHECK_EQ(rolls[0].now, rows[i].now);
+        CHECK_EQ(table.copies.after_raid, rows[i].after_raid);
+        CHECK_EQ(table.copies.after_dead_disk, rows[i].after_dead_disk);
+        CHECK_EQ(rolls[0].lacking & rows[i].gone, rows[i].gone);
+    }
+}
+
+static void older_kit__takes_a_complete_disk_to_the_one_that_is_behind(void)
+{
+    set_up(1, 3, 1);
+    back_up(3);
+    CHECK(look(3).if_full.take == 1 && look(3).if_full.store == 2);
+    CHECK(look(0).if_full.take == 1 && look(0).if_full.update_there == 4);
+    update(4, 7);
+    CHECK(look(3).if_full.take == 0 && look(3).if_full.store == 3);
 }
 
 static void room__counts_the_fullest_disk_after_its_update(void)
@@ -156,8 +234,8 @@ static void room__counts_the_fullest_disk_after_its_update(void)
     set_up(1, 3, 1);
     back_up(3);
     CHECK_EQ(look(5).cards_left, -1);
-    facts.free_bytes[0] = 520;
-    facts.free_bytes[2] = 550;
+    table.free_bytes[0] = 520;
+    table.free_bytes[2] = 550;
     CHECK_EQ(look(5).cards_left, 4);
 }
 
@@ -165,7 +243,7 @@ static void full_set__is_updated_and_stored_before_the_next_begins(void)
 {
     set_up(1, 3, 2);
     back_up(3);
-    facts.free_bytes[0] = facts.free_bytes[1] = 50;
+    table.free_bytes[0] = table.free_bytes[1] = 50;
     const struct sl_rotation r = look(3);
     CHECK_EQ(r.take | r.store, 3);
     CHECK_EQ(r.update_there, 4);
@@ -184,6 +262,9 @@ int main(void)
         CASE(advice__keeps_a_doubtful_disk_on_set),
         CASE(advice__does_not_wait_for_an_update_that_cannot_fit),
         CASE(survival__needs_a_verified_copy_on_a_disk_that_is_not_lost),
+        CASE(proxy_clips__are_no_card_but_keep_a_disk_behind),
+        CASE(losses__follow_from_the_cells),
+        CASE(older_kit__takes_a_complete_disk_to_the_one_that_is_behind),
         CASE(room__counts_the_fullest_disk_after_its_update),
         CASE(full_set__is_updated_and_stored_before_the_next_begins),
     };

@@ -46,7 +46,7 @@ that "the_story__has_a_production" set_up
 day A001 blue green --without=green
 day A002 green blue
 that "status__counts_the_disk_that_is_elsewhere" yields 0 "len(j.keepers) == 3 and
-    any((raid.taken, raid.left) == (2, 1) for raid in j.raids)" as runner status
+    any((raid.taken, raid.left) == (2, 1) for raid in j.copies.raids)" as runner status
 that "status__asks_for_no_fourth_disk" result_has "not j.rotation.few_cards_left and
     not any('keeper add' in command for command in [*j.next, j.health.command])"
 connect_only green

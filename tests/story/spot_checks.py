@@ -64,7 +64,7 @@ def holders(report, index=0):
 
 
 def raid_here(report):
-    return next(("".join(raid["keepers"]), raid["suffice"]) for raid in report["raids"]
+    return next(("".join(raid["keepers"]), raid["suffice"]) for raid in report["copies"]["raids"]
                 if raid["what"] == "machine")
 
 
@@ -114,7 +114,10 @@ def disk_that_a_kit_updates__is_unknown_then_lacking_then_copied():
     connect_only("ac")
     report = status()
     assert holders(report) == ("ab", "", "c", "", "yes") and raid_here(report) == ("ac", True)
-    assert report["rolls"][0]["safe_by_lists"] and report["rotation"]["fill"] == ["c"]
+    assert report["rotation"]["fill"] == ["c"] and ": safe\n" in run("status").stdout
+    # These older keys count only the keepers that answer.
+    assert not report["rolls"][0]["safe_by_lists"]
+    assert (report["raids"][0]["left"], report["raids"][0]["suffice"]) == (0, False)
     assert run("status").stderr == ""
     assert raid_here(status("--kit cam.kit", "crew")) == ("ac", True)
     run("send --kit cam.kit", "crew")
@@ -142,12 +145,13 @@ def safe_place__is_not_told_to_gather_or_buy_disks():
     offload("A1")
     connect_only("c")
     report = status()
-    assert report["health"]["copies_elsewhere"] and report["rolls"][0]["safe_by_lists"]
+    assert report["health"]["copies_elsewhere"] and report["copies"]["after_dead_disk"] == "away"
     assert report["next"] == []
     run("keeper lost a")
     run("keeper lost b")
     report = status()
-    assert not report["health"]["copies_elsewhere"] and not report["rolls"][0]["safe_by_lists"]
+    assert not report["health"]["copies_elsewhere"]
+    assert report["copies"]["after_dead_disk"] == "nowhere"
     assert report["health"]["next"] == "add-keeper"
 
 
@@ -156,7 +160,7 @@ def disk_that_fails__is_not_elsewhere():
     folder = pathlib.Path("c", status()["keepers"][2]["folder"])
     folder.rename("aside")
     folder.touch()
-    assert '"kind":"keeper-unreachable"' in run("--progress=json status").stderr
+    assert "'c'" in run("status").stderr and status()["copies"]["keepers"][2]["place"] == "here"
     assert holders(status()) == ("ab", "", "", "c", "no")
 
 
@@ -171,7 +175,7 @@ def full_set__is_stored_away_and_repaired_alone():
     assert report["health"]["level"] == "good" and report["health"]["unreachable"] == []
     assert [disk["name"] for disk in report["health"]["stored"]] == list("abc")
     assert [(roll["set"], roll["safe_by_lists"], roll["survives_raid"])
-            for roll in report["rolls"]] == [(1, True, "yes"), (2, True, "no")]
+            for roll in report["rolls"]] == [(1, False, "yes"), (2, True, "no")]
     assert report["next"] == [] and run("status").stderr == ""
     assert "not checked" in run("check").stderr
     run("check A1", code=7)

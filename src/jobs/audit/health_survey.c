@@ -16,7 +16,6 @@
 #include "transfer/fetch.h"
 #include "transfer/ledger_seen.h"
 #include "transfer/ledger_verified.h"
-#include "transfer/samples.h"
 
 /* The grades of one roll, or of the entries that belong to no roll. */
 struct grade_counter {
@@ -459,7 +458,7 @@ static void load_keeper_states_for_grading(struct sl_survey *s)
     s->keepers =
         (struct sl_health_keepers){ .count = (unsigned)j->keeper_count,
                                     .unreachable = s->unreachable,
-                                    .lost = j->vault->lost | sl_samples_counterfeit_disks(j->vault),
+                                    .lost = s->lost,
                                     .stored = s->stored,
                                     .spare = s->spare,
                                     .overflowed =

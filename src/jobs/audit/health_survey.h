@@ -24,8 +24,9 @@ struct sl_survey {
     struct sl_home *home;
     struct sl_journal *journal;
     uint32_t unreachable;   /* bit i: keeper i did not answer */
-    uint32_t unplugged;     /* those that are disks, and are not here */
+    uint32_t unplugged;     /* those that are disks, and are away */
     uint32_t stored, spare; /* those of them that are of other sets, with rolls and without */
+    uint32_t lost;          /* marked as lost or counterfeit */
     bool omits_later_sets;  /* only older sets are connected, which do not list the newest rolls */
     int64_t verified_at[SL_KEEPERS_MAX];
     struct sl_table rolls; /* struct sl_survey_roll, for each trusted roll */

@@ -128,33 +128,3 @@ void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, boo
         SL_SET_FIRST_LINE(ret[i].trouble, &results.cause[i]);
     }
 }
-
-bool sl_keepers_is_unplugged(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
-                             struct sl_err *cause)
-{
-    const struct sl_keeper_info *info = &v->keepers[keeper_index];
-    const struct sl_keeper_config config = { .os = os,
-                                             .url = info->url,
-                                             .labels = info->labels,
-                                             .folder = &info->id,
-                                             .keepers = v->keepers,
-                                             .keeper_count = v->keeper_count };
-    SL_AUTO_FREE(keeper) *k = NULL;
-
-    if (sl_keeper_is_server_url(info->url))
-        return false;
-    const sl_rc rc = sl_keeper_open(&config, &k, cause);
-    return rc == SL_E_RETRY || rc == SL_E_MISSING;
-}
-
-uint32_t sl_keepers_find_unplugged(const struct sl_os *os, const struct sl_vault *v,
-                                   const struct sl_keeper_line *lines)
-{
-    uint32_t unplugged = 0;
-
-    for (size_t i = 0; i < v->keeper_count; i++)
-        if (lines[i].away && !sl_vault_keeper_is_lost(v, i) &&
-            sl_keepers_is_unplugged(os, v, i, NULL))
-            unplugged |= 1u << i;
-    return unplugged;
-}

@@ -18,11 +18,3 @@ void sl_keepers_describe_location(struct sl_keeper *k, struct sl_keeper_line *li
 void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, bool with_counts,
                             struct sl_keeper_line ret[SL_KEEPERS_MAX],
                             struct sl_keeper_location locations[SL_KEEPERS_MAX]);
-/* Returns whether the keeper is a disk that is not here. A disk that is here but fails is not
- * unplugged. */
-bool sl_keepers_is_unplugged(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
-                             struct sl_err *cause);
-/* Returns the unplugged disks (bit i: keeper i) among those that did not answer and are not marked
- * lost. */
-uint32_t sl_keepers_find_unplugged(const struct sl_os *os, const struct sl_vault *v,
-                                   const struct sl_keeper_line *lines);

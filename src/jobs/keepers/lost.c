@@ -32,14 +32,36 @@ static void warn_if_still_reachable(struct sl *sl, const struct sl_vault *v, siz
     sl_connector_clear(&connector);
 }
 
+/* The mark of a connected disk would end at once, and nothing would end that of a server. */
+static sl_rc mark_for_kit(struct sl *sl, struct sl_production *prod, size_t keeper_index,
+                          struct sl_err *err)
+{
+    const struct sl_keeper_info *info = &prod->vault->keepers[keeper_index];
+    SL_AUTO_FREE(keeper) *k = NULL;
+
+    if (sl_keeper_is_server_url(info->url))
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("member-needed"),
+                          _("'%s' is a server, and a write-only key can mark only a disk as lost\n"
+                            "  ask the administrator for a new kit"),
+                          info->alias);
+    if (sl_vault_open_keeper(sl_context_os(sl), prod->vault, keeper_index, false, &k, NULL) ==
+        SL_OK)
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("disk-not-gone", .keeper = info->alias),
+                          _("disk '%s' is connected, so it is not marked as lost: check the name"),
+                          info->alias);
+    return sl_lost_keepers_mark_until_seen(prod->home, prod->vault, keeper_index, err);
+}
+
 /* Marks a keeper as lost in this home, unless it is the last keeper. */
 static sl_rc mark_lost(struct sl *sl, struct sl_production *prod, const char *alias,
                        struct sl_err *err)
 {
+    const bool is_kit = prod->vault->person == NULL;
     unsigned remaining = 0;
     size_t keeper_index = 0;
 
-    SL_TRY(sl_keepers_find_by_name(sl, prod, alias, &keeper_index, err));
+    SL_TRY(is_kit ? sl_production_find_keeper(prod->vault, alias, &keeper_index, err)
+                  : sl_keepers_find_by_name(sl, prod, alias, &keeper_index, err));
     for (size_t i = 0; i < prod->vault->keeper_count; i++)
         remaining += i != keeper_index && !sl_vault_keeper_is_lost(prod->vault, i);
     if (remaining == 0)
@@ -47,6 +69,8 @@ static sl_rc mark_lost(struct sl *sl, struct sl_production *prod, const char *al
                           _("'%s' is the only remaining keeper\n"
                             "  add another first: safelight keeper add NAME=PLACE"),
                           prod->vault->keepers[keeper_index].alias);
+    if (is_kit)
+        return mark_for_kit(sl, prod, keeper_index, err);
     SL_TRY(sl_lost_news_note_loss(prod, keeper_index, err));
     SL_TRY(sl_lost_keepers_mark(prod->home, prod->vault, keeper_index, true, err));
     if ((sl_samples_counterfeit_disks(prod->vault) >> keeper_index & 1) == 0)
@@ -59,7 +83,7 @@ sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char 
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
 
-    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
+    SL_TRY(sl_production_open(sl, at, &prod, err));
     return mark_lost(sl, &prod, alias, err);
 }
 
@@ -69,9 +93,15 @@ sl_rc sl_keeper_loss_record(struct sl *sl, const struct sl_keeper_loss *job,
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(production_state) state = { 0 };
 
-    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
+    /* Only a person can confirm that the team was asked. */
+    SL_TRY(job->asked ? sl_production_open_requiring_role(sl, &job->at, 0, &prod, err)
+                      : sl_production_open(sl, &job->at, &prod, err));
     if (job->name != NULL)
         SL_TRY(mark_lost(sl, &prod, job->name, err));
+    if (prod.vault->person == NULL) {
+        *ret = (struct sl_keeper_doubt){ .until_seen = true };
+        return SL_OK;
+    }
     prod.control_only = prod.expects_missing_entries = true;
     SL_TRY(sl_production_state_read(sl, &prod, SL_READ_QUICK, &state, err));
     const struct sl_lost_news news = sl_lost_news_find(&prod, state.known);

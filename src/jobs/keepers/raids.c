@@ -5,11 +5,11 @@
  */
 #include "keepers/raids.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "keeper/failure_domains.h"
-#include "rotation/rotation.h"
 
 struct raid_list {
     struct sl_status_raid *items;
@@ -84,23 +84,34 @@ void sl_keepers_group_by_shared_risk(const struct sl_vault *v, const struct sl_k
         ret[i].taken = (unsigned)__builtin_popcount(ret[i].keepers);
 }
 
-/* Returns how many keepers would still hold the least protected roll. A roll that already has too
- * few keepers would hide the raid's effect on the others, so it counts only if all rolls have too
- * few. */
-static unsigned count_worst_roll_survivors(unsigned need, const struct sl_rotation_roll *rolls,
-                                           size_t roll_count, uint32_t counted, uint32_t taken)
-{
-    unsigned min_restorable = SL_KEEPERS_MAX, min_of_all = SL_KEEPERS_MAX;
+struct loss {
+    uint32_t counted, taken;
+    /* A roll with fewer holders would hide the raid's effect on the others, so it counts only if
+     * all rolls have fewer. */
+    unsigned least_holders;
+    bool with_proxies;
+};
 
-    for (size_t i = 0; i < roll_count; i++) {
-        uint32_t holders = (rolls[i].verified | rolls[i].copied) & counted;
-        unsigned left = (unsigned)__builtin_popcount(holders & ~taken);
+/* Returns how many keepers would still hold the least protected roll, or else the next card. */
+static unsigned count_worst_roll_survivors(const struct sl_status *status,
+                                           const struct sl_copies *copies, struct loss loss)
+{
+    unsigned min_restorable = UINT_MAX, min_of_all = UINT_MAX;
+
+    for (size_t i = 0; i < copies->row_count; i++) {
+        const struct sl_copies_row *row = &copies->rows[i];
+        const uint32_t holders = (row->verified | row->copied) & loss.counted;
+        const unsigned left = (unsigned)__builtin_popcount(holders & ~loss.taken);
+        if (row->is_proxy && !loss.with_proxies)
+            continue;
         if (left < min_of_all)
             min_of_all = left;
-        if ((unsigned)__builtin_popcount(holders) >= need && left < min_restorable)
+        if ((unsigned)__builtin_popcount(holders) >= loss.least_holders && left < min_restorable)
             min_restorable = left;
     }
-    return min_restorable < SL_KEEPERS_MAX ? min_restorable : min_of_all;
+    if (min_of_all == UINT_MAX)
+        return (unsigned)__builtin_popcount(status->here & ~loss.taken);
+    return min_restorable != UINT_MAX ? min_restorable : min_of_all;
 }
 
 uint32_t sl_keepers_find_usable(const struct sl_status *status)
@@ -114,28 +125,27 @@ uint32_t sl_keepers_find_usable(const struct sl_status *status)
     return usable;
 }
 
-void sl_keepers_count_raid_survivors(struct sl_status *status, struct sl_status_disks *disks,
-                                     const struct sl_rotation_roll *rolls, size_t roll_count)
+void sl_keepers_count_raid_survivors(struct sl_status *status, struct sl_status_disks *disks)
 {
-    const struct sl_rotation_roll next_card = { .copied = status->here };
+    const struct sl_copies *copies = &disks->copies;
     const uint32_t known = status->here | disks->unplugged;
     const unsigned need = status->need;
 
-    if (roll_count == 0) {
-        rolls = &next_card;
-        roll_count = 1;
-    }
-    status->left =
-        count_worst_roll_survivors(need, rolls, roll_count, status->here | disks->stored, 0);
-    disks->known_left = count_worst_roll_survivors(need, rolls, roll_count, known, 0);
+    status->left = count_worst_roll_survivors(
+        status, copies, (struct loss){ status->here | disks->stored, 0, need, true });
+    disks->known_left =
+        count_worst_roll_survivors(status, copies, (struct loss){ known, 0, need, false });
     for (unsigned i = 0; i < status->raid_count; i++) {
         struct sl_status_raid *raid = &status->raids[i];
         const bool is_here = strcmp(raid->what, "machine") == 0;
         raid->keepers &= is_here ? ~disks->unplugged : UINT32_MAX;
         raid->taken = (unsigned)__builtin_popcount(raid->keepers);
-        /* The rotation names every roll that a raid here would destroy, so none is left out. */
-        raid->left =
-            count_worst_roll_survivors(is_here ? 0 : need, rolls, roll_count, known, raid->keepers);
+        /* The rotation names every card that a raid here would destroy, so none is left out. */
+        const unsigned least = is_here ? 0 : need;
+        raid->left = count_worst_roll_survivors(
+            status, copies, (struct loss){ known, raid->keepers, least, false });
         raid->suffice = raid->left >= need;
+        disks->left_answering[i] = count_worst_roll_survivors(
+            status, copies, (struct loss){ status->here, raid->keepers, least, true });
     }
 }

@@ -6,6 +6,8 @@
  */
 #include "offload/choose_keepers.h"
 
+#include <stdlib.h>
+
 #include "base/file_system.h"
 #include "base/message.h"
 #include "keeper/room.h"
@@ -85,14 +87,14 @@ static unsigned find_set_in_use(const struct sl_offload_args *args)
 {
     const struct sl_vault *v = args->vault;
     const unsigned newest = sl_sets_newest_without(v->keepers, v->keeper_count, v->cancelled);
-    struct sl_rotation rotation;
+    struct sl_own_roll *rolls = NULL;
+    size_t count = 0;
     unsigned set = 1;
 
-    if (newest > 1 &&
-        sl_update_report_rotation(args->os, args->home, v, UINT32_MAX, NULL, &rotation, NULL) ==
-            SL_OK &&
-        rotation.set > 1 && rotation.set <= newest)
-        set = rotation.set;
+    if (newest > 1 && sl_update_list_own_rolls(args->home, v, &rolls, &count, NULL) == SL_OK)
+        for (size_t i = 0; i < count; i++)
+            set = rolls[i].set > set && rolls[i].set <= newest ? rolls[i].set : set;
+    free(rolls);
     while (set < newest && (sl_sets_disks(v->keepers, v->keeper_count, 1u << set & ~v->full_sets) &
                             ~args->without) == 0)
         set++;

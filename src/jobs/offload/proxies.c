@@ -17,6 +17,7 @@
 #include "net/net.h"
 #include "offload/proxies_internal.h"
 #include "transfer/spool.h"
+#include "update/update.h"
 
 /* ---- saving and loading which proxy clips are already stored ---- */
 
@@ -469,7 +470,19 @@ void sl_proxy_roll_abandon(struct sl_proxy_roll *proxies)
     delete_progress_file(proxies);
 }
 
-void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe)
+/* A kit stores no names, so only this record joins the proxy clips to their card (PLIST-1). */
+static void pair_with_card(const struct sl_proxy_roll *proxies, const char *card_number)
+{
+    struct sl_err cause = { 0 };
+
+    if (card_number[0] != '\0' && proxies->chain.next_part > 0 &&
+        sl_update_pair_proxies(proxies->args.home, proxies->args.vault, &proxies->chain.roll,
+                               card_number, &cause) != SL_OK)
+        sl_reporter_warn(proxies->reporter, SL_TAG("key-not-updated", .cause = &cause), "%s",
+                         cause.text);
+}
+
+void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, const char *card_number, bool card_is_safe)
 {
     unsigned dropped = 0;
     bool all_stored = true;
@@ -482,6 +495,7 @@ void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe)
     /* After a guided offload, the disks are ejected, so nothing more can be written. */
     if (card_is_safe && !proxies->guided)
         (void)sl_proxy_roll_end(proxies, NULL);
+    pair_with_card(proxies, card_number);
     /* Delete any resume state left by a run that was killed while storing proxies, because it can
      * no longer be resumed. */
     if (card_is_safe)

@@ -62,7 +62,8 @@ void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies);
 
 /* Call this when the card's offload is over. If `card_is_safe`, it also ends the roll of proxy
  * clips. */
-void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe);
+void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, const char *card_number,
+                          bool card_is_safe);
 
 /* Call this after the verdict was delivered. If the card's roll is safe and every clip has its
  * proxy, removes the record of which ones were sent, or with `retire` retires it as

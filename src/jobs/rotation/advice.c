@@ -6,7 +6,7 @@
 #include "rotation/internal.h"
 
 struct disk_set {
-    const struct sl_rotation_facts *facts;
+    const struct sl_copy_table *table;
     unsigned number;
     uint32_t keepers;    /* with the servers */
     uint32_t here, away; /* its disks */
@@ -14,44 +14,44 @@ struct disk_set {
     uint32_t doubtful;   /* disks that may lack one */
 };
 
-static struct disk_set describe_set(const struct sl_rotation_facts *facts, unsigned number)
+static struct disk_set describe_set(const struct sl_copy_table *table, unsigned number)
 {
-    const uint32_t disks = sl_rotation_disks_of_set(facts, number);
+    const uint32_t disks = sl_copy_table_disks_of_set(table, number);
 
-    return (struct disk_set){ .facts = facts,
+    return (struct disk_set){ .table = table,
                               .number = number,
-                              .keepers = sl_rotation_keepers_of_set(facts, number),
-                              .here = disks & facts->connected,
-                              .away = disks & ~facts->connected };
+                              .keepers = sl_copy_table_keepers_of_set(table, number),
+                              .here = disks & table->copies.keepers.here,
+                              .away = disks & ~table->copies.keepers.here };
 }
 
 /* No trip helps a roll that too few keepers hold, so it must not block the advice for the rest. */
-static bool is_relevant(const struct disk_set *s, const struct sl_rotation_roll *roll)
+static bool is_relevant(const struct disk_set *s, const struct sl_copies_row *roll)
 {
     return roll->set == s->number &&
-           sl_rotation_count(s->keepers & ~roll->lacking) >= s->facts->need;
+           sl_rotation_count(s->keepers & ~roll->lacking) >= s->table->need;
 }
 
-static bool can_restore(const struct disk_set *s, const struct sl_rotation_roll *roll,
+static bool can_restore(const struct disk_set *s, const struct sl_copies_row *roll,
                         uint32_t keepers)
 {
-    return sl_rotation_count(keepers & (roll->verified | roll->copied)) >= s->facts->need;
+    return sl_rotation_count(keepers & (roll->verified | roll->copied)) >= s->table->need;
 }
 
 /* Returns whether the disks alone cannot update each other, unless all of them are gathered. */
-static bool needs_server(const struct disk_set *s, const struct sl_rotation_roll *roll)
+static bool needs_server(const struct disk_set *s, const struct sl_copies_row *roll)
 {
     const uint32_t disks = s->here | s->away;
 
-    return sl_rotation_count(disks & ~roll->lacking) < s->facts->need ||
-           (sl_rotation_count(disks) <= s->facts->need + 1 &&
+    return sl_rotation_count(disks & ~roll->lacking) < s->table->need ||
+           (sl_rotation_count(disks) <= s->table->need + 1 &&
             can_restore(s, roll, s->keepers & ~s->away));
 }
 
 static void advise_updates_here(struct disk_set *s, struct sl_rotation *r)
 {
-    for (size_t i = 0; i < s->facts->roll_count; i++) {
-        const struct sl_rotation_roll *roll = &s->facts->rolls[i];
+    for (size_t i = 0; i < s->table->copies.row_count; i++) {
+        const struct sl_copies_row *roll = &s->table->copies.rows[i];
         const uint32_t lacking = roll->lacking & s->here;
         if (!is_relevant(s, roll))
             continue;
@@ -99,7 +99,7 @@ static uint32_t pick_disks_to_bring(const struct disk_set *s, uint32_t staying,
 {
     uint32_t bring = 0;
 
-    while (bring != s->away && sl_rotation_count(staying | bring) <= s->facts->need) {
+    while (bring != s->away && sl_rotation_count(staying | bring) <= s->table->need) {
         unsigned best = (unsigned)__builtin_ctz(s->away & ~bring);
         for (unsigned i = best + 1; i < r->disk_count; i++)
             if (((s->away & ~bring) >> i & 1) != 0 && r->disks[i].lacks > r->disks[best].lacks)
@@ -112,9 +112,9 @@ static uint32_t pick_disks_to_bring(const struct disk_set *s, uint32_t staying,
 /* Returns whether every roll can be restored from these disks and the remote servers. */
 static bool hold_every_roll(const struct disk_set *s, uint32_t disks)
 {
-    for (size_t i = 0; i < s->facts->roll_count; i++)
-        if (is_relevant(s, &s->facts->rolls[i]) &&
-            !can_restore(s, &s->facts->rolls[i], disks | (s->facts->remote & s->keepers)))
+    for (size_t i = 0; i < s->table->copies.row_count; i++)
+        if (is_relevant(s, &s->table->copies.rows[i]) &&
+            !can_restore(s, &s->table->copies.rows[i], disks | (s->table->remote & s->keepers)))
             return false;
     return true;
 }
@@ -125,8 +125,8 @@ static uint32_t find_updates_at_safe_place(const struct disk_set *s, uint32_t ta
 {
     uint32_t disks = 0;
 
-    for (size_t i = 0; i < s->facts->roll_count; i++) {
-        const struct sl_rotation_roll *roll = &s->facts->rolls[i];
+    for (size_t i = 0; i < s->table->copies.row_count; i++) {
+        const struct sl_copies_row *roll = &s->table->copies.rows[i];
         if (is_relevant(s, roll) && can_restore(s, roll, s->away | take))
             disks |= roll->lacking &
                      (can_restore(s, roll, (s->here & ~take) | bring) ? take : take | bring);
@@ -140,8 +140,8 @@ static uint32_t find_disks_to_wait_for(const struct disk_set *s, const struct sl
 {
     uint32_t disks = s->here & (r->update | r->fill);
 
-    for (size_t k = 0; k < s->facts->keeper_count; k++)
-        if (sl_rotation_missing_bytes(s->facts, s->number, k) > s->facts->free_bytes[k])
+    for (size_t k = 0; k < s->table->keeper_count; k++)
+        if (sl_rotation_missing_bytes(s->table, s->number, k) > s->table->free_bytes[k])
             disks &= ~(1u << k);
     return disks;
 }
@@ -150,7 +150,7 @@ static uint32_t find_disks_to_wait_for(const struct disk_set *s, const struct sl
  * either, disks only leave: the rolls that exist come before the next backup. */
 static void advise_trip(const struct disk_set *s, struct sl_rotation *r)
 {
-    const unsigned need = s->facts->need, keepers = sl_rotation_count(s->keepers);
+    const unsigned need = s->table->need, keepers = sl_rotation_count(s->keepers);
     const uint32_t disks = s->here | s->away;
     const uint32_t servers = sl_rotation_count(disks) > 2 * need ? 0 : s->keepers & ~disks;
     const bool can_swap = keepers > 2 * need || (servers != 0 && keepers > need + 1);
@@ -178,7 +178,7 @@ static void advise_storing(const struct disk_set *s, struct sl_rotation *r)
 {
     if (find_disks_to_wait_for(s, r) != 0)
         return;
-    const uint32_t sources = (s->away & s->behind) != 0 ? pick_disks_to_take(s, s->facts->need) : 0;
+    const uint32_t sources = (s->away & s->behind) != 0 ? pick_disks_to_take(s, s->table->need) : 0;
     const uint32_t take = sources | (s->here & s->behind);
 
     r->take |= take;
@@ -186,10 +186,10 @@ static void advise_storing(const struct disk_set *s, struct sl_rotation *r)
     r->update_there |= s->behind;
 }
 
-void sl_rotation_advise(const struct sl_rotation_facts *facts, unsigned set, bool is_full,
+void sl_rotation_advise(const struct sl_copy_table *table, unsigned set, bool is_full,
                         struct sl_rotation *rotation)
 {
-    struct disk_set s = describe_set(facts, set);
+    struct disk_set s = describe_set(table, set);
 
     advise_updates_here(&s, rotation);
     if (is_full)
@@ -198,10 +198,27 @@ void sl_rotation_advise(const struct sl_rotation_facts *facts, unsigned set, boo
         advise_trip(&s, rotation);
 }
 
-void sl_rotation_advise_starting(const struct sl_rotation_facts *facts, unsigned set,
+void sl_rotation_advise_starting(const struct sl_copy_table *table, unsigned set,
                                  struct sl_rotation *rotation)
 {
-    const struct disk_set s = describe_set(facts, set);
+    const struct disk_set s = describe_set(table, set);
 
     rotation->bring |= pick_disks_to_bring(&s, s.here, rotation);
+}
+
+/* The new set needs the sockets, so a complete disk may be on set without being plugged in. */
+struct sl_rotation_storing sl_rotation_advise_for_older_kit(const struct sl_copy_table *table,
+                                                            const struct sl_rotation *rotation)
+{
+    const struct disk_set s = describe_set(table, rotation->set);
+    uint32_t behind = 0, sources = 0;
+
+    for (unsigned i = 0; i < rotation->disk_count; i++)
+        behind |= rotation->disks[i].lacks > 0 ? (s.here | s.away) & 1u << i : 0;
+    for (unsigned step = 0; step < 2 * SL_KEEPERS_MAX && behind != 0; step++)
+        if (sl_rotation_count(sources) < table->need)
+            sources |=
+                (step < SL_KEEPERS_MAX ? s.here : s.away) & ~behind & 1u << step % SL_KEEPERS_MAX;
+    const uint32_t take = sources | (s.here & behind);
+    return (struct sl_rotation_storing){ take, s.here & ~take, behind };
 }

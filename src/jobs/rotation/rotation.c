@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/keeper.h"
 #include "rotation/internal.h"
 
 /* The largest of this many recent cards stands for the next ones, because a sound card or a short
@@ -15,69 +14,73 @@
  * would fail only after the verdict. */
 #define PROXY_MARGIN_BYTES (UINT64_C(1) << 20)
 
-uint32_t sl_rotation_keepers_of_set(const struct sl_rotation_facts *facts, unsigned set)
+static void add_if_at_risk(const struct sl_copies_row *row, enum sl_remains remains,
+                           struct sl_rotation_rolls *at_risk, struct sl_rotation_rolls *uncertain)
 {
-    return sl_sets_members(facts->keepers, facts->keeper_count, set) & ~facts->lost;
-}
+    struct sl_rotation_rolls *list = remains == SL_REMAINS_NOWHERE ? at_risk : uncertain;
 
-uint32_t sl_rotation_disks_of_set(const struct sl_rotation_facts *facts, unsigned set)
-{
-    uint32_t disks = sl_rotation_keepers_of_set(facts, set);
-
-    for (size_t i = 0; i < facts->keeper_count; i++)
-        if (sl_keeper_is_server_url(facts->keepers[i].url))
-            disks &= ~(1u << i);
-    return disks;
-}
-
-enum sl_survival sl_rotation_roll_survives(const struct sl_rotation_facts *facts,
-                                           const struct sl_rotation_roll *roll)
-{
-    const uint32_t out_of_reach = (sl_rotation_disks_of_set(facts, roll->set) & ~facts->connected) |
-                                  (sl_rotation_keepers_of_set(facts, roll->set) & facts->remote);
-
-    if (sl_rotation_count(out_of_reach & ~roll->lacking) < facts->need)
-        return SL_SURVIVES_NO;
-    return sl_rotation_count(out_of_reach & roll->verified) >= facts->need ? SL_SURVIVES_YES
-                                                                           : SL_SURVIVES_UNKNOWN;
-}
-
-static void add_roll_number(struct sl_rotation_rolls *list, const char *number)
-{
+    if (remains > SL_REMAINS_UNKNOWN)
+        return;
     if (list->count < SL_ROTATION_NUMBERS_MAX)
-        memcpy(list->numbers[list->count], number, SL_ROLL_NUMBER_TEXT);
+        memcpy(list->numbers[list->count], row->number, SL_ROLL_NUMBER_TEXT);
     list->count++;
 }
 
-static void count_roll(const struct sl_rotation_facts *facts, const struct sl_rotation_roll *roll,
+static void count_roll(const struct sl_copy_table *table, const struct sl_copies_row *row,
                        struct sl_rotation *r)
 {
-    const uint32_t keepers = sl_rotation_keepers_of_set(facts, roll->set);
-    const enum sl_survival survival = sl_rotation_roll_survives(facts, roll);
+    const uint32_t lacking = row->lacking & ~table->copies.keepers.gone;
 
-    for (size_t i = 0; i < facts->keeper_count; i++) {
-        if ((keepers >> i & 1) == 0)
-            continue;
-        if ((roll->lacking >> i & 1) != 0)
-            r->disks[i].lacks++;
-        else if ((roll->verified >> i & 1) != 0)
-            r->disks[i].verified++;
-        else if ((roll->copied >> i & 1) != 0)
-            r->disks[i].copied++;
-        else
-            r->disks[i].unknown++;
+    for (size_t i = 0; i < table->keeper_count; i++) {
+        r->disks[i].verified += row->verified >> i & 1;
+        r->disks[i].copied += row->copied >> i & 1;
+        r->disks[i].lacks += lacking >> i & 1;
+        r->disks[i].unknown += row->unknown >> i & 1;
     }
-    if (survival != SL_SURVIVES_YES)
-        add_roll_number(survival == SL_SURVIVES_NO ? &r->at_risk : &r->uncertain, roll->number);
+    add_if_at_risk(row, sl_copy_table_keepers_after_raid(table, row), &r->at_risk, &r->uncertain);
+}
+
+static void count_card(const struct sl_copy_table *table, const struct sl_copies_row *card,
+                       struct sl_rotation *r)
+{
+    const struct sl_copies_row *rows = table->copies.rows;
+    const uint32_t counted = ~table->copies.keepers.gone;
+    uint32_t behind = card->lacking;
+
+    for (size_t i = card->next_proxy; i != SL_COPIES_NO_ROW; i = rows[i].next_proxy)
+        behind |= rows[i].lacking;
+    for (size_t i = 0; i < table->keeper_count; i++) {
+        struct sl_rotation_cards *cards = &r->disks[i].cards;
+        cards->verified += card->verified >> i & 1;
+        cards->copied += card->copied >> i & 1;
+        cards->lacks += (card->lacking & counted) >> i & 1;
+        cards->unknown += card->unknown >> i & 1;
+        cards->behind += (behind & counted) >> i & 1;
+    }
+    r->cards++;
+    add_if_at_risk(card, card->after_raid, &r->cards_at_risk, &r->cards_uncertain);
+}
+
+static void count_rows(const struct sl_copy_table *table, struct sl_rotation *r)
+{
+    for (size_t i = 0; i < table->copies.row_count; i++) {
+        count_roll(table, &table->copies.rows[i], r);
+        if (!table->copies.rows[i].is_proxy)
+            count_card(table, &table->copies.rows[i], r);
+    }
+    /* The disk may lack only proxy clips whose card is not known. */
+    for (size_t i = 0; i < table->keeper_count; i++)
+        if (r->disks[i].lacks > 0 && r->disks[i].cards.behind == 0)
+            r->disks[i].cards.behind = 1;
 }
 
 /* Returns the space that the next card may take at each keeper, with its proxy clips. */
-static uint64_t estimate_card_bytes(const struct sl_rotation_facts *facts)
+static uint64_t estimate_card_bytes(const struct sl_copy_table *table)
 {
     uint64_t card = 0, proxies = 0;
 
-    for (size_t i = facts->roll_count, cards = 0; i > 0 && cards < RECENT_CARDS; i--) {
-        const struct sl_rotation_roll *roll = &facts->rolls[i - 1];
+    for (size_t i = table->copies.row_count, cards = 0; i > 0 && cards < RECENT_CARDS; i--) {
+        const struct sl_copies_row *roll = &table->copies.rows[i - 1];
         uint64_t *largest = roll->is_proxy ? &proxies : &card;
         *largest = roll->bytes_each > *largest ? roll->bytes_each : *largest;
         cards += roll->is_proxy ? 0 : 1;
@@ -85,29 +88,28 @@ static uint64_t estimate_card_bytes(const struct sl_rotation_facts *facts)
     return card + (proxies > 0 ? proxies + PROXY_MARGIN_BYTES : 0);
 }
 
-uint64_t sl_rotation_missing_bytes(const struct sl_rotation_facts *facts, unsigned set,
-                                   size_t keeper)
+uint64_t sl_rotation_missing_bytes(const struct sl_copy_table *table, unsigned set, size_t keeper)
 {
     uint64_t bytes = 0;
 
-    for (size_t i = 0; i < facts->roll_count; i++)
-        if (facts->rolls[i].set == set && (facts->rolls[i].lacking >> keeper & 1) != 0)
-            bytes += facts->rolls[i].bytes_each;
+    for (size_t i = 0; i < table->copies.row_count; i++)
+        if (table->copies.rows[i].set == set && (table->copies.rows[i].lacking >> keeper & 1) != 0)
+            bytes += table->copies.rows[i].bytes_each;
     return bytes;
 }
 
 /* Every disk of a set gets every roll, so the fullest decides, once it has been updated. */
-static int64_t count_cards_left(const struct sl_rotation_facts *facts, unsigned set)
+static int64_t count_cards_left(const struct sl_copy_table *table, unsigned set)
 {
-    const uint32_t here = sl_rotation_disks_of_set(facts, set) & facts->connected;
-    const uint64_t card = estimate_card_bytes(facts);
+    const uint32_t here = sl_copy_table_disks_of_set(table, set) & table->copies.keepers.here;
+    const uint64_t card = estimate_card_bytes(table);
     uint64_t smallest = UINT64_MAX;
 
-    for (size_t k = 0; k < facts->keeper_count; k++) {
-        uint64_t space = facts->free_bytes[k];
+    for (size_t k = 0; k < table->keeper_count; k++) {
+        uint64_t space = table->free_bytes[k];
         if ((here >> k & 1) == 0 || space == UINT64_MAX)
             continue;
-        const uint64_t missing = sl_rotation_missing_bytes(facts, set, k);
+        const uint64_t missing = sl_rotation_missing_bytes(table, set, k);
         space -= missing < space ? missing : space;
         smallest = space < smallest ? space : smallest;
     }
@@ -115,75 +117,76 @@ static int64_t count_cards_left(const struct sl_rotation_facts *facts, unsigned 
 }
 
 /* Returns the oldest set after `set` that has disks and is not closed, or 0. */
-static unsigned find_next_set(const struct sl_rotation_facts *facts, unsigned set)
+static unsigned find_next_set(const struct sl_copy_table *table, unsigned set)
 {
     while (++set <= SL_SETS_MAX)
-        if ((facts->closed_sets >> set & 1) == 0 && sl_rotation_disks_of_set(facts, set) != 0)
+        if ((table->closed_sets >> set & 1) == 0 && sl_copy_table_disks_of_set(table, set) != 0)
             return set;
     return 0;
 }
 
-static bool is_set_connected(const struct sl_rotation_facts *facts, unsigned set)
+static bool is_set_connected(const struct sl_copy_table *table, unsigned set)
 {
-    return (sl_rotation_disks_of_set(facts, set) & facts->connected) != 0;
+    return (sl_copy_table_disks_of_set(table, set) & table->copies.keepers.here) != 0;
 }
 
 /* That is the newest set with a roll, unless the crew has plainly moved on to a later one. */
-static unsigned find_set_in_use(const struct sl_rotation_facts *facts)
+static unsigned find_set_in_use(const struct sl_copy_table *table)
 {
     unsigned set = 1;
 
-    for (size_t i = 0; i < facts->roll_count; i++)
-        set = facts->rolls[i].set > set ? facts->rolls[i].set : set;
-    for (unsigned next = find_next_set(facts, set); next != 0; next = find_next_set(facts, next)) {
-        const bool takes_cards = is_set_connected(facts, set) && count_cards_left(facts, set) != 0;
-        if ((facts->closed_sets >> set & 1) != 0 || (!takes_cards && is_set_connected(facts, next)))
+    for (size_t i = 0; i < table->copies.row_count; i++)
+        set = table->copies.rows[i].set > set ? table->copies.rows[i].set : set;
+    for (unsigned next = find_next_set(table, set); next != 0; next = find_next_set(table, next)) {
+        const bool takes_cards = is_set_connected(table, set) && count_cards_left(table, set) != 0;
+        if ((table->closed_sets >> set & 1) != 0 || (!takes_cards && is_set_connected(table, next)))
             set = next;
     }
     return set;
 }
 
-static enum sl_disk_place find_place(const struct sl_rotation_facts *facts, size_t i,
+static enum sl_disk_place find_place(const struct sl_copy_table *table, size_t i,
                                      unsigned set_in_use)
 {
-    const unsigned set = sl_sets_number_of(&facts->keepers[i]);
+    const unsigned set = sl_sets_number_of(&table->keepers[i]);
 
-    if ((facts->lost >> i & 1) != 0)
+    if ((table->copies.keepers.gone >> i & 1) != 0)
         return SL_DISK_LOST;
-    if (sl_keeper_is_server_url(facts->keepers[i].url))
+    if ((table->copies.keepers.servers >> i & 1) != 0)
         return SL_DISK_SERVER;
-    if ((facts->connected >> i & 1) != 0)
+    if ((table->copies.keepers.here >> i & 1) != 0)
         return SL_DISK_CONNECTED;
     if (set == set_in_use)
         return SL_DISK_ELSEWHERE;
     return set < set_in_use ? SL_DISK_STORED : SL_DISK_SPARE;
 }
 
-void sl_rotation_evaluate(const struct sl_rotation_facts *facts, struct sl_rotation *ret)
+void sl_rotation_evaluate(const struct sl_copy_table *table, struct sl_rotation *ret)
 {
-    const unsigned in_use = find_set_in_use(facts);
+    const unsigned in_use = find_set_in_use(table);
 
-    *ret = (struct sl_rotation){ .disk_count = (unsigned)facts->keeper_count,
-                                 .own_rolls_only = facts->own_rolls_only,
-                                 .incomplete = facts->incomplete,
-                                 .rolls = (unsigned)facts->roll_count,
+    *ret = (struct sl_rotation){ .disk_count = (unsigned)table->keeper_count,
+                                 .own_rolls_only = table->own_rolls_only,
+                                 .incomplete = table->incomplete,
+                                 .rolls = (unsigned)table->copies.row_count,
                                  .set = in_use,
-                                 .cards_left = count_cards_left(facts, in_use),
-                                 .next_set = find_next_set(facts, in_use) };
-    for (size_t i = 0; i < facts->keeper_count; i++) {
-        ret->disks[i] = (struct sl_rotation_disk){ .set = sl_sets_number_of(&facts->keepers[i]),
-                                                   .place = find_place(facts, i, in_use),
-                                                   .seen_at = facts->seen_at[i],
-                                                   .verified_at = facts->verified_at[i] };
+                                 .cards_left = count_cards_left(table, in_use),
+                                 .next_set = find_next_set(table, in_use),
+                                 .blank = table->copies.keepers.blank };
+    for (size_t i = 0; i < table->keeper_count; i++) {
+        ret->disks[i] = (struct sl_rotation_disk){ .set = sl_sets_number_of(&table->keepers[i]),
+                                                   .place = find_place(table, i, in_use),
+                                                   .seen_at = table->seen_at[i],
+                                                   .verified_at = table->verified_at[i] };
         (void)snprintf(ret->disks[i].name, sizeof ret->disks[i].name, "%s",
-                       facts->keepers[i].alias);
+                       table->keepers[i].alias);
     }
-    for (size_t i = 0; i < facts->roll_count; i++)
-        count_roll(facts, &facts->rolls[i], ret);
+    count_rows(table, ret);
 
     const bool changes_set = ret->cards_left == 0 && ret->next_set != 0;
     for (unsigned set = 1; set <= in_use; set++)
-        sl_rotation_advise(facts, set, set < in_use || changes_set, ret);
+        sl_rotation_advise(table, set, set < in_use || changes_set, ret);
     if (changes_set)
-        sl_rotation_advise_starting(facts, ret->next_set, ret);
+        sl_rotation_advise_starting(table, ret->next_set, ret);
+    ret->if_full = sl_rotation_advise_for_older_kit(table, ret);
 }

@@ -17,6 +17,7 @@
 #include "transfer/fetch.h"
 #include "transfer/handle_pool.h"
 #include "transfer/ledger_seen.h"
+#include "update/whereabouts.h"
 
 /* The journal, the listings and the connections share this much of the 128 MiB budget. The next two
  * limits are the journal's portion. */
@@ -47,6 +48,7 @@ struct holdings_query {
 void sl_holdings_clear(struct sl_holdings *h)
 {
     sl_table_clear(&h->rolls);
+    sl_copy_table_clear(&h->table);
 }
 
 struct sl_held_roll sl_holdings_roll_at(const struct sl_holdings *h, size_t roll_index)
@@ -138,7 +140,8 @@ static sl_rc ask_keeper(void *ctx, size_t k, unsigned worker, struct sl_err *err
     SL_TRY(q->list_all ? list_shards(q, k, err) : spot_check_rolls(q, k, err));
     /* A disk that was pulled meanwhile seems to have lost its shards, and must not be recorded
      * so. */
-    if (q->survey->absent[k].at.count > 0 && sl_keepers_is_unplugged(q->j->os, q->j->vault, k, err))
+    if (q->survey->absent[k].at.count > 0 &&
+        sl_whereabouts_is_unplugged(q->j->os, q->j->vault, k, err))
         return SL_E_RETRY;
     return SL_OK;
 }

@@ -9,17 +9,18 @@
 #include "audit/health_survey.h"
 #include "context/production.h"
 #include "restore/holders.h"
-#include "rotation/rotation.h"
+#include "rotation/copy_table.h"
 
 struct sl_held_roll {
     struct sl_holders at;
     uint32_t owed,
         updatable; /* keepers that never got this key's own roll; those that `send` can update */
+    char card[SL_ROLL_NUMBER_TEXT]; /* of this key's own proxy clips: their card's number, or "" */
 };
 
 struct sl_holdings {
-    struct sl_table rolls;          /* struct sl_held_roll, for each trusted roll */
-    struct sl_rotation_facts facts; /* without the rolls */
+    struct sl_table rolls;      /* struct sl_held_roll, for each trusted roll */
+    struct sl_copy_table table; /* status/copies.h adds the rows */
     struct sl_status_disks disks;
 };
 void sl_holdings_clear(struct sl_holdings *h);
@@ -40,16 +41,3 @@ sl_rc sl_holdings_recall(const struct sl_production *prod, const struct sl_journ
  * away. */
 void sl_holdings_locate_disks(const struct sl_status *status, struct sl_survey *survey,
                               struct sl_holdings *h);
-
-/* holdings_raids.c: fills h->disks.rotation, and what each raid of *status would leave. Call it
- * after sl_survey_production_health(), because damaged copies do not count. */
-sl_rc sl_holdings_evaluate_raids(struct sl_holdings *h, const struct sl_survey *survey,
-                                 struct sl_status *status, struct sl_err *err);
-/* Does the same from this key's own records, without the journal. */
-sl_rc sl_holdings_evaluate_raids_on_own_rolls(struct sl_holdings *h,
-                                              const struct sl_production *prod,
-                                              struct sl_status *status, struct sl_err *err);
-/* Describes one roll, after sl_holdings_evaluate_raids(). */
-struct sl_roll_holders sl_holdings_describe_roll(const struct sl_holdings *h,
-                                                 const struct sl_survey *survey,
-                                                 const struct sl_status *status, size_t roll_index);

@@ -6,11 +6,11 @@
 #include <string.h>
 
 #include "journal/disk_sets.h"
-#include "keepers/list.h"
 #include "status/holdings.h"
 #include "transfer/ledger_seen.h"
 #include "transfer/ledger_verified.h"
 #include "update/update.h"
+#include "update/whereabouts.h"
 
 static void keep_later_time(int64_t *kept, int64_t time)
 {
@@ -32,6 +32,7 @@ static void add_own_record(struct sl_held_roll *held, const struct sl_own_roll *
 
     held->owed = own->lacking & unknown;
     held->updatable = own->updatable;
+    memcpy(held->card, own->card, sizeof held->card);
     at->lacking |= held->owed;
     at->verified |= own->verified & (unknown | at->copied);
     at->copied = (at->copied | (own->copied & unknown)) & ~at->verified;
@@ -62,18 +63,18 @@ sl_rc sl_holdings_recall(const struct sl_production *prod, const struct sl_journ
         if (own != NULL)
             add_own_record(&held, own);
         for (size_t k = 0; k < j->keeper_count; k++) {
-            keep_later_time(&h->facts.verified_at[k],
+            keep_later_time(&h->table.verified_at[k],
                             (held.at.once_verified >> k & 1) != 0 ? roll.claimed_time : 0);
-            keep_later_time(&h->facts.verified_at[k], own != NULL ? own->verified_at[k] : 0);
+            keep_later_time(&h->table.verified_at[k], own != NULL ? own->verified_at[k] : 0);
         }
         rc = sl_table_add(&h->rolls, &held, err);
     }
     free(own_rolls);
     for (size_t k = 0; k < j->keeper_count; k++) {
         keep_later_time(
-            &h->facts.verified_at[k],
+            &h->table.verified_at[k],
             sl_ledger_keeper_verified_time(prod->home, prod->vault, &prod->vault->keepers[k].id));
-        keep_later_time(&h->facts.verified_at[k],
+        keep_later_time(&h->table.verified_at[k],
                         sl_findings_get_round(j->findings, k).verified_since);
     }
     return rc;
@@ -108,7 +109,7 @@ static void classify_absent_disks(struct sl_survey *survey, struct sl_holdings *
                                                                  full & ~(1u << SL_SET_EVERY)));
     survey->stored = put_away & sl_sets_disks(v->keepers, v->keeper_count, used);
     survey->spare = put_away & ~survey->stored;
-    h->facts.incomplete = survey->omits_later_sets =
+    h->table.incomplete = survey->omits_later_sets =
         (survey->stored & sl_sets_disks(v->keepers, v->keeper_count, 1u << sets.current)) != 0 &&
         sets.current > 1;
     h->disks.has_set_to_close = __builtin_popcount(sets.in_use) > 1;
@@ -123,8 +124,8 @@ void sl_holdings_locate_disks(const struct sl_status *status, struct sl_survey *
 
     for (size_t k = 0; k < j->keeper_count; k++) {
         survey->unreachable |= status->lines[k].away ? 1u << k : 0;
-        h->facts.seen_at[k] = survey->verified_at[k] = h->facts.verified_at[k];
-        keep_later_time(&h->facts.seen_at[k],
+        h->table.seen_at[k] = survey->verified_at[k] = h->table.verified_at[k];
+        keep_later_time(&h->table.seen_at[k],
                         status->lines[k].away ? seen.at[k] : status->lines[k].counted);
         keep_later_time(&now, status->lines[k].counted);
     }
@@ -132,8 +133,11 @@ void sl_holdings_locate_disks(const struct sl_status *status, struct sl_survey *
                                 (uint32_t)((UINT64_C(1) << j->keeper_count) - 1) &
                                     ~survey->unreachable,
                                 find_keepers_sharing_a_disk(survey), now);
-    h->disks.unplugged = survey->unplugged =
-        sl_keepers_find_unplugged(j->os, j->vault, status->lines);
+    const struct sl_whereabouts keepers = h->table.copies.keepers =
+        sl_whereabouts_find(j->os, j->vault, ~survey->unreachable);
+    h->disks.unplugged = survey->unplugged = keepers.away & ~keepers.servers;
+    /* A blank volume is only a guess, so the health still asks for the disk itself. */
+    survey->lost = keepers.gone & ~keepers.blank;
     classify_absent_disks(survey, h);
     h->disks.stored = survey->stored | survey->spare;
 }

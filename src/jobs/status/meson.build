@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'check.c',
+  'copies.c',
   'health.c',
   'holdings.c',
-  'holdings_raids.c',
   'holdings_recall.c',
   'keeper_list.c',
   'parcels.c',

@@ -11,7 +11,7 @@
 #include "packing/roll_state.h"
 #include "packing/source_journal.h"
 
-void sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
+bool sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
                               const struct sl_journal *journal, struct sl_parcels_overview *ret)
 {
     struct sl_err cause = { 0 };
@@ -31,6 +31,7 @@ void sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
         sl_warn(sl, SL_TAG("parcels-record-damaged"),
                 _("cannot show which rolls were packed into parcels: %s"),
                 rc != SL_OK ? cause.text : _("the record of parcels is damaged"));
+    return rc == SL_OK && !ret->record.was_damaged;
 }
 
 void sl_parcels_overview_clear(struct sl_parcels_overview *overview)

@@ -16,9 +16,9 @@ struct sl_parcels_overview {
     size_t roll_count;
 };
 
-/* Contacts no keeper. `journal` is NULL for a write-only key. A failure is only a warning, because
- * the rest of the status matters more. The caller clears *ret. */
-void sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
+/* Contacts no keeper. `journal` is NULL for a write-only key. A failure is only a warning, and
+ * returns false, because the rest of the status matters more. The caller clears *ret. */
+bool sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
                               const struct sl_journal *journal, struct sl_parcels_overview *ret);
 void sl_parcels_overview_clear(struct sl_parcels_overview *overview);
 

@@ -29,6 +29,7 @@
 #include "members/old_kits.h"
 #include "members/revoked_rolls.h"
 #include "members/work_list.h"
+#include "status/copies.h"
 #include "status/health.h"
 #include "status/holdings.h"
 #include "status/parcels.h"
@@ -37,13 +38,13 @@
 #include "status/rotation_report.h"
 #include "transfer/samples.h"
 #include "transfer/spool.h"
-#include "update/update.h"
 
 /* ---- Each roll's size and verdict, found without unlocking a locker ---- */
 
 struct roll_assessment {
     uint64_t max_bytes;
-    struct sl_audit_roll_summary verdict;
+    struct sl_audit_roll_summary verdict; /* with the disks that are away */
+    struct sl_audit_roll_summary verdict_here;
 };
 
 struct sl_status_rolls {
@@ -70,7 +71,7 @@ static void sl_status_rolls_clear(struct sl_status_rolls *rolls)
 static uint32_t get_intact_keepers(const struct sl_status_rolls *rolls, size_t roll_index)
 {
     const struct sl_roll_holders at =
-        sl_holdings_describe_roll(&rolls->holdings, &rolls->survey, rolls->status, roll_index);
+        sl_copies_describe_roll(&rolls->holdings, &rolls->survey, rolls->status, roll_index);
 
     return at.verified | at.copied;
 }
@@ -119,6 +120,11 @@ static sl_rc summarise_rolls(struct sl *sl, const struct sl_production *prod,
         SL_TRY(estimate_max_roll_size(j, &roll, &assessment.max_bytes, err));
         SL_TRY(
             sl_audit_summarize_roll(overview, &roll, ~complete_keepers, &assessment.verdict, err));
+        assessment.verdict_here = assessment.verdict;
+        if ((complete_keepers & ~rolls->status->here) != 0)
+            SL_TRY(sl_audit_summarize_roll(overview, &roll,
+                                           ~(complete_keepers & rolls->status->here),
+                                           &assessment.verdict_here, err));
         SL_TRY(sl_table_add(&rolls->assessments, &assessment, err));
     }
     return sl_journal_io_status(j, err);
@@ -151,9 +157,9 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t roll_index,
     const unsigned intact_count = (unsigned)__builtin_popcount(result.full);
     result.may_be_lost = intact_count > status->need ? intact_count - status->need : 0;
     result.at_most = assessment.max_bytes;
-    result.safe_by_lists = assessment.verdict.passed;
-    result.kept = assessment.verdict.kept;
-    result.said_disks = assessment.verdict.declared_disks;
+    result.safe_by_lists = assessment.verdict_here.passed;
+    result.kept = assessment.verdict_here.kept;
+    result.said_disks = assessment.verdict_here.declared_disks;
     *ret = result;
     return SL_OK;
 }
@@ -174,9 +180,15 @@ sl_rc sl_status_roll_unplugged(const struct sl_status_rolls *rolls, size_t roll_
 sl_rc sl_status_roll_holders(const struct sl_status_rolls *rolls, size_t roll_index,
                              struct sl_roll_holders *ret, struct sl_err *err)
 {
+    struct roll_assessment assessment;
+
     if (roll_index >= rolls->status->roll_count)
         return fail_no_such_roll(roll_index, err);
-    *ret = sl_holdings_describe_roll(&rolls->holdings, &rolls->survey, rolls->status, roll_index);
+    *ret = sl_copies_describe_roll(&rolls->holdings, &rolls->survey, rolls->status, roll_index);
+    sl_table_get(&rolls->assessments, roll_index, &assessment);
+    ret->safe_as_last_seen = assessment.verdict.passed;
+    ret->kept = assessment.verdict.kept;
+    ret->said_disks = assessment.verdict.declared_disks;
     return sl_journal_io_status(rolls->journal, err);
 }
 
@@ -425,6 +437,16 @@ static void report_access_gaps(struct sl *sl, const struct sl_production *prod,
                           gaps.grant & ~sl_set_state_resting_disks(prod->vault));
 }
 
+/* Returns NULL if this key cannot know what is abroad. */
+static const struct sl_parcel_record *load_parcels(struct sl *sl, struct sl_production *prod,
+                                                   struct sl_status_rolls *rolls)
+{
+    if (rolls->holdings.disks.known_only)
+        return NULL;
+    const bool is_known = sl_parcels_overview_load(sl, prod, rolls->journal, &rolls->parcels);
+    return is_known ? &rolls->parcels.record : NULL;
+}
+
 static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool list_all,
                                  struct sl_status *status, struct sl_status_rolls *rolls,
                                  struct sl_err *err)
@@ -446,7 +468,8 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
         sl_misplaced_files_warn(sl, rolls->journal);
     sl_keepers_group_by_shared_risk(prod->vault, status->lines, rolls->survey.locations,
                                     status->raids, &status->raid_count);
-    SL_TRY(sl_holdings_evaluate_raids(&rolls->holdings, &rolls->survey, status, err));
+    SL_TRY(sl_copies_from_holdings(&rolls->holdings, &rolls->survey, load_parcels(sl, prod, rolls),
+                                   status, err));
     report_access_gaps(sl, prod, rolls);
     return summarise_rolls(sl, prod, rolls, err);
 }
@@ -463,24 +486,49 @@ static sl_rc collect_status_without_journal(struct sl *sl, struct sl_production 
                                     &status->raid_count);
     fill_keeper_reachability(status);
     rolls->holdings.disks.known_only = status->can_read;
-    return sl_holdings_evaluate_raids_on_own_rolls(&rolls->holdings, prod, status, err);
+    return sl_copies_from_own_records(&rolls->holdings, prod, load_parcels(sl, prod, rolls), status,
+                                      err);
 }
 
-static sl_rc evaluate_rotation_of_all_rolls(struct sl *sl, struct sl_production *prod,
-                                            struct sl_status *status, struct sl_rotation *ret,
-                                            struct sl_err *err)
+static sl_rc fill_table_from_journal(struct sl *sl, struct sl_production *prod,
+                                     const struct sl_parcel_record *parcels,
+                                     struct sl_status *status, struct sl_status_rolls *rolls,
+                                     struct sl_err *err)
 {
-    SL_AUTO_CLEAR(status_rolls) rolls = { .status = status };
-
     SL_TRY(sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW,
-                                                   &rolls.journal, err));
+                                                   &rolls->journal, err));
     fill_production_settings(prod, status);
-    SL_TRY(sl_holdings_query_keepers(prod, rolls.journal, false, status, &rolls.survey,
-                                     &rolls.holdings, err));
-    SL_TRY(sl_survey_production_health(&rolls.survey, &rolls.health, err));
-    SL_TRY(sl_holdings_evaluate_raids(&rolls.holdings, &rolls.survey, status, err));
-    *ret = rolls.holdings.disks.rotation;
-    return SL_OK;
+    SL_TRY(sl_holdings_query_keepers(prod, rolls->journal, false, status, &rolls->survey,
+                                     &rolls->holdings, err));
+    SL_TRY(sl_survey_production_health(&rolls->survey, &rolls->health, err));
+    return sl_copies_from_holdings(&rolls->holdings, &rolls->survey, parcels, status, err);
+}
+
+/* Without the record of parcels, the advice is only more cautious. */
+static sl_rc report_rotation(struct sl *sl, struct sl_production *prod, bool reads_journal,
+                             struct sl_rotation *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(parcel_record) record = { 0 };
+    SL_AUTO_CLEAR(status_rolls) rolls = { 0 };
+    struct sl_status *status = calloc(1, sizeof *status);
+
+    if (status == NULL)
+        return sl_fail_memory(err);
+    const struct sl_parcel_record *parcels =
+        sl_parcel_record_load(prod->home, prod->vault, &record, NULL) == SL_OK ? &record : NULL;
+    const sl_rc rc = reads_journal
+                         ? fill_table_from_journal(sl, prod, parcels, status, &rolls, err)
+                         : sl_copies_from_own_records(&rolls.holdings, prod, parcels, status, err);
+    free(status);
+    if (rc == SL_OK)
+        *ret = rolls.holdings.disks.rotation;
+    return rc;
+}
+
+sl_rc sl_status_report_own_rotation(struct sl *sl, struct sl_production *prod,
+                                    struct sl_rotation *ret, struct sl_err *err)
+{
+    return report_rotation(sl, prod, false, ret, err);
 }
 
 sl_rc sl_status_report_rotation(struct sl *sl, struct sl_production *prod, struct sl_rotation *ret,
@@ -488,18 +536,14 @@ sl_rc sl_status_report_rotation(struct sl *sl, struct sl_production *prod, struc
 {
     bool any_here = false, any_elsewhere = false;
 
-    SL_TRY(sl_update_report_rotation(sl_context_os(sl), prod->home, prod->vault, 0, &prod->reporter,
-                                     ret, err));
+    SL_TRY(report_rotation(sl, prod, false, ret, err));
     for (unsigned i = 0; i < ret->disk_count; i++) {
         any_here |= ret->disks[i].place == SL_DISK_CONNECTED;
         any_elsewhere |= ret->disks[i].place == SL_DISK_ELSEWHERE;
     }
-    if (prod->vault->journal_identity == NULL || !any_here || !any_elsewhere)
-        return SL_OK;
-    struct sl_status *status = calloc(1, sizeof *status);
-    if (status == NULL || evaluate_rotation_of_all_rolls(sl, prod, status, ret, NULL) != SL_OK)
+    if (prod->vault->journal_identity != NULL && any_here && any_elsewhere &&
+        report_rotation(sl, prod, true, ret, NULL) != SL_OK)
         ret->incomplete = true;
-    free(status);
     return SL_OK;
 }
 
@@ -532,8 +576,6 @@ static sl_rc run_status(struct sl *sl, const struct sl_home_at *at, enum depth d
     SL_TRY(count_pending_work(&prod, status, err));
     if (status->waiting_objects > 0)
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
-    if (!rolls.holdings.disks.known_only)
-        sl_parcels_overview_load(sl, &prod, rolls.journal, &rolls.parcels);
     rolls.has_received_copy = status->can_read && sl_received_is_any_copy_available(sl, &prod);
     rolls.survey.detail.parcels_exhausted = rolls.has_received_copy && rolls.journal != NULL &&
                                             !rolls.health.restorable &&

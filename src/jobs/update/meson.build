@@ -9,4 +9,5 @@ sources = files(
   'roll_parts.c',
   'spot_check.c',
   'update.c',
+  'whereabouts.c',
 )

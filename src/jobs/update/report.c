@@ -1,17 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Records what an offload knows about its roll, and gathers this key's facts for rotation/.
+ * Records what an offload knows about its roll, and fills the table of copies with this key's
+ * rolls.
  */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "format/field_writer.h"
 #include "keeper/read_warning.h"
 #include "keeper/room.h"
-#include "rotation/rotation.h"
-#include "transfer/samples.h"
+#include "rotation/copy_table.h"
 #include "update/spot_check.h"
 #include "update/update.h"
+#include "update/whereabouts.h"
 
 static sl_rc lock_roll(struct sl_home *h, const struct sl_vault *v, const struct sl_id *id,
                        struct sl_roll_index *index, struct sl_indexed_roll **ret,
@@ -46,6 +48,7 @@ sl_rc sl_update_note_roll(struct sl_home *h, const struct sl_vault *v,
     roll->set = (uint8_t)note->set;
     roll->noted_packs = note->packs;
     roll->goes_early = note->goes_early;
+    roll->is_proxy = note->is_proxy;
     roll->reuses_packs |= note->reuses_packs;
     roll->is_noted = true;
     for (size_t i = 0; i < v->keeper_count; i++) {
@@ -72,6 +75,20 @@ sl_rc sl_update_clear_early_flag(struct sl_home *h, const struct sl_vault *v, co
     return sl_roll_index_save(&index, err);
 }
 
+sl_rc sl_update_pair_proxies(struct sl_home *h, const struct sl_vault *v,
+                             const struct sl_id *proxies, const char *card, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(roll_index) index = { 0 };
+
+    SL_TRY(sl_roll_index_open(h, v, true, &index, err));
+    for (struct sl_indexed_roll *roll = index.rolls; roll < index.rolls + index.count; roll++)
+        if (sl_id_equal(&roll->id, proxies)) {
+            roll->is_proxy = true;
+            (void)snprintf(roll->card, sizeof roll->card, "%s", card);
+        }
+    return sl_roll_index_save(&index, err);
+}
+
 sl_rc sl_update_drop_roll(struct sl_home *h, const struct sl_vault *v, const struct sl_id *id,
                           struct sl_err *err)
 {
@@ -92,16 +109,18 @@ sl_rc sl_update_drop_roll(struct sl_home *h, const struct sl_vault *v, const str
     return SL_OK;
 }
 
-static struct sl_rotation_roll describe_roll(const struct sl_vault *v,
-                                             const struct sl_indexed_roll *roll)
+static struct sl_copies_row describe_roll(const struct sl_vault *v,
+                                          const struct sl_indexed_roll *roll)
 {
     const uint64_t packs = roll->is_noted ? roll->noted_packs : roll->packs;
-    struct sl_rotation_roll ret = { .set = roll->set,
-                                    .is_proxy = roll->goes_early,
-                                    .bytes_each = packs * SL_SHARD_BYTES +
-                                                  (uint64_t)roll->lists * SL_STORED_ENTRY_BYTES };
+    struct sl_copies_row ret = { .roll = SL_COPIES_NO_ROW,
+                                 .set = roll->set,
+                                 .is_proxy = roll->is_proxy,
+                                 .bytes_each = packs * SL_SHARD_BYTES +
+                                               (uint64_t)roll->lists * SL_STORED_ENTRY_BYTES };
 
     memcpy(ret.number, roll->number, sizeof ret.number);
+    memcpy(ret.card, roll->card, sizeof ret.card);
     for (size_t i = 0; i < v->keeper_count; i++) {
         const struct sl_indexed_copy *copy = &roll->copies[i];
         ret.verified |= copy->state == SL_HOLDING_VERIFIED ? 1u << i : 0;
@@ -126,14 +145,15 @@ sl_rc sl_update_list_own_rolls(struct sl_home *h, const struct sl_vault *v,
     for (size_t i = 0; i < index.count; i++) {
         if (!sl_roll_index_counts(&index.rolls[i]))
             continue;
-        const struct sl_rotation_roll from = describe_roll(v, &index.rolls[i]);
+        const struct sl_copies_row from = describe_roll(v, &index.rolls[i]);
         struct sl_own_roll *to = &rolls[used++];
         *to = (struct sl_own_roll){ .roll = index.rolls[i].id,
+                                    .set = from.set,
                                     .verified = from.verified,
                                     .copied = from.copied,
                                     .lacking = from.lacking,
                                     .updatable = from.updatable };
-        memcpy(to->number, from.number, sizeof to->number);
+        memcpy(to->card, from.card, sizeof to->card);
         for (size_t k = 0; k < v->keeper_count; k++)
             to->verified_at[k] = index.rolls[i].copies[k].verified_at;
     }
@@ -157,50 +177,48 @@ static bool survives_raid_here(const struct sl_vault *v, size_t keeper)
            (!sl_net_url_is_loopback(&url) || v->net.proxy[0] != '\0');
 }
 
-static void describe_keepers(const struct sl_open_disks *disks, struct sl_rotation_facts *facts)
+static void describe_keepers(const struct sl_open_disks *disks, uint32_t servers,
+                             struct sl_copy_table *table)
 {
-    for (size_t i = 0; i < facts->keeper_count; i++) {
-        facts->remote |= survives_raid_here(disks->vault, i) ? 1u << i : 0;
-        facts->free_bytes[i] =
+    for (size_t i = 0; i < table->keeper_count; i++) {
+        table->remote |= survives_raid_here(disks->vault, i) ? 1u << i : 0;
+        table->free_bytes[i] =
             disks->at[i] != NULL ? sl_room_for_footage(disks->os, disks->at[i]) : SL_ROOM_UNKNOWN;
     }
-    facts->connected = disks->connected | disks->failing;
+    table->copies.keepers =
+        sl_whereabouts_find(disks->os, disks->vault, disks->connected | servers);
 }
 
-sl_rc sl_update_report_rotation(const struct sl_os *os, struct sl_home *h, const struct sl_vault *v,
-                                uint32_t absent, const struct sl_reporter *reporter,
-                                struct sl_rotation *ret, struct sl_err *err)
+sl_rc sl_update_fill_table(struct sl_home *h, const struct sl_vault *v, uint32_t servers,
+                           const struct sl_reporter *reporter, struct sl_copy_table *ret,
+                           struct sl_err *err)
 {
     SL_AUTO_CLEAR(roll_index) index = { 0 };
     struct sl_err read_errors[SL_KEEPERS_MAX] = { 0 };
     SL_AUTO_CLEAR(open_disks) disks = { .read_errors = read_errors };
-    SL_AUTO_CLEAR(buf) rolls = sl_buf_upto(SIZE_MAX / 2);
-    struct sl_rotation_facts facts = { .keepers = v->keepers,
-                                       .keeper_count = v->keeper_count,
-                                       .need = v->need,
-                                       .lost = v->lost | sl_samples_counterfeit_disks(v),
-                                       .closed_sets = v->full_sets,
-                                       .own_rolls_only = true };
 
+    *ret = (struct sl_copy_table){ .keepers = v->keepers,
+                                   .keeper_count = v->keeper_count,
+                                   .need = v->need,
+                                   .closed_sets = v->full_sets,
+                                   .own_rolls_only = true };
     const bool is_readable = sl_roll_index_open(h, v, false, &index, NULL) == SL_OK;
-    sl_open_disks_open(os, v, ~absent, &disks);
+    sl_open_disks_open(sl_home_os(h), v, UINT32_MAX, &disks);
     sl_spot_check_rolls(h, &index, &disks);
     for (size_t i = 0; i < v->keeper_count; i++)
         sl_keeper_warn_if_unreadable(reporter, v->keepers[i].alias, &read_errors[i]);
     if (is_readable) /* A read-only key folder finds the same again next time. */
         (void)sl_roll_index_save(&index, NULL);
-    describe_keepers(&disks, &facts);
-    facts.incomplete = !is_readable || index.top_damaged > 0;
+    describe_keepers(&disks, servers, ret);
+    ret->incomplete = !is_readable || index.top_damaged > 0;
+    ret->copies.rows = calloc(index.count + 1, sizeof *ret->copies.rows);
+    if (ret->copies.rows == NULL)
+        return sl_fail_memory(err);
     for (size_t i = 0; i < index.count; i++) {
-        const struct sl_rotation_roll roll = describe_roll(v, &index.rolls[i]);
         if (sl_roll_index_counts(&index.rolls[i]))
-            SL_TRY(
-                sl_buf_put(&rolls, (struct sl_view){ (const uint8_t *)&roll, sizeof roll }, err));
+            ret->copies.rows[ret->copies.row_count++] = describe_roll(v, &index.rolls[i]);
         else
-            facts.incomplete |= index.rolls[i].damaged > 0;
+            ret->incomplete |= index.rolls[i].damaged > 0;
     }
-    facts.rolls = (const struct sl_rotation_roll *)(const void *)rolls.at;
-    facts.roll_count = rolls.len / sizeof *facts.rolls;
-    sl_rotation_evaluate(&facts, ret);
     return SL_OK;
 }

@@ -51,6 +51,8 @@ struct sl_indexed_roll {
     bool is_noted;   /* an offload reported it as complete, whatever its lists say */
     bool is_dropped; /* another roll of the same card replaces it */
     bool has_top_lists;
+    bool is_proxy;
+    char card[SL_ROLL_NUMBER_TEXT]; /* of proxy clips: the number of their card's roll, or "" */
     /* As in struct sl_roll_parts: */
     uint32_t lists, damaged;
     uint64_t packs;

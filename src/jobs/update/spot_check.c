@@ -27,7 +27,6 @@ void sl_open_disks_open(const struct sl_os *os, const struct sl_vault *v, uint32
         if (rc == SL_E_SYSTEM && ret->read_errors != NULL)
             ret->read_errors[i] = cause;
         ret->connected |= rc == SL_OK ? 1u << i : 0;
-        ret->failing |= rc == SL_E_SYSTEM ? 1u << i : 0;
     }
 }
 

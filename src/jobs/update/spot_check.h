@@ -12,7 +12,6 @@ struct sl_open_disks {
     const struct sl_os *os;
     const struct sl_vault *vault;
     uint32_t connected;
-    uint32_t failing; /* plugged in, and so within reach of a raid, but they cannot be opened */
     struct sl_keeper *at[SL_KEEPERS_MAX]; /* NULL unless connected */
     struct sl_err *read_errors;           /* NULL, or one for each keeper; set it before opening */
 };

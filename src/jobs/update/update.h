@@ -7,7 +7,8 @@
  *   roll_parts.c   reads the packing lists of one roll, in order
  *   roll_index.c   one file that summarises all rolls, and the state of each copy
  *   spot_check.c   compares the index with the connected disks and the spool
- *   report.c       records an offload's result, and gathers the facts for rotation/
+ *   report.c       records an offload's result, and fills this key's table of copies
+ *   whereabouts.c  decides whether each keeper is here, away or gone
  *   update.c       chooses the rolls and disks to update or to read back
  *   copy_roll.c    brings one roll to one disk, part by part
  *   copy_object.c  rebuilds, stores and verifies one shard or entry
@@ -15,12 +16,12 @@
 #pragma once
 
 #include <safelight/plugged.h>
-#include <safelight/rotation.h>
 
 #include "format/object_name.h"
 #include "format/session.h"
 #include "home/home.h"
 
+struct sl_copy_table;
 struct sl_reporter;
 
 /* What an offload knows about its roll. Any other keeper of the set lacks the roll, unless it is in
@@ -30,7 +31,7 @@ struct sl_update_note {
     char number[SL_ROLL_NUMBER_TEXT];
     unsigned set;
     uint64_t packs;
-    bool is_proxy, goes_early;          /* only the second is stored (PLIST-1) */
+    bool is_proxy, goes_early;          /* PLIST-1 */
     uint32_t verified, copied, spooled; /* copied: stored, but not verified */
     uint32_t unseen;                    /* absent or left out in this run */
     bool reuses_packs;                  /* it needs packs of earlier rolls */
@@ -47,22 +48,28 @@ sl_rc sl_update_note_roll(struct sl_home *h, const struct sl_vault *v,
 sl_rc sl_update_clear_early_flag(struct sl_home *h, const struct sl_vault *v, const char *number,
                                  struct sl_err *err);
 
+/* Records which card a roll of proxy clips belongs to. `card` is the number of the card's roll. */
+sl_rc sl_update_pair_proxies(struct sl_home *h, const struct sl_vault *v,
+                             const struct sl_id *proxies, const char *card, struct sl_err *err);
+
 /* Stops reporting and updating a roll, because its card is offloaded again as a new roll. */
 sl_rc sl_update_drop_roll(struct sl_home *h, const struct sl_vault *v, const struct sl_id *id,
                           struct sl_err *err);
 
-/* Spot-checks the connected disks, except those in `absent`, and reports on this key's rolls. It
- * works with a read-only key folder. Unreadable records set ret->incomplete. Unreadable disks are
- * reported to `reporter`, which may be NULL. */
-sl_rc sl_update_report_rotation(const struct sl_os *os, struct sl_home *h, const struct sl_vault *v,
-                                uint32_t absent, const struct sl_reporter *reporter,
-                                struct sl_rotation *ret, struct sl_err *err);
+/* Spot-checks the connected disks, and fills the table with this key's rolls, ready for
+ * sl_copy_table_evaluate(). It works with a read-only key folder. Unreadable records set
+ * ret->incomplete. Unreadable disks are reported to `reporter`, which may be NULL. `servers` has
+ * those that the caller has reached. The caller clears *ret. */
+sl_rc sl_update_fill_table(struct sl_home *h, const struct sl_vault *v, uint32_t servers,
+                           const struct sl_reporter *reporter, struct sl_copy_table *ret,
+                           struct sl_err *err);
 
 struct sl_own_roll {
     struct sl_id roll;
-    char number[SL_ROLL_NUMBER_TEXT];
-    uint32_t verified, copied, lacking, updatable; /* as in struct sl_rotation_roll */
-    int64_t verified_at[SL_KEEPERS_MAX];           /* 0 in a kit */
+    unsigned set;
+    char card[SL_ROLL_NUMBER_TEXT]; /* this and the next: see struct sl_copies_row */
+    uint32_t verified, copied, lacking, updatable;
+    int64_t verified_at[SL_KEEPERS_MAX]; /* 0 in a kit */
 };
 /* Returns what is remembered of this key's rolls, and opens no disk. The caller frees *ret. */
 sl_rc sl_update_list_own_rolls(struct sl_home *h, const struct sl_vault *v,

@@ -29,6 +29,7 @@ static const char HELP[] = gettext_noop(
     "       safelight keeper fill --close-set\n"
     "       safelight keeper lost NAME [--asked]\n"
     "       safelight keeper lost --asked\n"
+    "       safelight keeper lost NAME --kit FILE\n"
     "       safelight keeper list\n"
     "       safelight keeper test [NAME]\n"
     "       safelight keeper try ADDRESS [--access FILE]\n"
@@ -61,6 +62,7 @@ static const char HELP[] = gettext_noop(
     "If it is found again, it is read like any other keeper, and fill puts it back\n"
     "into use. If lost keepers may have held the only record of a seizure or of a\n"
     "withdrawal of consent, ask your team, record it again, and confirm with --asked.\n"
+    "With --kit, lost tells a kit that a disk is gone, until the disk is seen again.\n"
     "\n"
     "list shows each keeper and what it holds. test measures its response time and\n"
     "its write and read speeds, and shows what this machine's credentials allow\n"
@@ -103,6 +105,7 @@ static const char HELP[] = gettext_noop(
     "      --new-passphrase-command C\n"
     "      --new-no-passphrase\n"
     "      --asked        lost: I asked who was arrested, and who withdrew consent\n"
+    "      --kit FILE     lost: mark the disk for this kit\n"
     "      --quick        fill: do not read shards that were verified before\n"
     "  -n, --dry-run      only show how much would be copied\n");
 
@@ -600,6 +603,7 @@ static sl_rc parse_keeper_args(struct sl_cli *c, struct keeper_args *args, struc
         { "access", .text = &args->access },
         { "dry-run", .flag = &args->dry_run, .letter = 'n' },
         { "asked", .flag = &args->asked },
+        { "kit", .text = &c->at.kit },
         { "quick", .flag = &args->quick },
         { "kind", .text = &args->trial.kind },
         { "account", .text = &args->trial.account },
@@ -622,6 +626,10 @@ static sl_rc parse_keeper_args(struct sl_cli *c, struct keeper_args *args, struc
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, &args->subcommand, err));
+    c->accepts_kit = args->subcommand == SUB_LOST && !args->asked;
+    SL_TRY(sl_cli_check_option_allowed(
+        c->at.kit != NULL, c->accepts_kit, "--kit",
+        args->subcommand == SUB_LOST ? "lost --asked" : SUBCOMMANDS[args->subcommand], err));
     args->trial.access = args->access;
     args->set.dry_run = args->dry_run;
     return check_options_fit_subcommand(args, err);

@@ -229,17 +229,17 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
 {
     const struct sl_status_roll *r = &roll->summary;
     const unsigned labelled_disks =
-        roll->unplugged.card ? roll->unplugged.labelled_disks : r->said_disks;
+        roll->unplugged.card ? roll->unplugged.labelled_disks : roll->holders.said_disks;
 
     sl_cli_print_wrapped(
         o, r->at_most > 0 ? _("  %s: %s, up to %s, by %s: %s\n") : _("  %s: %s, %s, by %s: %s\n"),
         r->number, sl_cli_format_local_time(r->claimed).text,
         sl_amount_format_bytes(r->at_most > 0 ? r->at_most : r->bytes).text,
         sl_cli_escape(r->author[0] != '\0' ? r->author : _("unknown key")).text,
-        roll->misread      ? _("misread")
-        : r->kept          ? _("kept")
-        : r->safe_by_lists ? _("safe")
-                           : _("not safe yet"));
+        roll->misread                     ? _("misread")
+        : roll->holders.kept              ? _("kept")
+        : roll->holders.safe_as_last_seen ? _("safe")
+                                          : _("not safe yet"));
     if (roll->unplugged.card)
         sl_cli_print_wrapped(
             o, "%s",

@@ -41,7 +41,12 @@ sl_rc sl_cli_mark_keeper_lost(struct sl_cli *c, bool asked, struct sl_err *err)
 
     SL_TRY(sl_cli_get_args(c, asked ? 0 : 1, 1, "NAME", &job.name, err));
     SL_TRY(sl_keeper_loss_record(c->sl, &job, &doubt, err));
-    if (job.name != NULL)
+    if (doubt.until_seen)
+        sl_cli_print_wrapped(&c->out,
+                             _("disk '%s' is not counted by this key, until it is seen again\n"
+                               "  tell the administrator, who replaces the disk and the kit\n"),
+                             sl_cli_escape(job.name).text);
+    else if (job.name != NULL)
         print_mark(c, job.name);
     if (doubt.confirmed)
         sl_cli_print_wrapped(&c->out, "%s",

@@ -111,6 +111,7 @@ sources = files(
   'signals.c',
   'sleep_inhibitor.c',
   'split_batch.c',
+  'status_copies.c',
   'status_keepers.c',
   'status_old_keys.c',
   'status_parcels.c',

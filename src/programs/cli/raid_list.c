@@ -52,8 +52,8 @@ void sl_cli_raid_print(struct sl_cli_out *o, const struct sl_status_raid *raid,
     unsigned taken = (unsigned)__builtin_popcount(raid->keepers & keepers->reachable);
     const bool is_machine = strcmp(raid->what, "machine") == 0;
     const struct sl_rotation *rotation = is_machine ? keepers->rotation : NULL;
-    const bool is_unknown = rotation != NULL && rotation->at_risk.count == 0 &&
-                            (rotation->uncertain.count > 0 || rotation->incomplete);
+    const bool is_unknown = rotation != NULL && rotation->cards_at_risk.count == 0 &&
+                            (rotation->cards_uncertain.count > 0 || rotation->incomplete);
     const char *outcome = is_unknown                    ? _("not certain")
                           : raid->left > keepers->need  ? _("enough")
                           : raid->left == keepers->need ? _("just enough")
@@ -74,33 +74,38 @@ void sl_cli_raid_print(struct sl_cli_out *o, const struct sl_status_raid *raid,
                 : _("  seizing device %s would take %u of %u keepers: %u left, %u needed: %s\n"),
             name.text, raid->taken, keepers->count, raid->left, keepers->need, outcome);
     /* For disks that hold rolls, the rotation gives this advice by name. */
-    if (rotation == NULL || rotation->rolls == 0 || (raid->keepers & keepers->disks) == 0)
+    if (rotation == NULL || rotation->cards == 0 || (raid->keepers & keepers->disks) == 0)
         print_raid_advice(o, sl_cli_raid_advice(raid, keepers));
+}
+
+void sl_cli_raid_json(struct sl_json_writer *writer, const struct sl_status_raid *raid,
+                      const struct sl_cli_raid_keepers *keepers)
+{
+    const struct sl_raid_advice advice = sl_cli_raid_advice(raid, keepers);
+
+    sl_json_begin_object(writer, NULL);
+    sl_json_put_string(writer, "what", raid->what);
+    sl_cli_json_name(writer, "name", "name64", raid->name);
+    sl_json_begin_array(writer, "keepers");
+    for (unsigned n = 0; n < SL_KEEPERS_MAX; n++)
+        if ((raid->keepers >> n & 1) != 0)
+            sl_cli_json_message(writer, NULL, keepers->names[n]);
+    sl_json_end(writer);
+    sl_json_put_u64(writer, "taken", raid->taken);
+    sl_json_put_u64(writer, "left", raid->left);
+    sl_json_put_bool(writer, "suffice", raid->suffice);
+    sl_json_put_u64(writer, "move_disks", advice.move);
+    sl_json_put_u64(writer, "update_keepers", advice.update);
+    sl_json_put_u64(writer, "add_keepers", advice.add);
+    sl_json_put_u64(writer, "add_on_set", advice.add_on_set);
+    sl_json_end(writer);
 }
 
 void sl_cli_raid_list_json(struct sl_json_writer *writer, const struct sl_status_raid *raids,
                            unsigned count, const struct sl_cli_raid_keepers *keepers)
 {
     sl_json_begin_array(writer, "raids");
-    for (unsigned i = 0; i < count; i++) {
-        const struct sl_status_raid *raid = &raids[i];
-        const struct sl_raid_advice advice = sl_cli_raid_advice(raid, keepers);
-        sl_json_begin_object(writer, NULL);
-        sl_json_put_string(writer, "what", raid->what);
-        sl_cli_json_name(writer, "name", "name64", raid->name);
-        sl_json_begin_array(writer, "keepers");
-        for (unsigned n = 0; n < SL_KEEPERS_MAX; n++)
-            if ((raid->keepers >> n & 1) != 0)
-                sl_cli_json_message(writer, NULL, keepers->names[n]);
-        sl_json_end(writer);
-        sl_json_put_u64(writer, "taken", raid->taken);
-        sl_json_put_u64(writer, "left", raid->left);
-        sl_json_put_bool(writer, "suffice", raid->suffice);
-        sl_json_put_u64(writer, "move_disks", advice.move);
-        sl_json_put_u64(writer, "update_keepers", advice.update);
-        sl_json_put_u64(writer, "add_keepers", advice.add);
-        sl_json_put_u64(writer, "add_on_set", advice.add_on_set);
-        sl_json_end(writer);
-    }
+    for (unsigned i = 0; i < count; i++)
+        sl_cli_raid_json(writer, &raids[i], keepers);
     sl_json_end(writer);
 }

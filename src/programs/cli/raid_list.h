@@ -21,5 +21,7 @@ struct sl_raid_advice sl_cli_raid_advice(const struct sl_status_raid *raid,
                                          const struct sl_cli_raid_keepers *keepers);
 void sl_cli_raid_print(struct sl_cli_out *o, const struct sl_status_raid *raid,
                        const struct sl_cli_raid_keepers *keepers);
+void sl_cli_raid_json(struct sl_json_writer *writer, const struct sl_status_raid *raid,
+                      const struct sl_cli_raid_keepers *keepers);
 void sl_cli_raid_list_json(struct sl_json_writer *writer, const struct sl_status_raid *raids,
                            unsigned count, const struct sl_cli_raid_keepers *keepers);

@@ -22,6 +22,13 @@ static void write_disk(struct sl_json_writer *writer, const struct sl_rotation_d
     sl_json_put_u64(writer, "unknown", disk->unknown);
     sl_json_put_i64(writer, "seen_at", disk->seen_at);
     sl_json_put_i64(writer, "verified_at", disk->verified_at);
+    sl_json_begin_object(writer, "cards");
+    sl_json_put_u64(writer, "verified", disk->cards.verified);
+    sl_json_put_u64(writer, "copied", disk->cards.copied);
+    sl_json_put_u64(writer, "lacks", disk->cards.lacks);
+    sl_json_put_u64(writer, "unknown", disk->cards.unknown);
+    sl_json_put_u64(writer, "behind", disk->cards.behind);
+    sl_json_end(writer);
     sl_json_end(writer);
 }
 
@@ -66,6 +73,11 @@ void sl_cli_json_rotation(struct sl_json_writer *writer, const struct sl_rotatio
     sl_json_end(writer);
     write_rolls(writer, "at_risk", &r->at_risk);
     write_rolls(writer, "uncertain", &r->uncertain);
+    sl_json_begin_object(writer, "cards");
+    sl_json_put_u64(writer, "count", r->cards);
+    write_rolls(writer, "at_risk", &r->cards_at_risk);
+    write_rolls(writer, "uncertain", &r->cards_uncertain);
+    sl_json_end(writer);
     write_names(writer, "update", r, r->update);
     write_names(writer, "fill", r, r->fill);
     write_names(writer, "blocked", r, r->blocked);
@@ -74,5 +86,10 @@ void sl_cli_json_rotation(struct sl_json_writer *writer, const struct sl_rotatio
     write_names(writer, "update_there", r, r->update_there);
     write_names(writer, "bring", r, r->bring);
     sl_json_put_u64(writer, "disks_short", r->disks_short);
+    sl_json_begin_object(writer, "if_full");
+    write_names(writer, "take", r, r->if_full.take);
+    write_names(writer, "store", r, r->if_full.store);
+    write_names(writer, "update_there", r, r->if_full.update_there);
+    sl_json_end(writer);
     sl_json_end(writer);
 }

@@ -54,21 +54,21 @@ static void print_raid(struct sl_cli_out *o, const struct sl_rotation *r)
         sl_cli_print_wrapped(o, "%s",
                              _("  some records of rolls cannot be read, so it is unknown which "
                                "disks hold those rolls\n"));
-    if (r->at_risk.count > 0)
+    if (r->cards_at_risk.count > 0)
         sl_cli_print_wrapped(o, _("  rolls that a raid here would destroy (%u of %u): %s\n"),
-                             r->at_risk.count, r->rolls, list_rolls(&r->at_risk).text);
-    if (r->uncertain.count > 0)
+                             r->cards_at_risk.count, r->cards, list_rolls(&r->cards_at_risk).text);
+    if (r->cards_uncertain.count > 0)
         sl_cli_print_wrapped(
             o, _("  rolls that are not known to be verified elsewhere (%u of %u): %s\n"),
-            r->uncertain.count, r->rolls, list_rolls(&r->uncertain).text);
+            r->cards_uncertain.count, r->cards, list_rolls(&r->cards_uncertain).text);
     /* Safelight cannot see where an unplugged disk is, or whether it still works. */
-    if (elsewhere != 0 && r->rolls > 0)
+    if (elsewhere != 0 && r->cards > 0)
         sl_cli_print_wrapped(o, _("  not plugged in, so counted as being in another place: %s\n"),
                              list_disks(r, elsewhere).text);
     if (stored != 0)
         sl_cli_print_wrapped(o, _("  keep these full disks away from here: %s\n"),
                              list_disks(r, stored).text);
-    if (r->own_rolls_only && (elsewhere != 0 || r->at_risk.count > 0))
+    if (r->own_rolls_only && (elsewhere != 0 || r->cards_at_risk.count > 0))
         sl_cli_print_wrapped(o, "%s",
                              _("  this key knows only its own cards: if there are other kits, "
                                "update the disks with each\n"));
@@ -106,22 +106,22 @@ static void print_disk_that_is_behind(struct sl_cli_out *o, const struct sl_rota
 
     if ((r->update >> i & 1) != 0)
         sl_cli_print_wrapped(o, _("  disk '%s' is behind (rolls missing: %u); update it now: %s\n"),
-                             disk->name, disk->lacks, send);
+                             disk->name, disk->cards.behind, send);
     else if ((r->fill >> i & 1) != 0)
         sl_cli_print_wrapped(o,
                              _("  disk '%s' is behind (rolls missing: %u); update it now with a "
                                "member's key folder: safelight keeper fill %s --quick\n"),
-                             disk->name, disk->lacks, sl_shell_quoted(disk->name).text);
+                             disk->name, disk->cards.behind, sl_shell_quoted(disk->name).text);
     else if ((r->blocked >> i & 1) != 0)
         sl_cli_print_wrapped(o,
                              _("  disk '%s' is behind (rolls missing: %u); it can be updated when "
                                "it next meets the disks that hold them\n"),
-                             disk->name, disk->lacks);
-    if (disk->place == SL_DISK_CONNECTED && disk->unknown > 0 && r->own_rolls_only)
+                             disk->name, disk->cards.behind);
+    if (disk->place == SL_DISK_CONNECTED && disk->cards.unknown > 0 && r->own_rolls_only)
         sl_cli_print_wrapped(o,
                              _("  disk '%s' may lack rolls that this key cannot check (%u); before "
                                "it leaves, a member must have run: safelight keeper fill %s\n"),
-                             disk->name, disk->unknown, sl_shell_quoted(disk->name).text);
+                             disk->name, disk->cards.unknown, sl_shell_quoted(disk->name).text);
 }
 
 static void print_trip(struct sl_cli_out *o, const struct sl_rotation *r, const char *send)
@@ -151,6 +151,19 @@ static void print_trip(struct sl_cli_out *o, const struct sl_rotation *r, const 
                              r->disks_short);
 }
 
+/* It is a question, because another disk may only have got the same name or drive letter. */
+static void warn_of_blank_disk(struct sl_cli *c, const struct sl_rotation_disk *disk)
+{
+    const struct sl_cli_safe_text name = sl_cli_escape(disk->name);
+    char command[SL_CLI_COMMAND_BYTES];
+
+    sl_cli_format_suggested_command(c, "keeper lost ", sl_shell_quoted(disk->name).text, command);
+    sl_cli_warn(&c->out, SL_TAG("disk-blank", .keeper = name.text),
+                _("was disk '%s' erased? The disk in its place has none of its data\n"
+                  "  if that is another disk, unplug it; if it was erased: %s"),
+                name.text, command);
+}
+
 void sl_cli_print_rotation(struct sl_cli *c, const struct sl_rotation *r)
 {
     char send[SL_CLI_COMMAND_BYTES];
@@ -158,6 +171,9 @@ void sl_cli_print_rotation(struct sl_cli *c, const struct sl_rotation *r)
     if (r->disk_count == 0)
         return;
     sl_cli_format_suggested_command(c, "send", "", send);
+    for (unsigned i = 0; i < r->disk_count; i++)
+        if ((r->blank >> i & 1) != 0)
+            warn_of_blank_disk(c, &r->disks[i]);
     print_raid(&c->out, r);
     print_room(&c->out, r);
     for (unsigned i = 0; i < r->disk_count; i++)

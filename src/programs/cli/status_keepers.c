@@ -11,11 +11,25 @@
 
 #define DATE_LENGTH ((int)sizeof "2027-03-02" - 1)
 
+static void note_absent_disk(struct sl_cli_out *o, const struct sl_keeper_report *report)
+{
+    const struct sl_cli_safe_text name = sl_cli_escape(report->alias);
+    const struct sl_meaning meaning =
+        sl_meaning_of(SL_TAG("keeper-unreachable", .keeper = name.text,
+                             .cause = SL_MESSAGE_AS_ERROR(report->first_trouble)));
+    char text[sizeof name.text + 300];
+
+    (void)snprintf(text, sizeof text, _("keeper '%s' is unreachable"), name.text);
+    sl_cli_report_message(o, SL_SAY_DETAIL, text, &meaning);
+}
+
 void sl_status_keepers_warn(struct sl_cli_out *o, const struct sl_status *s,
                             const struct sl_status_disks *disks)
 {
     for (unsigned i = 0; i < s->keeper_count; i++)
-        if (((disks->unplugged | (disks->behind & s->here)) >> i & 1) == 0)
+        if (((disks->unplugged | disks->copies.keepers.blank) >> i & 1) != 0)
+            note_absent_disk(o, &s->keepers[i]);
+        else if (((disks->behind & s->here) >> i & 1) == 0)
             sl_cli_warn_about_keeper(o, &s->keepers[i]);
 }
 
@@ -29,6 +43,8 @@ static const char *describe_keeper(const struct sl_status *s, const struct sl_st
         return place == SL_DISK_STORED  ? _("stored away")
                : place == SL_DISK_SPARE ? _("not yet in use")
                                         : _("elsewhere");
+    if ((disks->copies.keepers.blank >> i & 1) != 0)
+        return _("perhaps erased, and not counted");
     return s->lines[i].cancelled            ? _("cancelled, and not counted")
            : k->lost                        ? _("permanently lost")
            : k->away                        ? _("unreachable")
@@ -42,13 +58,14 @@ static void print_holdings(struct sl_cli_out *o, const struct sl_status *s,
                            const struct sl_status_disks *disks, unsigned i)
 {
     const struct sl_rotation_disk *d = &disks->rotation.disks[i];
+    const struct sl_rotation_cards *cards = &d->cards;
     const unsigned rolls = d->verified + d->copied + d->lacks + d->unknown;
     const uint64_t checked = disks->spot_checked[i];
 
-    if (rolls > 0)
+    if (cards->verified + cards->copied + cards->lacks + cards->unknown > 0)
         sl_cli_print_wrapped(
             o, _("    rolls: %u verified, %u copied but not verified, %u missing, %u unknown\n"),
-            d->verified, d->copied, d->lacks, d->unknown);
+            cards->verified, cards->copied, cards->lacks, cards->unknown);
     if (d->verified_at != 0)
         sl_cli_print(o,
                      checked > 0 && checked >= rolls ? _("    verified on %.*s, spot-checked now\n")

@@ -12,6 +12,7 @@
 #include "cli/cmd.h"
 #include "cli/raid_list.h"
 #include "cli/rotation_output.h"
+#include "cli/status_copies.h"
 
 /* ---- counting the keepers ---- */
 
@@ -165,9 +166,9 @@ static const char *describe_remaining_safety(const struct sl_status *status,
                    ? _("one more loss would destroy the film, if the unplugged disks are gone")
                    : _("nothing can be restored now without the unplugged disks");
     if (status->left > status->need)
-        return r->at_risk.count == 0 && (r->uncertain.count > 0 || r->incomplete)
+        return r->cards_at_risk.count == 0 && (r->cards_uncertain.count > 0 || r->incomplete)
                    ? _("it is not certain that the film would survive a raid")
-               : r->at_risk.count == 0 && survives_each_single_raid(status)
+               : r->cards_at_risk.count == 0 && survives_each_single_raid(status)
                    ? _("the film would survive any one of the raids listed here")
                    : _("one raid could still destroy the film");
     return status->left == status->need ? _("one more loss would destroy the film")
@@ -184,7 +185,8 @@ static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *
     char command[SL_CLI_COMMAND_BYTES];
 
     for (unsigned i = 0; i < status->keeper_count; i++) {
-        if (!status->keepers[i].away || status->keepers[i].lost || (disks->stored >> i & 1) != 0)
+        if (!status->keepers[i].away ||
+            ((disks->copies.keepers.gone | disks->stored) >> i & 1) != 0)
             continue;
         /* Nobody has taken a server that refuses, and its reason is already printed. */
         if (sl_meaning_is_refusal(&status->keepers[i].first_trouble_meaning))
@@ -200,7 +202,8 @@ static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *
                                  sl_cli_escape(status->keepers[i].alias).text);
         sl_cli_format_suggested_command(c, "keeper lost ",
                                         sl_shell_quoted(status->keepers[i].alias).text, command);
-        if (status->can_read) /* A kit cannot mark a keeper as lost. */
+        /* A kit is used every evening, when a disk is always away. */
+        if (status->can_read || (disks->copies.keepers.here >> i & 1) != 0)
             sl_cli_print_wrapped(o, _("    if the keeper is permanently lost: %s\n"), command);
     }
     if (disks->known_left < status->need)
@@ -251,7 +254,19 @@ void sl_cli_raid_outlook_json(const struct sl_cli *c, struct sl_json_writer *wri
     const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status, disks);
 
     sl_cli_json_rotation(writer, &disks->rotation);
+    sl_json_begin_object(writer, "copies");
+    sl_status_copies_json(writer, status, rolls);
     sl_cli_raid_list_json(writer, status->raids, status->raid_count, &keepers);
+    sl_json_end(writer);
+    /* This older key counts only the keepers that answer. */
+    sl_json_begin_array(writer, "raids");
+    for (unsigned i = 0; i < status->raid_count; i++) {
+        struct sl_status_raid raid = status->raids[i];
+        raid.left = disks->left_answering[i];
+        raid.suffice = raid.left >= status->need;
+        sl_cli_raid_json(writer, &raid, &keepers);
+    }
+    sl_json_end(writer);
     sl_json_put_u64(writer, "left", status->left);
     sl_json_begin_array(writer, "next");
     suggest_next_steps(&sink, status, rolls);
