@@ -41,23 +41,16 @@ function union(a: string[], b: string[]) {
 }
 
 /** An older kit does not know that its set is full, and would have its disks brought back. */
-function withFullSet(trip: Rotation, old: Rotation, need: number): Rotation {
-    const behind = old.disks.filter(({ lacks, place }) =>
-        lacks > 0 && place !== "lost" && place !== "server").map((disk) => disk.name);
-    const here = disksAt(old, "connected");
-    // With few sockets, a complete disk may be on the set without being plugged in.
-    const sources = [...here, ...disksAt(old, "elsewhere")].filter((name) => !behind.includes(name))
-        .slice(0, behind.length > 0 ? need : 0);
-    const take = union(trip.take, [...sources, ...here.filter((name) => behind.includes(name))]);
-    return { ...trip, take, update_there: union(trip.update_there, behind),
-        store: union(trip.store, here).filter((name) => !take.includes(name)) };
+function withFullSet(trip: Rotation, { if_full: old }: Rotation): Rotation {
+    return { ...trip, take: union(trip.take, old.take), store: union(trip.store, old.store),
+        update_there: union(trip.update_there, old.update_there) };
 }
 
-function withOtherKit(trip: Rotation, { status: { rotation: other, need } }: KeyStatus): Rotation {
+function withOtherKit(trip: Rotation, { status: { rotation: other } }: KeyStatus): Rotation {
     const disksOf = ({ disks }: Rotation) =>
         disks.filter((disk) => disk.set === trip.set).map((disk) => disk.name).join();
     if (other && other.set < trip.set)
-        return other.update.length > 0 ? trip : withFullSet(trip, other, need);
+        return other.update.length > 0 ? trip : withFullSet(trip, other);
     // A kit from before a disk was replaced would name the wrong disks.
     if (!other || disksOf(other) !== disksOf(trip))
         return trip;

@@ -26,7 +26,7 @@ import { leaveCard, showCard } from "./backup";
 import { redCardsStripe, runFacts, runWarnings, waitingCount } from "./card_parts";
 import {
     colourOf, hasReason, isCurrent, isFolder, isGuided, isMakingProxies, notesOf, offloads,
-    redCards, rollOf, safeLine, timeOf, verdictOf,
+    redCards, rollOf, safeLine, timeOf,
 } from "./cards";
 import { diskTasks, keysInUse, rotationAfter, storedDisks } from "./disk_tasks";
 import { unmountedDisks } from "./disk_trouble";
@@ -71,7 +71,6 @@ export function raidPanel(one: Run, key: Key) {
     const lines = !rotation ? [] : [!rotation.few_cards_left && roomText(rotation),
         stored.length > 0 && say(_("Keep these full disks away from here: %s."), listed(stored)),
         ...raidSentences(rotation),
-        verdictOf(one)?.proxies && _("The proxy clips of each card count as one more roll."),
     ].filter(Boolean);
     return lines.length > 0 && make("section card stack", { id: "disk-facts" },
         lines.map((line) => small(line)));

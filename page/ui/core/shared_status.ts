@@ -63,9 +63,10 @@ async function readStatus(key: Key, paused: boolean, signal: AbortSignal) {
         return;
     if (!key.kit && (state.situation !== situation || !state.last.status)) {
         const known = await readUntil(signal, "known-status", key);
+        const last = state.last.status?.exit === 0 ? state.last.status : known;
         if (known.exit === 0) // The full status reports the same failure, with more detail.
-            publish({ ...known, rolls: state.last.status?.rolls ?? [],
-                parcel_rolls: state.last.status?.parcel_rolls ?? known.parcel_rolls }, false);
+            publish({ ...known, rolls: last.rolls, parcel_rolls: last.parcel_rolls,
+                copies: { ...known.copies, cards: last.copies.cards } }, false);
         if (paused)
             return;
     }

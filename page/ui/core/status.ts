@@ -100,18 +100,9 @@ export interface StatusRoll extends RollFacts {
     may_be_lost: number;
     bytes: number;
     at_most: number;
-    /** This is not a verdict. */
-    safe_by_lists: boolean;
-    kept: boolean;
     said_disks: number;
     small_copies: boolean;
     set: number;
-    /** The keepers of its set by name, as they were last seen. */
-    verified_at: string[];
-    copied_at: string[];
-    lacking_at: string[];
-    unknown_at: string[];
-    survives_raid: "yes" | "no" | "unknown";
     /** `held` and `damaged` have a number for each of the status's keepers. */
     health: { level: HealthLevel, given_up: boolean, packs: number, held: number[],
         damaged: number[] };
@@ -135,6 +126,40 @@ export interface Raid {
     add_on_set: number;
 }
 
+export type Copy = "verified" | "copied" | "missing" | "unknown";
+/** From where a card can be restored. */
+export type Remains = "reachable" | "away" | "abroad" | "unknown" | "nowhere";
+
+interface RollCopies {
+    number: string;
+    set: number;
+    /** One for each of the table's keepers, as last seen. */
+    copies: (Copy | "other-set")[];
+    abroad: Copy;
+}
+
+export interface CardCopies extends RollCopies {
+    name?: string;
+    now: Remains;
+    after_raid: Remains;
+    after_dead_disk: Remains;
+    proxies: RollCopies[];
+}
+
+/** Read it with copies.ts. */
+export interface CopyTable {
+    keepers: {
+        name: string, set: number, server: boolean, place: "here" | "away" | "gone", blank: boolean,
+    }[];
+    cards: CardCopies[];
+    /** Both are those of the worst card. */
+    after_raid: Remains;
+    after_dead_disk: Remains;
+    raids: Raid[];
+    own_cards_only: boolean;
+    incomplete: boolean;
+}
+
 export interface Status extends Answer {
     production: string;
     production_id: string;
@@ -153,7 +178,7 @@ export interface Status extends Answer {
     /** A kit and a write-only key folder have none. */
     health?: Health;
     keepers: Keeper[];
-    raids: Raid[];
+    copies: CopyTable;
     rotation?: Rotation;
     /** The administrator should close a full set of disks. */
     close_set?: boolean;

@@ -6,6 +6,7 @@ import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { hasWaitingCard, waitingCard } from "../backup/backup";
 import { button, choice } from "../core/controls";
+import { type CardRoll, cardRolls } from "../core/copies";
 import { type Key } from "../core/keys";
 import { failedWith } from "../core/messages";
 import { folded, listPanel, pageHead, pill, row, soft, tile } from "../core/parts";
@@ -14,7 +15,7 @@ import { show } from "../core/screen";
 import {
     lookingForRolls, type SharedStatus, sharedStatus, statusPending,
 } from "../core/shared_status";
-import { type Status, type StatusRoll } from "../core/status";
+import { type Status } from "../core/status";
 import { amount, daysAgo, facts, named, say } from "../core/text";
 import { SERVER_REFUSALS, warningNotes } from "../core/warnings";
 import { showFootage } from "../footage/footage";
@@ -36,7 +37,7 @@ import { riskCards } from "./risks";
 const LATEST_ROLLS = 4;
 
 /** The pill is never green and never says "safe": a status is not a verdict. */
-function rollPill(roll: StatusRoll, status: Status) {
+function rollPill(roll: CardRoll, status: Status) {
     const { level, given_up: givenUp } = roll.health;
     if (roll.misread || givenUp)
         return pill(givenUp ? _("given up") : _("The card was misread"), "x", "bad");
@@ -46,25 +47,20 @@ function rollPill(roll: StatusRoll, status: Status) {
         return pill(_("May be in parcels"), "parcel");
     if (level === "damaged" || level === "disputed")
         return pill(level === "damaged" ? _("damaged") : _("disputed"), "x", "bad");
-    const text = say(_("At %s of %s keepers"), roll.verified_at.length + roll.copied_at.length,
+    const text = say(_("At %s of %s keepers"),
+        roll.card?.copies.filter((copy) => copy === "verified" || copy === "copied").length ?? 0,
         keepersOfSet(status, roll.set).length);
-    return roll.survives_raid === "no" && !status.known_only
+    return roll.card?.after_raid === "nowhere" && !status.known_only
         ? make("div roll-pills", {}, pill(text, "disk"), pill(atRiskLabel(status), "alert", "warn"))
         : pill(text, "disk");
 }
 
-function latestRollRow(key: Key, roll: StatusRoll, status: Status) {
+function latestRollRow(key: Key, roll: CardRoll, status: Status) {
     const path = roll.readable ? pathOf(roll, "locker") + "/" + pathOf(roll, "roll") : undefined;
     return row(make("div roll-picture", {}, path ? rollPicture(key, path) : tile("lock")),
         button("roll-" + roll.number, path ? named(roll.roll) : readOut(roll.number),
             () => goTo("footage", () => showFootage(key, path)), "link roll-name"),
         facts(daysAgo(roll.claimed), roll.bytes > 0 && amount(roll.bytes)), rollPill(roll, status));
-}
-
-/** A roll of proxy clips repeats its card. */
-function cardRolls(status: Status) {
-    const proxies = new Set(status.parcel_rolls.map((roll) => roll.proxy && roll.number));
-    return status.rolls.filter((roll) => !proxies.has(roll.number));
 }
 
 function filmFacts(status: Status) {

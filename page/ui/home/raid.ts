@@ -6,11 +6,10 @@ import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { awayWords, unmountedDisks } from "../backup/disk_trouble";
 import { button } from "../core/controls";
-import { diskOf } from "../core/disks";
+import { countUnsent, whereaboutsOf } from "../core/copies";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { big, pageHead, soft, warning } from "../core/parts";
-import { pathOf } from "../core/paths";
 import { BACK, go, show } from "../core/screen";
 import { sharedStatus, statusPending } from "../core/shared_status";
 import { type Raid, type Status } from "../core/status";
@@ -35,14 +34,15 @@ async function countArrivals(key: Key) {
 
 function raidView(key: Key, status: Status) {
     const { rotation } = status;
-    const here = !rotation ? [] : raidSentences({ ...rotation,
-        at_risk: withNames(status, rotation.at_risk),
-        uncertain: withNames(status, rotation.uncertain) });
-    const needs = (count: (raid: Raid) => number) => status.raids.some((raid) => count(raid) > 0);
+    const here = !rotation ? [] : raidSentences({ ...rotation, cards: { ...rotation.cards,
+        at_risk: withNames(status, rotation.cards.at_risk),
+        uncertain: withNames(status, rotation.cards.uncertain) } });
+    const needs = (count: (raid: Raid) => number) =>
+        status.copies.raids.some((raid) => count(raid) > 0);
     const away = status.keepers.filter((one) => one.away && !one.lost);
-    const failing = away.filter((one) => isServer(one) || diskOf(pathOf(one, "place")));
-    const isPluggedIn = away.some((one) => diskOf(pathOf(one, "place")));
-    const unsent = status.parcel_rolls.filter((roll) => roll.parcels === "only-here").length;
+    const pluggedIn = away.filter((one) => whereaboutsOf(status, one)?.place !== "away");
+    const failing = away.filter((one) => isServer(one) || pluggedIn.includes(one));
+    const unsent = countUnsent(status);
     return [
         pageHead(_("What would one raid take?"), "",
             needs((raid) => raid.add_keepers + raid.add_on_set) &&
@@ -50,7 +50,8 @@ function raidView(key: Key, status: Status) {
             needs((raid) => raid.move_disks + raid.update_keepers) &&
                 button("update-disk", _("Update a disk"), () => goTo("keepers", updateDisk)),
             button("send-abroad", _("Send abroad"), () => goTo("keepers", sendAbroad))),
-        failing.length > 0 && warning(awayWords(failing.map((one) => one.name), isPluggedIn)),
+        failing.length > 0 &&
+            warning(awayWords(failing.map((one) => one.name), pluggedIn.length > 0)),
         away.length > 0 && unmountedDisks(),
         status.only_key !== "no" && warning(_("If the only key is lost, the film is lost."), " ",
             button("protect-key", _("Back up the key"), protectKey, "link")),

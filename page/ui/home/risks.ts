@@ -7,6 +7,7 @@ import { type Content, make } from "../../common/dom";
 import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { button } from "../core/controls";
+import { hasAbsentKeeper } from "../core/copies";
 import { small, tile } from "../core/parts";
 import { type Raid, type Status } from "../core/status";
 import { daysAgo, listed, say } from "../core/text";
@@ -31,14 +32,19 @@ interface Risk {
     act: () => unknown;
 }
 
-/** `left` and `raids` leave out such a roll, so they alone could promise too much. */
+/** The raids leave out such a roll, so they alone could promise too much. */
 export function hasUnrestorableRoll({ health }: Status) {
     return health !== undefined && !health.entry &&
         (!health.restorable || health.level === "damaged");
 }
 
-function hasAbsentKeeper(status: Status) {
-    return status.keepers.some((one) => one.away && !one.lost);
+/** The disks that are away may still supply such a roll. */
+function isBeyondReach(status: Status) {
+    return hasUnrestorableRoll(status) && status.health?.next !== "reconnect";
+}
+
+function survivesAbroad(): Pick<Risk, "level" | "outcome"> {
+    return { level: "elsewhere", outcome: _("The film survives abroad, if a key is there too") };
 }
 
 function survivesElsewhere(): Pick<Risk, "level" | "outcome"> {
@@ -55,18 +61,19 @@ function diskRisk(status: Status): Risk {
         return { ...link, level: "unknown", outcome: laterSetsText() };
     const verify = { act: () => goTo("keepers", verifyFilm), advice: health.verified_since > 0
         ? say(_("Verified %s"), daysAgo(health.verified_since)) : _("Verify and repair") };
-    if (health.may_be_lost > 0)
-        return { ...verify, ...health.level === "good" && { act: link.act }, level: "survives",
-            outcome: world.choosesDisks // A browser cannot tell whether two folders share a disk.
-                ? _("The film survives if each keeper has its own disk")
-                : _("The film would survive") };
-    if (health.copies_elsewhere)
-        return { ...link, ...survivesElsewhere() };
-    if (hasAbsentKeeper(status))
-        return { ...link, level: "unknown", outcome: _("It depends on the absent keepers") };
-    if (health.level === "unknown")
-        return { ...verify, level: "unknown", outcome: _("The film needs to be verified") };
-    return { ...link, level: "lost", outcome: _("Footage could be lost") };
+    const remains = status.copies.after_dead_disk;
+    if (remains === "nowhere" || isBeyondReach(status))
+        return { ...link, level: "lost", outcome: _("Footage could be lost") };
+    if (remains === "unknown" || status.copies.incomplete)
+        return hasAbsentKeeper(status)
+            ? { ...link, level: "unknown", outcome: _("It depends on the absent keepers") }
+            : { ...verify, level: "unknown", outcome: _("The film needs to be verified") };
+    if (remains !== "reachable")
+        return { ...link, ...remains === "away" ? survivesElsewhere() : survivesAbroad() };
+    return { ...verify, ...health.level === "good" && { act: link.act }, level: "survives",
+        outcome: world.choosesDisks // A browser cannot tell whether two folders share a disk.
+            ? _("The film survives if each keeper has its own disk")
+            : _("The film would survive") };
 }
 
 /** A step is named only if it alone removes every danger. Otherwise the link leads to all steps. */
@@ -79,12 +86,12 @@ function shortRaidAdvice(dangers: Raid[], status: Status) {
         : say(_("Keep %1$s up-to-date disks in %2$s other places"), move, move);
 }
 
-/** Once a disk has left, the rotation describes a raid here better: roll by roll. */
+/** Once a disk or a card has left, the table describes a raid here better: card by card. */
 export function otherRaids(status: Status) {
-    const { rotation } = status;
-    const isDescribed = rotation && hasAbsentKeeper(status) &&
-        rotation.at_risk.count + rotation.uncertain.count > 0;
-    return status.raids.filter((raid) => raid.what !== "machine" || !isDescribed);
+    const { cards, raids, after_raid: remains } = status.copies;
+    const isDescribed = cards.length > 0 && (remains === "abroad" ||
+        (hasAbsentKeeper(status) && ["unknown", "nowhere"].includes(remains)));
+    return raids.filter((raid) => raid.what !== "machine" || !isDescribed);
 }
 
 /** A roll keeps its number if this key cannot read its name. */
@@ -99,10 +106,11 @@ function rollNames(status: Status, some: RollNumbers) {
 }
 
 function lossOutcome(status: Status, here?: RollNumbers) {
-    if (status.rolls.some((roll) => roll.parcels === "arrived") && !hasAbsentKeeper(status))
+    if (status.copies.cards.some((card) => card.abroad === "verified") &&
+        !hasAbsentKeeper(status))
         return _("Only the rolls sent abroad would remain");
-    if (here && (status.known_only || status.rotation?.incomplete ||
-        here.count !== status.rotation?.rolls))
+    if (here && (status.known_only || status.copies.incomplete ||
+        here.count !== status.rotation?.cards.count))
         return say(_("These rolls would be lost: %s"), rollNames(status, here));
     return !here && hasAbsentKeeper(status) ? _("Footage could be lost")
         : _("The film would be lost");
@@ -110,31 +118,31 @@ function lossOutcome(status: Status, here?: RollNumbers) {
 
 /** `raid` is set if the risk is about another raid than one here. */
 export function raidRisk(status: Status): Risk & { raid?: Raid } {
-    const { rotation, rolls } = status;
-    const here = rotation?.at_risk.count ? rotation.at_risk : undefined;
+    const { rotation, rolls, copies } = status;
+    const here = rotation?.cards.at_risk.count ? rotation.cards.at_risk : undefined;
     const dangers = otherRaids(status).filter((raid) => !raid.suffice && !status.known_only);
     const link = { advice: _("See each case"), act: () => goTo("home", showRaids) };
-    if (!here && rotation?.uncertain.count)
+    if (!here && rotation?.cards.uncertain.count)
         return { ...link, level: "unknown",
             outcome: say(_("Not known to be verified elsewhere: %s"),
-                rollNames(status, rotation.uncertain)) };
+                rollNames(status, rotation.cards.uncertain)) };
     if (here || dangers.length > 0) {
-        if (rolls.length > 0 && rolls.every((roll) => roll.parcels === "arrived") &&
-            !status.known_only && !rotation?.incomplete)
-            return { ...link, level: "elsewhere",
-                outcome: _("The film survives abroad, if a key is there too") };
+        if (rolls.length > 0 && copies.cards.every((card) => card.abroad === "verified") &&
+            !status.known_only && !copies.incomplete)
+            return { ...link, ...survivesAbroad() };
         return { ...link, level: "lost", outcome: lossOutcome(status, here),
             limit: rolls.length > 0 && _("Parcels of other keys are not counted."),
             raid: here || dangers[0].what === "machine" ? undefined : dangers[0],
             advice: dangers.length === 0 || hasAbsentKeeper(status) ? _("See what to do")
                 : shortRaidAdvice(dangers, status) };
     }
-    if (!status.health || rotation?.incomplete)
+    if (!status.health || copies.incomplete)
         return { ...link, level: "unknown", outcome:
             status.health?.omits_later_sets ? laterSetsText() : _("This key cannot check that") };
-    if ((hasUnrestorableRoll(status) && status.health.next !== "reconnect") ||
-        status.only_key !== "no")
+    if (isBeyondReach(status) || status.only_key !== "no")
         return { ...link, level: "lost", outcome: _("Footage could be lost") };
+    if (copies.after_raid === "abroad")
+        return { ...link, ...survivesAbroad() };
     return hasAbsentKeeper(status) ? { ...link, ...survivesElsewhere() }
         : { ...link, level: "survives", outcome: _("The film would survive") };
 }

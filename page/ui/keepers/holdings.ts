@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// For each set, a table of which keeper holds which roll. The rolls in the worst state come first.
+// For each set, a table of which keeper holds which card. The cards in the worst state come first.
 
 import { make } from "../../common/dom";
 import { type Icon } from "../../common/icons";
 import { _, digits } from "../../common/language";
 import { button } from "../core/controls";
+import { type CardRoll, cardRolls, copyAt } from "../core/copies";
 import { pill, small, type Tone } from "../core/parts";
 import { draw } from "../core/screen";
-import { type HealthLevel, type Keeper, type Status, type StatusRoll } from "../core/status";
+import { type HealthLevel, type Keeper, type Status } from "../core/status";
 import { facts, named } from "../core/text";
 import { lacksOnlyAbsentDisks } from "./health";
 import { keepersOfSet, setNumbers, setTitle } from "./rows";
@@ -22,21 +23,22 @@ export function atRiskLabel({ need }: Status) {
 }
 
 /** An absent keeper shows what it held when it was last seen, without a warning. */
-function holdingCell(roll: StatusRoll, { name, away }: Keeper, index: number) {
+function holdingCell(status: Status, roll: CardRoll, keeper: Keeper) {
+    const { away } = keeper, copy = roll.card ? copyAt(status, roll.card, keeper) : "unknown";
     const cell = (state: string, text: string, sign?: Icon, tone?: Tone) =>
         make("td", { "data-state": away ? "away" : state },
             away ? small(text) : pill(text, sign, tone));
-    if (roll.health.damaged[index] > 0)
+    if (roll.health.damaged[status.keepers.indexOf(keeper)] > 0)
         return cell("damaged", _("damaged"), "alert", "bad");
-    if (roll.lacking_at.includes(name))
+    if (copy === "missing")
         return cell("part", _("missing"), "alert", "warn");
-    if (roll.verified_at.includes(name))
+    if (copy === "verified")
         return cell("all", _("verified"), "check");
-    return roll.copied_at.includes(name) ? cell("all", _("copied, not verified"))
+    return copy === "copied" ? cell("all", _("copied, not verified"))
         : cell("unknown", _("unknown"));
 }
 
-function holdingRow(status: Status, roll: StatusRoll, keepers: Keeper[]) {
+function holdingRow(status: Status, roll: CardRoll, keepers: Keeper[]) {
     const note = roll.health.given_up ? _("given up") : {
         good: "", unknown: "", damaged: _("damaged"), disputed: _("disputed"),
         weak: !lacksOnlyAbsentDisks(status) && _("too few copies"),
@@ -44,11 +46,11 @@ function holdingRow(status: Status, roll: StatusRoll, keepers: Keeper[]) {
     return make("tr", {}, make("th", { scope: "row" },
         named(roll.readable ? roll.locker + "/" + roll.roll : roll.number),
         small(facts(roll.misread && _("misread"), note,
-            roll.survives_raid === "no" && atRiskLabel(status)))),
-    keepers.map((keeper) => holdingCell(roll, keeper, status.keepers.indexOf(keeper))));
+            roll.card?.after_raid === "nowhere" && atRiskLabel(status)))),
+    keepers.map((keeper) => holdingCell(status, roll, keeper)));
 }
 
-function setTable(status: Status, set: number, rolls: StatusRoll[]) {
+function setTable(status: Status, set: number, rolls: CardRoll[]) {
     const keepers = keepersOfSet(status, set);
     return rolls.length > 0 && make("table", {},
         setNumbers(status).length > 1 && make("caption set-title", {}, setTitle(status, set)),
@@ -59,8 +61,8 @@ function setTable(status: Status, set: number, rolls: StatusRoll[]) {
 
 /** @param table remembers whether the user has asked for all rolls */
 export function holdingsTable(status: Status, table: { allRolls: boolean }) {
-    const { rolls } = status;
-    const rank = ({ health }: StatusRoll) =>
+    const rolls = cardRolls(status);
+    const rank = ({ health }: CardRoll) =>
         health.given_up ? -1 : BEST_TO_WORST.indexOf(health.level);
     const sorted = [...rolls].sort((a, b) => rank(b) - rank(a) || b.claimed - a.claimed);
     const shown = table.allRolls ? sorted : sorted.slice(0, FIRST_ROLLS);

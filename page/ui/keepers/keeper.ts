@@ -5,6 +5,7 @@
 import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { actions, back, button } from "../core/controls";
+import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { details, messageList } from "../core/messages";
 import { big, heading, small, tile, warning } from "../core/parts";
@@ -28,10 +29,17 @@ async function markLost(key: Key, keeper: Keeper) {
     const view = () => [heading(say(_("Is %s gone for ever?"), keeper.name)),
         big(_("A disk that is only unplugged does not need to be replaced.")),
         warning(say(_("The keeper %s will no longer be counted."), keeper.name)),
-        big(_("Nothing is deleted. Kits still wait for this keeper, so make new ones afterwards."))];
-    if (await question<boolean>("lose-keeper",
+        big(key.kit ? _("It counts again when it is plugged in. Tell the administrator.")
+            : _("Nothing is deleted. Kits still wait for this keeper, so make new ones afterwards."))];
+    if (!await question<boolean>("lose-keeper",
         (done) => [view(), confirmOrCancel(_("Stop counting it"), done)]))
-        await runKeeperChange("lose-keeper", { keeper: pathOf(keeper, "name") }, key);
+        return;
+    await host.backup.prepareState(key);
+    await runKeeperChange("lose-keeper", { keeper: pathOf(keeper, "name") }, key);
+}
+
+function loseButton(keeper: Keeper) {
+    return taskButton("lose", _("Stop counting it"), (key) => markLost(key, keeper));
 }
 
 function keeperActions(keeper: Keeper): Content {
@@ -40,7 +48,7 @@ function keeperActions(keeper: Keeper): Content {
     return keeper.lost ? fill : [fill,
         button("replace", say(_("Replace %s"), keeper.name), () => goTo("keepers",
             (key) => taskWithStatus(key, (status) => replaceKeeper(key, status, keeper)))),
-        taskButton("lose", _("Stop counting it"), (key) => markLost(key, keeper))];
+        loseButton(keeper)];
 }
 
 export function credentialsButton(keeper: ListedKeeper, kind = "") {
@@ -61,6 +69,8 @@ export function showKeeper(status: Status, keeper: Keeper) {
         keeper.proved > 0 && big(say(_("Last verified: %s"), daysAgo(keeper.proved))),
         warnings.length > 0 ? messageList(warnings) : details([keeper.first_trouble]),
         actions(keeper.away && !keeper.cancelled && connectButton("main"),
-            status.can_read && keeperActions(keeper), credentialsButton(keeper)),
+            status.can_read ? keeperActions(keeper)
+                : keeper.away && !keeper.lost && !isServer(keeper) && loseButton(keeper),
+            credentialsButton(keeper)),
         back(() => goTo("keepers"))]);
 }

@@ -9,6 +9,7 @@ import { _ } from "../../common/language";
 import { awayWords, unmountedDisks } from "../backup/disk_trouble";
 import { type Answer } from "../core/answers";
 import { button } from "../core/controls";
+import { countUnsent } from "../core/copies";
 import { host } from "../core/host";
 import { type Key, readers } from "../core/keys";
 import { details, problemOf } from "../core/messages";
@@ -116,8 +117,7 @@ function keeperTasks(status: Status) {
 function spoolCard(status: Status, isFirst: boolean) {
     const { unfinished } = status, waits = status.waiting_objects > 0, kind = isFirst ? "main" : "";
     const absent = activeKeepers(status).filter((one) => one.away && one.waiting > 0);
-    const unsent = status.parcel_rolls.filter((roll) =>
-        roll.finished && roll.parcels === "only-here").length;
+    const unsent = countUnsent(status);
     const due = waits || unfinished > 0;
     return (due || !status.health) && stateCard({ id: "spool" }, {
         sign: due ? ["clock", "warn"] : ["laptop", ""], marked: isFirst && due,

@@ -219,5 +219,6 @@ export function showKeeperAdded(name: string, after: AnswerOf<"setup-server" | "
         actions(button("continue", _("Continue"), done, "main"), Boolean(filled?.kits?.length) &&
             taskButton("new-kit", _("Make a new kit"), makeCrewKit)),
         warningNotes(filled ?? after), heading(_("What would one raid take?")),
-        after.exit === 0 ? raidLines({ ...after, raids: after.raids ?? [] }) : problemOf(after)]);
+        after.exit !== 0 ? problemOf(after) : raidLines({ ...after,
+            raids: "copies" in after ? after.copies.raids : after.raids ?? [] })]);
 }

@@ -5,6 +5,7 @@
 import { type Content, make } from "../../common/dom";
 import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
+import { whereaboutsOf } from "../core/copies";
 import { diskOf } from "../core/disks";
 import { pill, progressBar, small, tile } from "../core/parts";
 import { pathOf } from "../core/paths";
@@ -55,7 +56,7 @@ export function setTitle({ rotation }: Status, set: number) {
 
 export function lacksData(status: Status, keeper: Keeper) {
     return Boolean(keeper.lacks_recovery_record || keeper.lacks_grant) ||
-        keeper.lacks_slips + keeper.behind + (rotationDisk(status, keeper)?.lacks ?? 0) > 0;
+        keeper.lacks_slips + keeper.behind + (rotationDisk(status, keeper)?.cards.behind ?? 0) > 0;
 }
 
 export function hasDamage(status: Status, keeper: Keeper) {
@@ -77,6 +78,10 @@ function connectionText(status: Status, keeper: Keeper) {
         return _("Cancelled: a thief may have added it");
     if (keeper.lost)
         return _("No longer counted");
+    if (keeper.away && whereaboutsOf(status, keeper)?.place === "here")
+        return _("Does not answer");
+    if (whereaboutsOf(status, keeper)?.blank)
+        return _("Perhaps erased");
     if (!isServer(keeper))
         return !keeper.away ? _("Plugged in") : place === "stored" ? _("Stored away")
             : place === "spare" ? _("Not in use yet") : _("Elsewhere");
@@ -85,7 +90,8 @@ function connectionText(status: Status, keeper: Keeper) {
 }
 
 export function keeperFacts(status: Status, keeper: Keeper) {
-    const verified = keeper.lost ? 0 : rotationDisk(status, keeper)?.verified_at ?? 0;
+    const verified = whereaboutsOf(status, keeper)?.place === "gone" ? 0
+        : rotationDisk(status, keeper)?.verified_at ?? 0;
     return facts(connectionText(status, keeper), keeper.country && named(keeper.country),
         keeper.operator && named(keeper.operator),
         verified > 0 && say(_("verified on %s"), dateOf(verified)),

@@ -8,6 +8,9 @@ import { type Sentences } from "../core/messages";
 export const KEEPERS_SENTENCES: Sentences = {
     "keeper-failed": () => [_("%s has a problem."), "keeper"],
     "keeper-unreachable": () => [_("%s cannot be reached."), "keeper"],
+    "disk-blank": () =>
+        [_("Was %s erased? The disk in its place has none of its data. If it was, choose it under Keepers, and stop counting it."), "keeper"],
+    "disk-not-gone": () => [_("%s is connected. Check that you chose the right keeper."), "keeper"],
     "keeper-refuses": () => [_("%s cannot store data."), "keeper"],
     "keeper-spooled": () =>
         [_("Data for %s is waiting on this computer. Send it when that keeper works again."), "keeper"],

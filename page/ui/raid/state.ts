@@ -4,6 +4,7 @@
 // be continued after a lock or on another computer. Only the user knows whether everything that was
 // taken is recorded, so each session asks that once.
 
+import { cardRolls, copyAt, whereaboutsOf } from "../core/copies";
 import { type Key } from "../core/keys";
 import { sessionState } from "../core/session";
 import { type Keeper, type Status } from "../core/status";
@@ -90,9 +91,11 @@ export function keepersToReplace(status: Status): Keeper[] {
 
 /** A connected disk that lacks a roll which the others can supply, as after an interruption. */
 export function unfilledKeeper(status: Status) {
-    const rolls = status.rolls.filter((roll) => roll.whole && roll.keepers_full >= status.need);
-    return status.keepers.find((one) => !one.away && !one.lost && !one.far &&
-        rolls.some((roll) => roll.lacking_at.includes(one.name)));
+    const cards = cardRolls(status)
+        .flatMap(({ whole, card }) => whole && card?.now === "reachable" ? [card] : []);
+    return status.keepers.find((one) => !one.away && !one.far &&
+        whereaboutsOf(status, one)?.place === "here" &&
+        cards.some((card) => copyAt(status, card, one) === "missing"));
 }
 
 /** The valid kits, by whether they write to all disks in use, and for no key that was taken. */

@@ -6,12 +6,12 @@
 import { type Content, make } from "../../common/dom";
 import { type Icon } from "../../common/icons";
 import { _, digits } from "../../common/language";
+import { type CardRoll, cardRolls, copyAt } from "../core/copies";
 import { folded, small, tile, type Tone } from "../core/parts";
 import { type Status, type StatusRoll } from "../core/status";
 import { dateOf, facts, listed, named, say } from "../core/text";
 import { warnedOf } from "../core/warnings";
 import { laterSetsText } from "../keepers/health";
-import { activeKeepers } from "../keepers/rows";
 import { lostKeepers } from "./state";
 
 const NAMES_IN_VIEW = 10;
@@ -20,20 +20,19 @@ const LONGEST_GAP = 50; // After a longer one, the crew has probably begun anoth
 type Fate = "here" | "elsewhere" | "unknown" | "parcels" | "incomplete" | "missing";
 
 /** The keepers that are not connected, and may have this roll. */
-function absentHolders(status: Status, roll: StatusRoll) {
-    const names = [...roll.verified_at, ...roll.copied_at, ...roll.unknown_at];
-    return activeKeepers(status).filter((one) => one.away && names.includes(one.name))
+function absentHolders(status: Status, { card }: CardRoll) {
+    return status.keepers.filter((one) => one.away && card &&
+        !["missing", "other-set"].includes(copyAt(status, card, one)))
         .map((one) => one.name);
 }
 
-function fateOf(status: Status, roll: StatusRoll): Fate {
-    const absent = absentHolders(status, roll), lacking = status.need - roll.keepers_full;
-    if (lacking <= 0)
-        return !roll.whole || roll.misread || ["damaged", "disputed"].includes(roll.health.level)
-            ? "incomplete" : "here";
-    if (absent.filter((name) => !roll.unknown_at.includes(name)).length >= lacking)
+function fateOf(status: Status, roll: CardRoll): Fate {
+    const now = roll.card?.now, isFlawed = ["damaged", "disputed"].includes(roll.health.level);
+    if (now === "reachable" || (isFlawed && roll.keepers_full >= status.need))
+        return !roll.whole || roll.misread || isFlawed ? "incomplete" : "here";
+    if (now === "away")
         return "elsewhere";
-    if (absent.length >= lacking)
+    if (now === "unknown" && absentHolders(status, roll).length > 0)
         return "unknown";
     return status.received_copy || roll.parcels !== "only-here" ? "parcels" : "missing";
 }
@@ -84,9 +83,7 @@ function unlistedNote(status: Status, newest?: StatusRoll) {
 }
 
 export function survivorRows(status: Status): Content {
-    const proxies = new Set(status.parcel_rolls.map((roll) => roll.proxy && roll.number));
-    const rolls = status.rolls.filter((roll) => !proxies.has(roll.number))
-        .sort((a, b) => a.claimed - b.claimed);
+    const rolls = cardRolls(status).sort((a, b) => a.claimed - b.claimed);
     const having = (fate: Fate) => rolls.filter((roll) => fateOf(status, roll) === fate);
     const group = (fate: Fate, sign: [Icon, Tone], title: string, note?: Content) =>
         rollGroup(fate, sign, title, having(fate).map(rollLabel), note);

@@ -5,15 +5,12 @@
 
 export type DiskPlace = "connected" | "elsewhere" | "stored" | "spare" | "lost" | "server";
 
-/** Each count is a number of rolls, as of the last time that the disk was seen. */
 export interface RotationDisk {
     name: string;
     set: number;
     place: DiskPlace;
-    verified: number;
-    copied: number;
-    lacks: number;
-    unknown: number;
+    /** As of the last time that it was seen. `behind` includes those that lack only proxy clips. */
+    cards: { verified: number, copied: number, lacks: number, unknown: number, behind: number };
     seen_at: number;
     verified_at: number;
 }
@@ -27,15 +24,13 @@ export interface RollNumbers {
 export interface Rotation {
     own_rolls_only: boolean;
     incomplete: boolean;
-    rolls: number;
     set: number;
     next_set: number;
     /** -1: unknown */
     cards_left: number;
     few_cards_left: boolean;
     disks: RotationDisk[];
-    at_risk: RollNumbers;
-    uncertain: RollNumbers;
+    cards: { count: number, at_risk: RollNumbers, uncertain: RollNumbers };
 
     update: string[];
     fill: string[];
@@ -45,6 +40,8 @@ export interface Rotation {
     update_there: string[];
     bring: string[];
     disks_short: number;
+    /** Replaces that advice if a newer kit has taken over from the set in use. */
+    if_full: Pick<Rotation, "take" | "store" | "update_there">;
 }
 
 export interface Updated {

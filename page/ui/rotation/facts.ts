@@ -18,10 +18,10 @@ export function placePill({ place }: Pick<RotationDisk, "place">): Content {
 }
 
 /** What a disk lacked when it was last seen, if anything. */
-export function shortfallText(disk: RotationDisk): Content {
-    return disk.lacks > 0 ? say(_("Rolls missing: %s"), disk.lacks)
-        : disk.unknown > 0 ? say(_("Rolls not known to be here: %s"), disk.unknown)
-            : disk.copied > 0 && say(_("Rolls copied, not verified: %s"), disk.copied);
+export function shortfallText({ cards }: RotationDisk): Content {
+    return cards.behind > 0 ? say(_("Rolls missing: %s"), cards.behind)
+        : cards.unknown > 0 ? say(_("Rolls not known to be here: %s"), cards.unknown)
+            : cards.copied > 0 && say(_("Rolls copied, not verified: %s"), cards.copied);
 }
 
 function numbersOf({ count, numbers }: RollNumbers) {
@@ -30,7 +30,8 @@ function numbersOf({ count, numbers }: RollNumbers) {
 
 /** Safelight cannot see where an unplugged disk is, so one sentence states that assumption. */
 export function raidSentences(rotation: Rotation): Content[] {
-    const { at_risk: lost, uncertain, rolls } = rotation, away = disksAt(rotation, "elsewhere");
+    const { at_risk: lost, uncertain, count: rolls } = rotation.cards;
+    const away = disksAt(rotation, "elsewhere");
     return [
         rotation.incomplete &&
             _("Some records cannot be read, so it is unknown which disks hold those rolls."),

@@ -37,9 +37,9 @@ async function fillAsMember() {
 /** One for each connected disk that is behind. */
 export function updateTasks(key: Key, rotation: Rotation, isMain = false): DiskTask[] {
     const { update, fill } = rotation;
-    return disksBehind(rotation).map(({ name, lacks }) => ({
+    return disksBehind(rotation).map(({ name, cards }) => ({
         kind: "behind", sign: ["disk", "warn"],
-        title: say(_("%s is behind (rolls missing: %s)"), name, lacks),
+        title: say(_("%s is behind (rolls missing: %s)"), name, cards.behind),
         ...update.includes(name) ? { text: _("Update it before you take any disk away."),
             tool: updateButton(key, name, isMain && name === update[0] ? "main" : "") }
         : fill.includes(name) ? {
@@ -61,7 +61,7 @@ function tripTitle({ take, bring }: Rotation) {
 export function tripTasks(rotation: Rotation): DiskTask[] {
     const { take, store, update_there: there, disks_short: short } = rotation;
     const doubtful = rotation.disks.filter((disk) => rotation.own_rolls_only &&
-        disk.place === "connected" && disk.unknown > 0).map((disk) => disk.name);
+        disk.place === "connected" && disk.cards.unknown > 0).map((disk) => disk.name);
     const all: DiskTask[] = [
         { kind: "doubtful", sign: ["disk", "warn"], title: doubtful.length > 0 &&
             say(_("This key cannot check all rolls on: %s"), listed(doubtful)),
