@@ -22,6 +22,7 @@ def reviews(model, kind, name, view):
 
 
 def judge_exported(life, name, view, result, asked):
+    """`asked` is the dead keepers about which somebody has asked the team."""
     model, work = life.model, life.model.trust.work
     consents = [one for one, standing in reviews(model, "consent", name, view).items()
                 if YES in standing]
@@ -40,8 +41,10 @@ def judge_exported(life, name, view, result, asked):
             life.tolerate("unfinished-withdrawal")
         elif model.is_at_unknown_keepers(record, view):
             life.tolerate("unknown-keepers")
-        elif asked and not model.stored_at(record):
+        elif record not in view.seen and model.first_holders[record] & asked:
             life.tolerate("lost-disks")
+        elif record not in view.seen and set() < view.disks & model.servers <= model.rotten:
+            life.tolerate("server-rollback")
         elif any(work[one].forged and work[one].key not in view.all("revoked") for one in consents):
             life.tolerate("thief-before-news")
         else:
@@ -74,18 +77,22 @@ def export(life, home):
         result = life.run(home, *command)
         asked = result.json.get("error_kind") == "news-lost" and model.disks.keys() <= view.disks
         if asked:
-            life.expect(len(model.dead) > 1, "needless-question",
+            life.expect(len(model.dead) > 1 or model.dead & model.servers, "needless-question",
                         f"{home} after the loss of {sorted(model.dead)}: {result}")
             for disk in sorted(model.dead):
                 life.run(home, "keeper", "lost", disk, "--asked")
             result = life.run(home, *command)
         exported = b"".join(life.machine.output())
-        silent = view.addresses.keys() - view.disks - model.homes[home].marked_lost
-        is_informed = (model.disks.keys() <= view.disks and not model.may_miss_entries()
-                       and (asked or len(silent) <= len(view.writable)))
+        has_all = model.disks.keys() <= view.disks or (
+            model.servers and model.servers_have_all and not model.dead and not model.hideouts)
+        is_informed = (has_all and not model.may_miss_entries()
+                       and (asked or model.hears_news(home, view, half_suffices=True)))
+        if not result.ok and model.servers and not model.servers & view.disks:
+            life.tolerate("no-connection")
+        confirmed = model.dead if asked else model.homes[home].asked | model.closed_without
         for name in names:
             if content(name) in exported:
-                judge_exported(life, name, view, result, asked)
+                judge_exported(life, name, view, result, confirmed)
             if is_informed and name in readable and is_allowed(life, name, view):
                 life.expect(content(name) in exported, "testimony-withheld",
                             f"{home} does not export {name}: {result}")

@@ -201,7 +201,10 @@ def health_is_true(life, name, view, result):
     counted -= model.untrusted_keepers(view)
     unnamed = (counted - model.plugged.keys() - set(re.findall(r"'(\w)'", health["says"]))
                - {disk for disk in counted if model.standing(("added", disk), view) != {YES}})
-    life.expect(not unnamed, "missing-disk-unnamed", f"{sorted(unnamed)} in: {health['says']}")
+    life.expect(not unnamed or model.first_of_sets, "missing-disk-unnamed",
+                f"{sorted(unnamed)} in: {health['says']}")
+    if model.is_mixed and not (model.dead or model.rotten or model.hideouts):  # AWAY-7
+        life.expect(health["level"] != "damaged", "false-damage", health["says"])
     if health["level"] != "good":
         return
     notes = {model.first_lockers["notes"], *view.all("locker")}

@@ -24,12 +24,12 @@ def all_(life):
 
 @event
 def away(life, disks):
-    life.model.plug(life.model.plugged.keys() - set(disks))
+    life.model.plug((life.model.plugged.keys() | life.model.blank) - set(disks))
 
 
 @event
 def back(life, disks):
-    life.model.plug(life.model.plugged.keys() | set(disks))
+    life.model.plug(life.model.plugged.keys() | life.model.blank | set(disks))
 
 
 @event
@@ -45,7 +45,7 @@ def dead(life, disks):
     for disk in life.model.disks.keys() & set(disks):
         del life.model.disks[disk]
         life.model.dead.add(disk)
-    away(life, disks)
+    back(life, "")
 
 
 @event
@@ -63,7 +63,7 @@ def rot(life, disk, everything=""):
 
 @event
 def lost(life, home, disks):
-    life.member(home)
+    require(life.owner(home).is_kit or life.member(home))
     for disk in sorted(life.model.dead & set(disks)):
         if life.run(home, "keeper", "lost", disk).ok:
             life.model.homes[home].marked_lost.add(disk)
@@ -73,21 +73,36 @@ def lost(life, home, disks):
 def blank_disk(life, disk):
     """Plugs in a new disk, and returns the argument that makes it a keeper."""
     life.new_name(disk)
-    os.mkdir(life.machine.disk(disk))
     life.model.disks[disk] = Disk(disk)
     life.model.plugged[disk] = disk
+    if life.model.sets.setdefault(disk, 1) == 0:
+        return life.machine.new_server(disk)
+    os.mkdir(life.machine.disk(disk))
     return f"{disk}={life.machine.place(disk)},device={disk}"
 
 
+def never_added(life, disks):
+    dead(life, disks)
+    for disk in disks:
+        del life.model.sets[disk]
+
+
+def set_in_use(life, home):
+    with life.trial():
+        return life.run(home, "status").json["rotation"]["set"]
+
+
 @event
-def add(life, home, disk):
+def add(life, home, disk, replaced=""):
     model = life.model
     life.administrator(home)
     view = model.view(home)
-    result = life.run(home, "keeper", "add", blank_disk(life, disk))
+    result = life.run(home, "keeper", "add", blank_disk(life, disk),
+                      *(["--replaces", replaced] if replaced else []))
     if disk not in result.got_entries:
-        dead(life, disk)
-        return
+        return never_added(life, disk)
+    if model.is_mixed:
+        model.sets[disk] = model.sets.get(replaced) or set_in_use(life, home)
     model.write(home, ("added", disk), result.got_entries, topic="keeper")
     model.learn(home)
     if result.ok:
@@ -122,7 +137,7 @@ def send(life, home):
     life.owner(home)
     result = life.run(home, "send")
     for name, roll in life.model.rolls().items():
-        if roll.home == home:
+        if roll.home == home and not life.model.is_mixed:
             for disk in roll.spooled_for & result.got_shards & result.got_entries:
                 life.model.disks[disk].records.add(("item", name))
                 life.model.disks[disk].shards.add(name)
@@ -136,6 +151,7 @@ def status(life, home):
     view, result = life.model.view(home), life.run(home, "status")
     if "health" in result.json:
         life.model.learn(home)
+        life.model.supply_servers(home, view)
         all_listed(life, view, result.json.get("undecided_work", []))
         health_is_true(life, home, view, result)
     return result
@@ -169,7 +185,8 @@ def follow(life, home, health):
     if step == "fill":
         fill(life, home, health["keeper"])
     elif step in ("add-keeper", "fix-keeper"):
-        add(life, home, max(set(string.ascii_lowercase) - model.used_names))
+        add(life, home, max(set(string.ascii_lowercase) - model.used_names),
+            command[command.index("--replaces") + 1] if "--replaces" in command else "")
     elif step in ("reconnect", "mark-lost") and health["keeper"] in model.dead:
         lost(life, home, health["keeper"])
     elif step == "mark-lost":

@@ -6,6 +6,7 @@ import pickle
 import re
 
 from model import Hideout, Model
+from stored_rolls import find_name_keys, with_object
 from tolerated import TOLERATED
 
 EVENTS = {}
@@ -80,14 +81,42 @@ class Life:
     def run(self, home, *arguments, typed=""):
         if home in self.model.homes and self.model.homes[home].is_kit:
             arguments += ("--kit", f"{home}.kit")
-        result = self.machine.run(home, arguments, self.model.plugged, typed)
+        volumes = self.model.plugged | {disk: disk for disk in self.model.blank}
+        with self.machine.false_clock(self.model.day):
+            result = self.machine.run(home, arguments, volumes, typed)
         self.expect(0 <= result.exit <= 7 and result.json.get("exit") == result.exit, "crash",
                     f"{arguments[0]} by {home}: {result} {result.messages[-200:]}")
         if result.got_entries:
             self.model.writes.add(frozenset(result.got_entries))
+            self.model.servers_have_all &= self.model.servers <= self.model.plugged.keys()
+        self.observe(result)
         if result.exit not in (0, 7):
             self.model.counts["refused: " + arguments[0]] += 1
         return result
+
+    def observe(self, result):
+        """In a mixed life, the files say where each roll is."""
+        if not self.model.is_mixed:
+            return
+        for entries in sorted(filter(None, result.new_entries.values()), key=len):
+            unnamed = {roll.number: roll for roll in self.model.rolls().values()
+                       if not roll.name_key}
+            found = find_name_keys(self.machine.home("admin"), entries) if unnamed else {}
+            for name_key, number in found.items():
+                if number in unnamed:
+                    unnamed[number].name_key = name_key
+        self.find_rolls((result.got_entries | result.got_shards) & self.model.disks.keys())
+
+    def find_rolls(self, keepers):
+        model = self.model
+        rolls = {roll.name_key: name for name, roll in model.rolls().items() if roll.name_key}
+        for keeper in keepers:
+            disk, paths = model.disks[keeper], self.machine.listing(self.machine.disk(keeper))
+            disk.records |= {("item", rolls[key]) for key in with_object(paths, "s", rolls)}
+            disk.shards = {rolls[key] for key in with_object(paths, "f", rolls)}
+            for name in disk.shards:
+                model.items[name].ever_at.add(keeper)
+                model.items[name].set = max(model.items[name].set, model.sets[keeper])
 
     def must(self, home, *arguments):
         """Runs a command that has no reason to fail."""
@@ -134,6 +163,6 @@ class Life:
     def name_disks(self, home):
         """The user points at each connected disk that the key folder cannot know of."""
         for disk, address in self.model.plugged.items():
-            if disk not in self.model.view(home).disks:
+            if disk not in self.model.view(home).disks | self.model.servers:
                 self.run(home, "keeper", "choose", disk, self.machine.place(address))
                 self.model.homes[home].addresses[disk] = address

@@ -3,8 +3,8 @@
 """Plays whole lives of a production through the command, and judges them with a model. Prints TAP.
 
 A story is one line of events: 'init:1,abc kit:admin,cam only:ab offload:cam,R1 restore:admin'.
-Without a choice of stories, this plays the spoilers, 200 lives from SL_SEED on, and the whole
-enumeration; with --short, a sample of them.
+Without a choice of stories, this plays the spoilers, 200 lives and 100 mixed lives from SL_SEED
+on, and the whole enumeration; with --short, a sample of them. A mixed life begins with `setup`.
 """
 import argparse
 import collections
@@ -20,11 +20,17 @@ import tempfile
 
 import random_stories
 import arrest_checks  # noqa: F401 (the modules with this mark define events)
+import away_checks  # noqa: F401
 import disk_events  # noqa: F401
 import enumeration
+import mixed_spoilers
+import mixed_stories
+import mounted_machine
 import parcel_events  # noqa: F401
 import parts
 import people_events  # noqa: F401
+import set_events  # noqa: F401
+import silence_events  # noqa: F401
 import spoilers
 import thief_events  # noqa: F401
 import tolerated
@@ -32,7 +38,8 @@ import work_events  # noqa: F401
 from life import EVENTS, Impossible, Life
 from machine import Machine
 
-LIVES, SHORT_LIVES, SHORT_SPLITS = 200, 4, 20
+LIVES, MIXED_LIVES = 200, 100
+SHORT_LIVES, SHORT_SPLITS = 4, 20
 BATCH = 60  # stories that one job plays in a row
 
 
@@ -84,23 +91,31 @@ class Player:
                 return story, details
 
 
+def is_mixed(story):
+    return story[0].startswith("setup:")
+
+
 @contextlib.contextmanager
-def new_player(options):
+def new_player(options, mixed):
+    kind = mounted_machine.MountedMachine if mixed else Machine
     # A keeper in memory is never safe, and /tmp may be in memory.
     with tempfile.TemporaryDirectory(prefix="lives-", dir=os.getenv("TMPDIR", "/var/tmp")) as top:
-        yield Player(Machine(options.program, os.path.realpath(top), options.verbose))
+        with contextlib.closing(kind(options.program, os.path.realpath(top),
+                                     options.verbose)) as machine:
+            yield Player(machine)
 
 
 def play_batch(options, batch):
-    with new_player(options) as player:
+    with new_player(options, is_mixed(batch[0][0])) as player:
         return [(name, player.play(story)) for story, name in batch], player.counts
 
 
 def play_all(options, stories):
     """Yields the faults and counts of each batch. Sorting puts equal beginnings together."""
-    stories = sorted(stories)
-    size = min(BATCH, len(stories) // options.jobs + 1)
-    batches = [stories[start:start + size] for start in range(0, len(stories), size)]
+    size, batches = min(BATCH, len(stories) // options.jobs + 1), []
+    for _, alike in itertools.groupby(sorted(stories), lambda named: is_mixed(named[0])):
+        while batch := list(itertools.islice(alike, size)):
+            batches.append(batch)
     with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
         yield from pool.map(play_batch, itertools.repeat(options), batches)
 
@@ -129,6 +144,7 @@ def read_options():
     add("program", type=os.path.abspath)
     add("--story", type=typed_story, action="append", default=[], help="play this story")
     add("--seeds", type=seed_range, default=(), metavar="FIRST[-LAST]", help="play these lives")
+    add("--mixed", type=seed_range, default=(), metavar="FIRST[-LAST]", help="play mixed lives")
     add("--episodes", type=int, choices=range(1, 13), default=3, metavar="N",
         help="the length of a life (1 to 12, default 3)")
     add("--splits", nargs="?", const=".", metavar="REGEX", help="play the enumeration, or a part")
@@ -142,10 +158,11 @@ def read_options():
     add("-v", "--verbose", action="store_true", help="print each command and its messages")
     options = parser.parse_args()
     options.seed = int(os.getenv("SL_SEED", "1"))
-    if not (options.story or options.seeds or options.splits or options.spoilers):
+    if not (options.story or options.seeds or options.mixed or options.splits or options.spoilers):
         short = options.short
         options.seeds = range(options.seed, options.seed + (SHORT_LIVES if short else LIVES))
         options.splits, options.sample = ("^init:1", SHORT_SPLITS) if short else (".", None)
+        options.mixed = () if short else range(options.seed, options.seed + MIXED_LIVES)
         options.spoilers = True
         options.story = [story.split() for story in enumeration.REGRESSIONS]
     options.seeds = options.part.of(options.seeds)
@@ -158,7 +175,9 @@ def chosen_stories(options):
     if options.sample:
         splits = random.Random(options.seed).sample(splits, min(options.sample, len(splits)))
     typed = [(story, f"story_{number}") for number, story in enumerate(options.story, 1)]
-    return (options.part.of(sorted(splits)) + options.part.of(typed)
+    mixed = [(mixed_stories.story(n, options.episodes), f"mixed_life_{n}") for n in options.mixed]
+    return (options.part.of(sorted(splits)) + options.part.of(sorted(mixed))
+            + options.part.of(typed)
             + [(random_stories.story(n, options.episodes), f"life_{n}") for n in options.seeds])
 
 
@@ -166,7 +185,7 @@ def print_faults(options, faults):
     for kind, examples in sorted(faults.items()):
         story, details = min(examples, key=lambda example: len(example[0]))
         if options.shrink:
-            with new_player(options) as player:
+            with new_player(options, is_mixed(story)) as player:
                 story, details = player.shrink(kind, story, details)
         print(f"# {kind}, in {len(examples)} stories: {details}\n#   --story '{' '.join(story)}'")
 
@@ -185,14 +204,19 @@ def main():
         results.append(passed)
         print("ok" if passed else "not ok", len(results), "-", name)
 
+    can_mix = mounted_machine.is_available()
+    for story, name in [named for named in stories if is_mixed(named[0]) and not can_mix]:
+        report(True, f"{name}__keeps_the_promises # SKIP a mixed life needs a user namespace")
+        stories.remove((story, name))
     if options.spoilers and options.part.number == 1:
         differences = tolerated.differences()
         report(not differences, "tolerated_outcomes__are_those_of_the_threat_model")
         for one in differences:
             print("# differs:", one)
-        with new_player(options) as player:
-            for kind in spoilers.SPOILERS:
-                report(spoilers.noticed(player, kind), f"model__notices_{kind}")
+        for table in (spoilers, *([mixed_spoilers] if can_mix and not options.short else [])):
+            with new_player(options, table is mixed_spoilers) as player:
+                for kind in table.SPOILERS:
+                    report(spoilers.noticed(player, table, kind), f"model__notices_{kind}")
     for played, batch_counts in play_all(options, stories):
         counts += batch_counts
         for name, found in played:

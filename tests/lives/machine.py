@@ -14,6 +14,8 @@ import pathlib
 import shutil
 import subprocess
 
+from stored_rolls import of_kind
+
 DEADLINE = 600  # seconds, against hangs
 GROUPS = ("disks", "homes", "post")
 
@@ -25,6 +27,7 @@ class Result:
     messages: str
     got_entries: set  # the disks that gained files of that kind
     got_shards: set
+    new_entries: dict  # the paths at each disk
 
     @property
     def ok(self):
@@ -106,12 +109,15 @@ class Machine:
 
     @contextlib.contextmanager
     def false_clock(self, days):
-        self.wrapper = ["env", "DONT_FAKE_MONOTONIC=1", "NO_FAKE_STAT=1", "faketime", "-m", "-f",
-                        f"{days:+}d"]
+        """A clock that is already false stays as it is."""
+        before = self.wrapper
+        if days and not before:
+            self.wrapper = ["env", "DONT_FAKE_MONOTONIC=1", "NO_FAKE_STAT=1", "faketime", "-m",
+                            "-f", f"{days:+}d"]
         try:
             yield
         finally:
-            self.wrapper = []
+            self.wrapper = before
 
     def execute(self, home, arguments, typed):
         """Returns the exit code, the output and the messages. The spoilers replace this."""
@@ -124,27 +130,36 @@ class Machine:
             return -1, "", "the command hangs"
         return done.returncode, done.stdout, done.stderr
 
+    @contextlib.contextmanager
+    def connected(self, plugged):
+        for disk, address in plugged.items():
+            os.rename(self.disk(disk), self.place(address))
+        yield
+        for disk, address in plugged.items():
+            os.rename(self.place(address), self.disk(disk))
+
+    def close(self):
+        """Ends what the machine has started."""
+
     def run(self, home, arguments, plugged, typed=""):
         """Runs a command while the disks in `plugged` are at their addresses."""
         shutil.rmtree(self.out, ignore_errors=True)
         self.out.mkdir()
         before = {disk: self.listing(self.disk(disk)) for disk in plugged}
-        for disk, address in plugged.items():
-            os.rename(self.disk(disk), self.place(address))
-        code, output, messages = self.execute(home, [str(one) for one in arguments], typed)
+        with self.connected(plugged):
+            code, output, messages = self.execute(home, [str(one) for one in arguments], typed)
         try:
-            result = Result(code, json.loads(output), messages, set(), set())
+            result = Result(code, json.loads(output), messages, set(), set(), {})
         except ValueError:
-            result = Result(code, {}, messages, set(), set())
+            result = Result(code, {}, messages, set(), set(), {})
         self.listings.pop(self.home(home), None)
-        for disk, address in plugged.items():
-            os.rename(self.place(address), self.disk(disk))
+        for disk in plugged:
             del self.listings[self.disk(disk)]
-            now = self.listing(self.disk(disk))
-            kinds = {path.split("/")[-3] for path in now.keys() - before[disk].keys() if now[path]}
-            if "s" in kinds:
+            new = self.listing(self.disk(disk)).keys() - before[disk].keys()
+            result.new_entries[disk] = of_kind(new, "s")
+            if result.new_entries[disk]:
                 result.got_entries.add(disk)
-            if "f" in kinds:
+            if of_kind(new, "f"):
                 result.got_shards.add(disk)
         if self.verbose:
             print(f"#   [{''.join(sorted(plugged))}] {home}:", *arguments, f"-> exit {code}")

@@ -6,9 +6,11 @@ All knowledge is a lower bound: the program may know more, but never less. A rec
     ("added", disk)  ("moved", disk)  ("named", key)  ("revoked", key, n)  ("seized", person)
     ("grant", person, locker)  ("locker", locker)  ("phrase", person)  ("motion", step)
     ("item", roll or testimony)  ("consent", testimony, n)  ("withdrawn", testimony, n)
-    ("statement", name)  ("text", name)  ("signers",)  ("decided", n)
+    ("statement", name)  ("text", name)  ("signers",)  ("decided", n)  ("release",)
+    ("closed before", set)
 
-A key is the name of a person or a kit. A locker is its public key, because names can repeat.
+A server is a `Disk` in set 0. A key is the name of a person or a kit.
+A locker is its public key, because names can repeat.
 """
 import collections
 from dataclasses import dataclass, field
@@ -39,6 +41,7 @@ class Home:
     lockers: set = empty(set)  # that it has unlocked
     adopted: set = empty(set)  # the later lockers that it created or named
     marked_lost: set = empty(set)
+    asked: set = empty(set)  # the dead keepers about which its user has asked the team
     given_up: set = empty(set)  # rolls
     received: set = empty(set)  # rolls
     unnoticed_rot: set = empty(set)  # disks
@@ -55,13 +58,25 @@ class Item:
     safe: bool
     hidden_from: set  # the seized people who must not read it
     spooled_for: set  # disks
+    # Only of a roll in a mixed life:
+    name_key: bytes = b""
+    first_at: frozenset = frozenset()  # the keepers to which its offload wrote
+    ever_at: set = empty(set)
+    set: int = 0
+
+
+@dataclass
+class Release:
+    author: str
+    text: str
+    active_on: int  # no trustee may count the days before this one
 
 
 @dataclass
 class Hideout:
     """A thief's copy of the disks."""
     plugged: dict
-    records: set = empty(set)  # that the thief wrote
+    records: dict = empty(dict)  # that the thief wrote, with the disks that got them
     acts: int = 0
 
 
@@ -105,6 +120,17 @@ class Model:
     series: dict = empty(dict)
     used_names: set = empty(set)
 
+    is_mixed: bool = False
+    day: int = 0
+    sets: dict = empty(dict)  # of each keeper, dead or alive
+    first_of_sets: set = empty(set)  # the disks with which a later set began
+    closed_without: set = empty(set)  # dead keepers, about which the administrator had asked
+    wiped: set = empty(set)  # dead disks that can still be mounted
+    blank: set = empty(set)  # those of them that are mounted now
+    backups: dict = empty(dict)  # server: (paths, records)
+    servers_have_all: bool = True  # entries
+    release: Release = None
+
     trust: Trust = empty(Trust)
     trustees: tuple = ()
     hideouts: dict = empty(dict)  # by stolen key
@@ -137,6 +163,26 @@ class Model:
     def stolen(self):
         return self.hideouts.keys()
 
+    @property
+    def servers(self):
+        return {keeper for keeper, number in self.sets.items() if number == 0}
+
+    def members(self, number):
+        return {keeper for keeper in self.sets if self.sets[keeper] in (0, number)}
+
+    def hears_news(self, name, view, half_suffices=False):
+        """Whether enough keepers answer: of the servers, or else of each open set (AWAY-3)."""
+        ignored = self.homes[name].marked_lost | self.untrusted_keepers(view)
+        first_open = max(view.all("closed before"), default=1)
+        groups = [self.members(number) - ignored
+                  for number in range(first_open, max(self.sets.values()) + 1)]
+        return all(2 * len(group & view.writable) + half_suffices > len(group) > 0
+                   for group in ([self.servers - ignored] if self.servers - ignored else groups))
+
+    def arrived(self):
+        """The rolls that somebody has received in parcels."""
+        return set().union(*(home.received for home in self.homes.values()))
+
     def numbered(self, *record):
         """A record for an act that can happen more than once."""
         return (*record, len(self.depends))
@@ -160,18 +206,24 @@ class Model:
                 if YES not in self.standing(("added", disk), view)}
 
     def is_at_unknown_keepers(self, record, view):
-        return record not in view.seen and self.first_holders[record] - view.addresses.keys()
+        """A withdrawal cannot hide in a later set: the earlier one leads there (DEED-36)."""
+        known = view.addresses.keys() | (self.first_of_sets if record[0] == "withdrawn" else ())
+        return record not in view.seen and self.first_holders[record] - known
 
     def may_miss_entries(self):
         return any(disks <= self.dead | self.rotten for disks in self.writes)
 
     def plug(self, disks):
         self.plugged = {name: disk.address for name, disk in self.disks.items() if name in disks}
+        self.blank = self.wiped & set(disks)
 
-    def view(self, name):
+    def view(self, name, searches=True):
         """Follows the records of added and moved disks as far as they lead. Kits read nothing."""
         home = self.homes[name]
         view = View(set(), set(home.records), dict(home.addresses))
+        if self.is_mixed and searches and not home.is_kit:  # AWAY-1
+            view.addresses |= {disk: address for disk, address in self.plugged.items()
+                               if ("added", disk) in self.disks[disk].records}
         for _ in range(len(self.disks) + 1):
             view.disks = {disk for disk, address in self.plugged.items()
                           if view.addresses.get(disk) == address}
@@ -189,8 +241,8 @@ class Model:
         view.writable = view.disks if home.is_kit else view.disks & self.trusted_keepers(view)
         return view
 
-    def learn(self, name):
-        view, home = self.view(name), self.homes[name]
+    def learn(self, name, searches=True):
+        view, home = self.view(name, searches), self.homes[name]
         home.addresses = view.addresses
         home.records |= {record for record in view.seen if record[0] in NEVER_FORGOTTEN}
 
@@ -221,9 +273,17 @@ class Model:
         rolls = {roll for roll in self.rolls().keys() - self.homes[name].given_up
                  if ("item", roll) in records
                  and len(self.holders(roll) & view.writable) >= self.need + spare}
+        if self.is_mixed:  # The files show where the rolls are. Older sets are due less (SHOOT-7).
+            records, rolls = records - {("item", roll) for roll in self.rolls()}, set()
+            targets = self.members(max(self.sets.values())).intersection(targets)
         for disk in targets:
             self.disks[disk].records |= records
             self.disks[disk].shards |= rolls
+
+    def supply_servers(self, name, view):
+        """A reading command gives the servers the entries that they lack (AWAY-4)."""
+        self.spread(name, view, self.servers & view.writable, spare=0)
+        self.servers_have_all |= self.disks.keys() <= view.disks
 
     def has_key(self, name, locker):
         home = self.homes[name]

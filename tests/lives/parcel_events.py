@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Events of parcels. All senders upload into one folder, and no receiver has a keeper's disk."""
-from checks import comes_back
+from checks import comes_back, fetch
 from life import event, require
 from model import Series
 from trust import YES
@@ -106,6 +106,14 @@ def receive(life, home):
             for trustee in model.trustees[:2]:
                 receive_uploads(life, trustee)
             comes_back(life, home, arrived, (), "arrived-untrue")
+
+
+@event
+def watch(life, home, roll):
+    """Restores a received roll. Unlike a check, this leaves its trace in the key folder."""
+    require(roll in life.member(home).received)
+    require(life.model.has_key(home, life.model.items[roll].locker))
+    fetch(life, home, [roll])
 
 
 @event

@@ -53,7 +53,9 @@ def copy_(life, home, name):
     life.new_name(name)
     if life.run(home, "home", "abroad", "--out", life.machine.home(name), "--new-no-passphrase").ok:
         life.model.homes[name] = Home(original.key, dict(original.addresses),
-                                      records=set(original.records), lockers=set(original.lockers))
+                                      records=set(original.records), lockers=set(original.lockers),
+                                      marked_lost=set(original.marked_lost),
+                                      asked=set(original.asked))
 
 
 @event
@@ -64,12 +66,17 @@ def kit(life, home, name):
     view = model.view(home)
     result = life.run(home, "kit", "camera", "notes", "--out", f"{name}.kit", "--new-no-passphrase")
     if result.ok:
-        model.learn(home)
-        model.write(home, ("named", name), result.got_entries, topic="invitation")
-        addresses = {disk: view.addresses[disk] for disk in model.trusted_keepers(view)}
-        model.homes[name] = Home(name, addresses, is_kit=True, records=view.seen)
-        lockers = [row["recipient"] for row in life.lockers(name)]
-        no_seized_key(life, view, lockers, f"kit {name}", result)
+        record_kit(life, home, name, view, result)
+
+
+def record_kit(life, home, name, view, result):
+    model = life.model
+    model.learn(home)
+    model.write(home, ("named", name), result.got_entries, topic="invitation")
+    addresses = {disk: view.addresses[disk] for disk in model.trusted_keepers(view)}
+    model.homes[name] = Home(name, addresses, is_kit=True, records=view.seen)
+    lockers = [row["recipient"] for row in life.lockers(name)]
+    no_seized_key(life, view, lockers, f"kit {name}", result)
 
 
 @event
@@ -196,6 +203,7 @@ def recover(life, person, name):
     require(not model.trust.revocations_of(person, ()))
     _, lockers, promised = model.phrases[person]
     holders = model.stored_at(("phrase", person)) | promised - model.dead - model.rotten
+    holders -= model.servers
     disks = sorted(disk for disk in holders if model.plugged.get(disk) == model.disks[disk].address)
     require(disks)
     life.new_name(name)

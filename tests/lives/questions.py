@@ -13,12 +13,15 @@ from trust import NO, UNSURE, YES, Decision, Revocation
 TOPICS = {"revocation": "seizure", "locker": "seizure", "consent": "testimony",
           "withdrawal": "testimony", "statement": "testimony", "encrypted": "testimony"}
 CLOCK_TOLERANCE = 2 * 86400  # seconds; a testimony claims only a day
+DAYS_AT_ONCE, LAST_DAY = 10, 1000  # Honest clocks advance in these steps.
 
 
 def group(item):
     """A listed item's topic, and whether it is forged. Only thieves have false clocks."""
+    ahead = item["claimed"] - time.time()
     return (TOPICS.get(item["kind"], item["kind"]),
-            abs(item["claimed"] - time.time()) > CLOCK_TOLERANCE)
+            all(abs(ahead - day * 86400) > CLOCK_TOLERANCE
+                for day in range(0, LAST_DAY, DAYS_AT_ONCE)))
 
 
 def answer(policy, topic, forged):

@@ -28,14 +28,17 @@ class Dice:
     def __init__(self, seed):
         self.random = random.Random(seed)
         self.pick, self.numbers = self.random.choice, itertools.count(1)
+        self.administrator, self.offices = "admin", ["admin", "abroad"]
+        self.members, self.kits, self.pages, self.thieves = ["ed", "reza"], ["cam"], ["p0"], []
+        self.testimonies = []
+        self.begin()
+
+    def begin(self):
         self.theme = self.pick([*THEMES, "years", "set", "seizure", "seizure"])
         self.need, disks = self.pick(PLANS)
         voted = self.theme in ("administrator", "trustees")
         self.trustees = ("ana", "bo") if voted or self.chance(0.2) else ()
         self.disks, self.blank = list(disks), iter("fghijklmnopqrs")
-        self.administrator, self.offices = "admin", ["admin", "abroad"]
-        self.members, self.kits, self.pages, self.thieves = ["ed", "reza"], ["cam"], ["p0"], []
-        self.testimonies = []
         self.story = opening(self.need, disks, self.trustees).split() + ["offload:cam,R0"]
 
     def chance(self, probability):

@@ -1,41 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The real files of a shoot: disks that fill up, a server, and the unplugging of guided offloads.
-
-It finds a roll's shards by the rules of docs/format/, and never asks the program where they are.
-"""
+"""The real files of a shoot: disks that fill up, a server, and guided offloads that unplug."""
 import contextlib
-import functools
-import hashlib
-import hmac
-import itertools
 import json
 import os
 import pathlib
-import re
-import struct
 import subprocess
 import tempfile
 
 from machine import DEADLINE, Machine
+from stored_rolls import of_kind
 
 HERE = pathlib.Path(__file__).resolve().parent
 SHARD_BYTES, ENTRY_BYTES = 4 << 20, 64 << 10
 SERVER = "server"
-PART_ENTRY = 4
-
-
-@functools.cache
-def object_names(kind, name_key, keeper_id):
-    """Every name of a session's first shard (f) or first entry (s) at this keeper (NAME-1)."""
-    start = f"safelight/1 name{kind}".encode() + bytes.fromhex(keeper_id)
-    return {hmac.digest(name_key, start + struct.pack("<QBI", 0, *rest), "sha256").hex()[:32]
-            for rest in itertools.product(range(256 if kind == "f" else 1), range(4))}
-
-
-def roll_number(session):
-    """SESSION-7."""
-    digest = hashlib.sha256(b"safelight/1 roll\0" + session).digest()
-    return f"{int.from_bytes(digest[:8], 'little') % 10 ** 9:011,}".replace(",", "-")
 
 
 class ShootMachine(Machine):
@@ -83,21 +60,7 @@ class ShootMachine(Machine):
         """The paths of a keeper's shards ("f") or entries ("s")."""
         paths = (map(str, pathlib.Path(self.top, SERVER).rglob("*")) if keeper == SERVER
                  else self.listing(self.disk(keeper)))
-        return {path for path in paths if path[-38:-35] == f"/{kind}/"}
-
-    def find_name_keys(self, entries):
-        """The name key and the roll number of each session with a part among these entries."""
-        vault = pathlib.Path(self.home("admin"), "productions/film/vault.txt").read_bytes()
-        keys = b"\n".join(re.findall(rb"AGE-SECRET-KEY-1\w+", vault))
-        plain = [subprocess.check_output(["age", "-d", "-i", "-", path], input=keys)
-                 for path in entries]
-        return {entry[388:420]: roll_number(entry[64:96]) for entry in plain
-                if entry[28] == PART_ENTRY}
-
-    def with_object_at(self, keeper, kind, name_keys):
-        """Those of the name keys whose session has its first object of this kind at the keeper."""
-        return {key for path in self.stored(keeper, kind) for key in name_keys
-                if path[-32:] in object_names(kind, key, path[-70:-38])}
+        return of_kind(paths, kind)
 
     def execute(self, home, arguments, typed):
         if "--unplug" not in arguments:

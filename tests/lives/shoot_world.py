@@ -5,6 +5,7 @@ import contextlib
 import dataclasses
 
 from shoot_machine import ENTRY_BYTES, SERVER, SHARD_BYTES
+from stored_rolls import find_name_keys, with_object
 
 ON_SET, SAFE_PLACE, DEAD = "on set", "at the safe place", "dead"
 CARD_BYTES = SHARD_BYTES + 4 * ENTRY_BYTES  # at each keeper
@@ -86,7 +87,7 @@ class World:
     def held(self, keeper, kind="f"):
         """The rolls whose shards (f), or whose entries (s), are at this keeper."""
         rolls = {roll.name_key: roll for roll in self.rolls}
-        return {rolls[key] for key in self.machine.with_object_at(keeper, kind, rolls)}
+        return {rolls[key] for key in with_object(self.machine.stored(keeper, kind), kind, rolls)}
 
     def restorable(self, holdings):
         copies = collections.Counter(roll for held in holdings for roll in held)
@@ -128,8 +129,8 @@ class World:
         """Finds out what an offload has stored, once its card is formatted."""
         self.insist(result.got_shards, "safe-too-early", f"{name} is on no disk")
         disk = max(result.got_shards, key=self.sets.get)
-        name_keys = self.machine.find_name_keys(self.machine.stored(disk, "s")
-                                                - earlier_entries[disk])
+        name_keys = find_name_keys(self.machine.home(ADMIN.home),
+                                   self.machine.stored(disk, "s") - earlier_entries[disk])
         known = {roll.name_key for roll in self.rolls}
         new = {number: name_key for name_key, number in name_keys.items() if name_key not in known}
         self.insist(len(new) == self.rolls_per_card, "rolls-left-out", f"{name} has {list(new)}")

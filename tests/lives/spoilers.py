@@ -72,6 +72,7 @@ def keep_quiet(machine, run, arguments):
 START = "init:1,ab phrase:admin invite:admin,ed accept:ed offload:admin,R1 testify:ed,t1 "
 VOTERS = "init:1,ab,trustees invite:admin,ed accept:ed invite:admin,reza accept:reza "
 FORGED = START + "seized:admin,ed forge:ed,testimony "
+STARTS = (FORGED, START, VOTERS)
 # The kind of fault: the story, the command, and its misbehaviour.
 SPOILERS = {
     "crash": (START + "status:ed", "status", pretend(-11)),
@@ -123,9 +124,9 @@ SPOILERS = {
 }
 
 
-def noticed(player, kind):
-    """Whether the model finds this kind of fault when its spoiler is at work."""
-    story, command, spoiled = SPOILERS[kind]
+def noticed(player, table, kind):
+    """Whether the model finds this kind of fault when its spoiler from `table` is at work."""
+    story, command, spoiled = table.SPOILERS[kind]
     machine = player.life.machine
     honest = machine.execute
 
@@ -134,7 +135,7 @@ def noticed(player, kind):
             return honest(home, arguments, typed)
         return spoiled(machine, lambda changed: honest(home, changed, typed), arguments)
 
-    start = next(one for one in (FORGED, START, VOTERS) if story.startswith(one)).split()
+    start = next(one for one in table.STARTS if story.startswith(one)).split()
     player.play(start)
     machine.execute = execute
     found = player.play(story.split())

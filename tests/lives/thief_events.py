@@ -149,20 +149,22 @@ def act_in_hideout(life, home, act, target):
     model, machine, key = life.model, life.machine, life.model.homes[home].key
     hideout = model.hideouts[key]
     at_theft, latest = life.loot[key]
-    present, plugged = machine.snapshot(), model.plugged
+    present, plugged, blank = machine.snapshot(), model.plugged, model.blank
     machine.roll_back(latest)
-    model.plugged = dict(hideout.plugged)
+    model.plugged, model.blank = dict(hideout.plugged), set()
     hideout.acts += 1
     try:
         command, record, topic = FORGERIES[act](life, target or f"F{key}{hideout.acts}")
         with machine.false_clock(FALSE_CLOCKS[(hideout.acts + len(plugged)) % len(FALSE_CLOCKS)]):
-            require(life.run(home, *command).got_entries)
+            holders = life.run(home, *command).got_entries
+        require(holders)
         life.loot[key] = at_theft, machine.snapshot()
         hideout.plugged = model.plugged
     finally:
         machine.roll_back(present)
-        model.plugged = plugged
-    return record, topic
+        model.plugged, model.blank = plugged, blank
+        life.find_rolls(model.disks if model.is_mixed else ())
+    return record, topic, holders
 
 
 @event
@@ -171,19 +173,20 @@ def forge(life, home, act, target=""):
     model = life.model
     require(home in model.homes and model.homes[home].key in model.hideouts)
     key = model.homes[home].key
-    record, topic = act_in_hideout(life, home, act, target)
+    record, topic, holders = act_in_hideout(life, home, act, target)
     model.counts["forged: " + act] += 1
     if record:
         model.trust.work[record] = Work(key, topic, forged=True)
         model.depends[record] = set() if record[0] == "item" else {("named", key)}
-        model.hideouts[key].records.add(record)
+        model.hideouts[key].records[record] = holders
     if act == "revocation":
         model.trust.revocations.append(
             Revocation(record, {one: {YES, UNSURE} for one in model.trust.work}))
     if act == "keeper":
-        model.disks[target], model.plugged[target] = Disk(target), target
+        model.disks[target], model.plugged[target], model.sets[target] = Disk(target), target, 1
     disks = model.plugged.keys() & model.hideouts[key].plugged.keys()
     model.writes.add(frozenset(disks))
     for disk in disks:
         life.machine.plant(disk, *life.loot[key])
-        model.disks[disk].records |= model.hideouts[key].records
+        model.disks[disk].records |= {one for one, at in model.hideouts[key].records.items()
+                                      if disk in at}

@@ -53,6 +53,15 @@ TOLERATED = {
     "courier":
         "A courier's disk omits the rolls that were reported as arrived. A second receiver is only "
         "told that they are absent.",
+    "server-rollback":
+        "A server that rolls back can hide a withdrawal of consent, a check-in or a roll from "
+        "somebody who reads no other keeper that has it. Use two servers.",
+    "no-connection":
+        "Without a connection, a production with a server can neither confirm a withdrawal of "
+        "consent nor export testimony.",
+    "cautious-restore":
+        "`restore --all` exits 6 while more than k keepers of a set are silent, even if it has "
+        "restored every roll.",
 }
 
 

@@ -43,25 +43,30 @@ def new_letter(life, name):
 def offload(life, home, name):
     model, key = life.model, life.owner(home).key
     life.new_name(name)
-    view = model.view(home)
-    result = life.run(home, "offload", new_card(life, name), "--to", "camera", "--roll", name)
+    view = model.view(home, searches=False)
+    result = life.run(home, "offload", new_card(life, name), "--to", "camera", "--roll", name,
+                      *(["--connected-only"] if model.is_mixed else []))
     if not result.json.get("number"):
         return
     safe = result.json["safe"]
     model.counts["safe cards" if safe else "unsafe cards"] += 1
-    life.expect(view.writable <= result.got_shards, "keeper-left-out",
+    members = model.members(max((model.sets[disk] for disk in result.got_shards), default=1))
+    due = view.writable & members if safe or not model.is_mixed else set()
+    life.expect(due <= result.got_shards <= members, "keeper-left-out",
                 f"{home} writes {name} to {sorted(result.got_shards)} of {sorted(view.writable)}")
     untrusted = model.untrusted_keepers(view) & (result.got_shards | result.got_entries)
     life.expect(not untrusted, "false-keeper-used", f"{home} writes {name} to {sorted(untrusted)}")
     life.expect(not safe or len(result.got_shards) > model.need, "safe-too-early", name)
     item = Item(True, home, key, life.target(home, "camera"), result.json["number"], safe,
                 hidden_from(life, home, view, str(result.json["remarks"])),
-                view.addresses.keys() - result.got_shards)
+                view.addresses.keys() - result.got_shards, first_at=frozenset(result.got_shards))
     model.items[name] = item
-    model.write(home, ("item", name), result.got_entries, topic="roll")
-    model.learn(home)
+    model.write(home, ("item", name), result.got_shards if model.is_mixed else result.got_entries,
+                topic="roll")
+    model.learn(home, searches=False)
     for disk in result.got_shards:
         model.disks[disk].shards.add(name)
+    life.observe(result)
 
 
 def from_page(text, recipient):
@@ -109,7 +114,7 @@ def review(life, home, kind, name, *options):
     require(all(work.forged for record, work in model.trust.work.items()
                 if record[:2] == ("withdrawn", name)))
     result = life.run(home, "record", "sort", model.items[name].number, *options)
-    if result.ok or result.got_entries and kind == "withdrawn":
+    if result.ok or (result.got_entries or result.exit == 6) and kind == "withdrawn":
         record = model.numbered(kind, name)
         model.write(home, record, result.got_entries, topic="testimony")
         if not result.ok:

@@ -1,0 +1,133 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The invariants about keepers that do not answer, in both directions. None leaves a trace."""
+import pathlib
+
+from life import content, event, require
+from people_events import SUCCESSORS, TRUSTEES
+from trust import NO, YES
+
+
+def judge_omission(life, name, roll, result):
+    """`restore --all` has succeeded without this safe card."""
+    model, home = life.model, life.model.homes[name]
+    members = model.members(model.items[roll].set)
+    if NO in model.standing(("item", roll), model.view(name)):
+        life.tolerate("wrong-no")
+    elif len(model.holders(roll)) < model.need and members & home.marked_lost:
+        life.tolerate("lost-disks")
+    elif members & model.rotten:
+        life.tolerate("server-rollback")
+    else:
+        life.expect(False, "roll-left-out", f"{name} with {sorted(model.plugged)} gets {result} "
+                    f"without {roll}, which is at {sorted(model.holders(roll))}")
+
+
+@event
+def restore_all(life, name):
+    """Every connected disk is read, and exit 0 means every safe card (AWAY-1, AWAY-6)."""
+    model, home = life.model, life.member(name)
+    require(model.plugged)
+    view = model.view(name)
+    rolls = model.rolls().keys() - home.given_up
+    due = sorted(roll for roll in rolls
+                 if model.items[roll].safe and model.has_key(name, model.items[roll].locker))
+    require(due)
+    with life.trial():
+        result = life.run(name, "restore", "--all", life.machine.out)
+        clips = {path.stem: path.read_bytes() for path in life.machine.out.rglob("*.BIN")}
+    missing = {roll for roll in model.rolls() if clips.get(roll) != content(roll)}
+    for roll in due:
+        if (len(model.holders(roll) & view.disks) >= model.need
+                and model.standing(("item", roll), view) == {YES}):
+            life.expect(roll not in missing, "connected-disk-unread",
+                        f"{name} with {sorted(model.plugged)} does not get {roll}: {result}")
+        elif result.ok and roll in missing:
+            judge_omission(life, name, roll, result)
+    if missing or model.hideouts or model.may_miss_entries():
+        return
+    silent = model.sets.keys() - view.disks - home.marked_lost
+    if all(len(model.members(number) & silent) <= model.need for number in model.sets.values()):
+        life.expect(result.ok, "needless-alarm", f"{name} lacks only {sorted(silent)}: {result}")
+    elif not result.ok:
+        life.tolerate("cautious-restore")
+
+
+def check_places(life, name, rows, gone):
+    model = life.model
+    for keeper, row in rows.items():
+        if keeper in gone:
+            life.expect(row["place"] == "gone", "gone-disk-counts", f"{name} says {row}")
+        else:
+            is_here = keeper in model.view(name).disks
+            allowed = {"here"} if is_here else {"away", *["here"] * (keeper in model.plugged)}
+            life.expect(row["place"] in allowed, "place-untrue", f"{name} says {row}")
+
+
+def check_copies(life, name, roll, copies):
+    """A connected keeper is judged as it is, and any other as it may have been seen."""
+    model = life.model
+    for keeper, (place, state) in copies.items():
+        details = f"{name} says that {roll} is {state} at {keeper}, which is {place}"
+        holds = keeper in model.holders(roll)
+        if state in ("verified", "copied"):
+            life.expect(holds if place == "here" else keeper in model.items[roll].ever_at,
+                        "copy-untrue", details)
+        elif place == "here":
+            life.expect(not holds or state == "unknown", "copy-denied", details)
+
+
+def check_raid(life, name, roll, raid, gone):
+    """A raid takes the connected disks."""
+    model, item = life.model, life.model.items[roll]
+    beyond = (item.ever_at - gone - model.plugged.keys()) | (item.ever_at & model.servers - gone)
+    details = f"{name} with {sorted(model.plugged)} and without {sorted(gone)}: {roll} {raid}"
+    if raid == "survives":
+        life.expect(len(beyond) >= model.need or roll in model.arrived(), "gone-disk-counts",
+                    details)
+    elif item.home == name and item.safe:
+        proved = beyond & item.first_at - model.servers
+        life.expect(len(proved) < model.need or raid != "destroyed", "copy-denied", details)
+
+
+@event
+def table(life, name):
+    """What `status` says of each card agrees with the files of the keepers (AWAY-2)."""
+    model, home = life.model, life.owner(name)
+    view = model.view(name)
+    require(home.is_kit or life.member(name) and view.disks)
+    with life.trial():
+        report = life.run(name, "status").json
+    gone = home.marked_lost | model.blank
+    rolls = {item.number: roll for roll, item in model.rolls().items()}
+    for row in report.get("rolls", []):
+        if row["number"] in rolls and row["survives_raid"] == "yes":
+            check_raid(life, name, rolls[row["number"]], "survives", gone)
+    life.expect("copies" in report, "no-table", f"{name}: {report.get('error')}")
+    require("copies" in report)
+    keepers = {row["name"]: row for row in report["copies"]["keepers"]}
+    cards = {rolls[row["number"]]: row for row in report["copies"]["cards"]
+             if row["number"] in rolls}
+    due = {roll for roll, item in model.rolls().items() if item.safe and (
+        item.home == name if home.is_kit else roll in view.all("item") - home.given_up)}
+    life.expect(due <= cards.keys(), "no-table", f"{name} omits {sorted(due - cards.keys())}")
+    check_places(life, name, keepers, gone)
+    for roll, card in cards.items():
+        check_copies(life, name, roll, {keeper: (keepers[keeper]["place"], state)
+                                        for keeper, state in zip(keepers, card["copies"])})
+        check_raid(life, name, roll, card["raid"], gone)
+        is_abroad = roll in model.arrived() or model.items[roll].ever_at & model.servers
+        life.expect(card["abroad"] != "verified" or is_abroad, "copy-untrue",
+                    f"{name} says that {roll} is abroad")
+
+
+@event
+def old_share(life, trustee):
+    """A replaced trustee who reads enough keepers has no share left (DEAL-8, AWAY-3)."""
+    model = life.model
+    require(life.member(trustee) and trustee in TRUSTEES and model.trustees == SUCCESSORS)
+    view = model.view(trustee)
+    require(model.authority <= view.seen and model.hears_news(trustee, view))
+    with life.trial():
+        life.run(trustee, "requests")
+        shares = list(pathlib.Path(life.machine.home(trustee)).rglob("share-*"))
+        life.expect(not shares, "share-kept", f"{trustee} with {sorted(view.disks)}")
