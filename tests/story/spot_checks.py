@@ -89,11 +89,10 @@ def one_lost_shard__is_remembered_until_a_listing_finds_it():
         assert holders(status(options))[0] == "abc"
 
 
-def known_gap__is_not_passed_over_by_a_quick_fill():
-    """These shards are not real, so only a dry run can count them."""
-    for shard in large_roll(1)[:2]:
+def any_gap__is_found_by_a_quick_fill():
+    """These shards are not real, so only a dry run can count them (AWAY-6)."""
+    for shard in large_roll(1)[:3]:
         shard.rename("aside")
-        status("--all")
         assert json.loads(run("--json keeper fill a --quick --dry-run").stdout)["shards"] == 1
         os.rename("aside", shard)
 

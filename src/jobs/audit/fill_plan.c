@@ -1,19 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Plans a fill from this home's records, and from the keeper's list or a few probes.
- * No shard is read.
+ * Plans a fill from this home's records, and from the keeper's list or a lookup of each shard
+ * (AWAY-6). No shard is read.
  */
 #include "audit/fill_plan.h"
 
-#include "audit/health_survey.h"
 #include "audit/roll_coverage.h"
 #include "keeper/sets.h"
 #include "transfer/findings.h"
 #include "transfer/inventory.h"
-#include "transfer/ledger_seen.h"
-
-/* A quick fill looks for about this many shards of each roll that was verified before. */
-#define PROBES_PER_RUN 16u
 
 bool sl_fill_plan_is_shard_listed(const struct audit *audit, const struct audit_worker *worker,
                                   const struct sl_pack_ref *pack, uint8_t shard, uint32_t attempt,
@@ -56,15 +51,6 @@ static bool is_shard_present(const struct audit *audit, const struct sl_journal_
            sl_fill_plan_is_shard_listed(audit, &audit->workers[0], &pack, shard, 0, &name);
 }
 
-static bool passes_spot_check(const struct audit *audit, const struct sl_journal_session *s,
-                              struct sl_pack_run run)
-{
-    for (uint64_t n = 0; n < run.count; n += run.count / PROBES_PER_RUN + 1)
-        if (!is_shard_present(audit, s, run.first + n))
-            return false;
-    return is_shard_present(audit, s, run.first + run.count - 1);
-}
-
 /* If two copies of the keeper's folder are connected, its list does not show which of them has a
  * shard, so no shard may be skipped. */
 bool sl_fill_plan_trusts_records(const struct audit *audit)
@@ -76,30 +62,18 @@ bool sl_fill_plan_trusts_records(const struct audit *audit)
            audit->workers[0].keepers[audit->fill_index]->duplicate_path[0] == '\0';
 }
 
-static uint32_t find_keepers_that_verified(const struct audit *audit, const struct sl_roll *roll)
-{
-    return sl_roll_coverage_get(audit->args->home, audit->args->vault, roll).read |
-           sl_roll_coverage_get_cached(audit->args->home, audit->args->vault, roll);
-}
-
-static uint32_t find_keepers_with_gaps(const struct audit *audit, const struct sl_roll *roll)
-{
-    const struct sl_ledger_seen_roll seen =
-        sl_ledger_seen_get_roll(audit->args->home, audit->args->vault, roll->last_part_hash);
-
-    return seen.partial | seen.absent;
-}
-
-/* Lists the packs of each roll for which `find_keepers` names the keeper that is being filled. */
-static sl_rc list_packs(const struct audit *audit,
-                        uint32_t (*find_keepers)(const struct audit *, const struct sl_roll *),
-                        struct sl_pack_runs *ret, struct sl_err *err)
+/* Lists the packs of each roll that was read back from the keeper that is being filled. */
+static sl_rc list_verified_packs(const struct audit *audit, struct sl_pack_runs *ret,
+                                 struct sl_err *err)
 {
     const struct sl_journal *j = audit->args->journal;
 
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if ((find_keepers(audit, &roll) >> audit->fill_index & 1) == 0)
+        const uint32_t verified =
+            sl_roll_coverage_get(audit->args->home, audit->args->vault, &roll).read |
+            sl_roll_coverage_get_cached(audit->args->home, audit->args->vault, &roll);
+        if ((verified >> audit->fill_index & 1) == 0)
             continue;
         for (size_t n = 0; n < roll.part_count; n++) {
             const struct sl_journal_entry part = sl_journal_roll_part(j, &roll, n);
@@ -127,15 +101,13 @@ sl_rc sl_fill_plan_queue_missing_first(struct audit *audit, uint64_t *skipped, s
     const struct sl_journal *j = audit->args->journal;
     SL_AUTO_CLEAR(pack_runs) all = audit->packs;
     SL_AUTO_CLEAR(pack_runs) verified = sl_pack_runs_new(j);
-    SL_AUTO_CLEAR(pack_runs) incomplete = sl_pack_runs_new(j);
     SL_AUTO_CLEAR(pack_runs) later = sl_pack_runs_new(j);
     size_t cursor = 0;
 
     *skipped = 0;
     audit->packs = sl_pack_runs_new(j);
     if (sl_fill_plan_trusts_records(audit))
-        SL_TRY(list_packs(audit, find_keepers_that_verified, &verified, err));
-    SL_TRY(list_packs(audit, find_keepers_with_gaps, &incomplete, err));
+        SL_TRY(list_verified_packs(audit, &verified, err));
     for (size_t i = 0; i < all.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&all, i);
         const struct sl_journal_session session = sl_journal_session_at(j, run.session);
@@ -145,14 +117,10 @@ sl_rc sl_fill_plan_queue_missing_first(struct audit *audit, uint64_t *skipped, s
             all.packs -= run.count;
             continue;
         }
-        /* A spot check could miss a known gap, and the roll would then be recorded as whole. */
-        const bool seems_whole = audit->inventory == NULL &&
-                                 !sl_survey_runs_overlap(&incomplete, run) &&
-                                 passes_spot_check(audit, &session, run);
         for (uint64_t n = 0; n < run.count; n++) {
             const struct sl_pack_run single = { run.session, run.first + n, 1 };
             const bool intact = !is_shard_damaged(audit, &session, single.first) &&
-                                (seems_whole || is_shard_present(audit, &session, single.first));
+                                is_shard_present(audit, &session, single.first);
             if (intact && runs_contain_pack(&verified, &cursor, single))
                 ++*skipped;
             else
