@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/sets.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 [ "$(id -u)" = 0 ] || no_story "mounting a small disk takes root"
 trap 'umount -l "$work"/keepers/[abg] 2>/dev/null; tidy' EXIT
 
@@ -18,6 +19,17 @@ set_up() {
     done
 }
 that "the_story__has_two_full_disks" set_up
+
+too_small() { # [OPTION...]
+    yields 1 "said('new-keeper-too-small', keeper='g')" as maker keeper add "$(disk g)" "$@" &&
+        is "$(ls keepers/g)" "" && cmp vault.before homes/maker/productions/film/vault.txt
+}
+cp homes/maker/productions/film/vault.txt vault.before
+mount -o remount,size=4m keepers/g
+that "a_small_disk__is_refused_before_anything_is_written" too_small
+that "  also_in_a_dry_run" too_small --dry-run
+that "  also_as_a_replacement" too_small --replaces c
+mount -o remount,size=8m keepers/g
 
 declines() {
     expect -c "set timeout 120; spawn $SAFELIGHT --home homes/maker keeper add $(disk g)" -c '

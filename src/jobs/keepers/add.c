@@ -22,6 +22,7 @@
 #include "keeper/keeper.h"
 #include "keeper/room.h"
 #include "keepers/fill.h"
+#include "keepers/free_space.h"
 #include "keepers/new_keeper.h"
 #include "members/person_list.h"
 
@@ -119,16 +120,9 @@ static sl_rc confirm_free_space(struct sl *sl, const struct sl_keeper_add *job,
         return SL_OK;
     const uint64_t used = bytes + sl_room_reserve_bytes(space.total_bytes);
     const uint64_t left = space.free_bytes > used ? space.free_bytes - used : 0;
-    if (used > space.free_bytes)
-        sl_warn(
-            sl, SL_TAG("new-keeper-too-small", .keeper = k->alias),
-            _("keeper '%s' is too small for the earlier rolls: they need %s, and it has %s free"),
-            k->alias, sl_amount_format_bytes(used).text,
-            sl_amount_format_bytes(space.free_bytes).text);
-    else
-        sl_log(sl, SL_SAY_INFO,
-               _("keeper '%s' gets %s of earlier rolls, which leaves %s for new cards"), k->alias,
-               sl_amount_format_bytes(bytes).text, sl_amount_format_bytes(left).text);
+    sl_log(sl, SL_SAY_INFO,
+           _("keeper '%s' gets %s of earlier rolls, which leaves %s for new cards"), k->alias,
+           sl_amount_format_bytes(bytes).text, sl_amount_format_bytes(left).text);
     if (left >= card_bytes || job->replaces != NULL || (v->full_sets >> set & 1) != 0)
         return SL_OK;
     sl_warn(sl, SL_TAG("fill-leaves-no-room", .keeper = k->alias),
@@ -301,6 +295,8 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
         struct sl_keeper_info *added = &prod.vault->keepers[keeper_index];
         SL_TRY(choose_set(job, j, added, err));
         SL_TRY(estimate_data_for_new_keeper(j, added, &estimate, err));
+        SL_TRY(sl_free_space_require_at_place(sl, prod.vault, keeper_index, estimate.bytes,
+                                              job->dry_run, err));
         SL_TRY(confirm_free_space(sl, job, j, added, estimate.bytes, err));
     }
     if (job->dry_run) {
@@ -310,7 +306,7 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
     /* This journal was loaded without the new keeper, and must be loaded again. */
     sl_journal_free(SL_TAKE(j));
     if (!known)
-        SL_TRY(sl_new_keeper_set_up(sl, &prod, keeper_index, err));
+        SL_TRY(sl_new_keeper_set_up(sl, &prod, keeper_index, estimate.bytes, err));
     return bring_keeper_into_use(sl, job, &prod, keeper_index, ret, absent, err);
 }
 

@@ -286,7 +286,7 @@ static sl_rc add_new_disks(struct sl_set_run *run, const struct sl_set_add *job,
     for (v->keeper_count = first_new; v->keeper_count < end;) {
         const size_t index = v->keeper_count++;
         SL_TRY(sl_moved_keeper_reject_shared_folder(run->sl, v, index, err));
-        SL_TRY(sl_new_keeper_set_up(run->sl, &run->prod, index, err));
+        SL_TRY(sl_new_keeper_set_up(run->sl, &run->prod, index, 0, err));
     }
     SL_TRY(load_available_journal(run, err));
     for (size_t i = 0; i < end; i++)

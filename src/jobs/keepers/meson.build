@@ -6,6 +6,7 @@ sources = files(
   'close_set.c',
   'credentials.c',
   'fill.c',
+  'free_space.c',
   'list.c',
   'lost.c',
   'move.c',

@@ -15,6 +15,7 @@
 #include "context/credentials.h"
 #include "context/entry_writer.h"
 #include "format/control_bodies.h"
+#include "keepers/free_space.h"
 #include "members/resume.h"
 
 /* Returns a random one of the shard numbers with the lowest `use`. The low numbers that setup
@@ -163,7 +164,7 @@ sl_rc sl_new_keeper_publish(struct sl *sl, struct sl_production *prod, const str
 /* ---- Creating the keeper's folder ---- */
 
 sl_rc sl_new_keeper_set_up(struct sl *sl, struct sl_production *prod, size_t keeper_index,
-                           struct sl_err *err)
+                           uint64_t bytes, struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
 
@@ -172,6 +173,8 @@ sl_rc sl_new_keeper_set_up(struct sl *sl, struct sl_production *prod, size_t kee
     sl_rc rc = sl_vault_open_keeper(sl_context_os(sl), prod->vault, keeper_index, true, &k, err);
     SL_TRY(sl_note(err, rc, _("connecting to the new keeper '%s'"),
                    prod->vault->keepers[keeper_index].alias));
+    SL_TRY(sl_free_space_require_at_keeper(sl, prod->vault->keepers[keeper_index].alias, k, bytes,
+                                           err));
     rc = sl_connector_test_upload(sl_context_os(sl), prod->vault, keeper_index, err);
     SL_TRY(sl_note(err, rc, _("testing the new keeper '%s'"),
                    prod->vault->keepers[keeper_index].alias));

@@ -11,9 +11,10 @@ sl_rc sl_new_keeper_pick_shard_number(const struct sl_vault *v, const struct sl_
 /* Validates the new keeper and appends it to the vault in memory. Nothing is saved yet. */
 sl_rc sl_new_keeper_append(struct sl *sl, const struct sl_keeper_add *job, struct sl_vault *v,
                            const struct sl_keeper_info *spec, struct sl_err *err);
-/* Creates and tests the folder of the vault's last keeper, and then saves the vault. */
+/* Creates and tests the folder of the vault's last keeper, and then saves the vault. It must have
+ * room for `bytes`. */
 sl_rc sl_new_keeper_set_up(struct sl *sl, struct sl_production *prod, size_t keeper_index,
-                           struct sl_err *err);
+                           uint64_t bytes, struct sl_err *err);
 /* Returns whether the setup entry or a trusted KEEPER entry names this keeper. */
 bool sl_new_keeper_is_in_journal(struct sl_journal *j, const struct sl_keeper_info *info);
 /* Writes a KEEPER entry for each keeper in the mask, in one session. */
