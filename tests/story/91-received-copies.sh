@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: the folder that `receive` builds gives the film back, but never passes for a
-# keeper (RECEIVED-1, RECEIVED-2, RECEIVED-3, RECEIVED-4, RECEIVED-5).
+# keeper (RECEIVED-1, RECEIVED-2, RECEIVED-3, RECEIVED-4, RECEIVED-5), nor is it missed at them (AWAY-7).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
@@ -110,13 +110,30 @@ that receive__works_beside_old_disks as old receive parcels to
 that status__mentions_the_unread_copy yields 0 "said('received-is-no-keeper')" as old status
 that restore__reads_both reads old
 that restore__advises_a_fill heard "keeper fill"
-that status__advises_it_too advises old "keeper fill NAME"
-that repair__warns_before_giving_up fails 4 "before you give anything up" as old repair
+that restore__reads_both_again reads old
+that status__advises_it_too \
+    yields 0 "said('received-not-copied') and j.health.level != 'damaged'" as old status
+that repair__misses_nothing yields 0 "j.health.level == 'good'" as old repair
+away() {
+    mv keepers/c c.away &&
+        yields 0 "said('received-not-copied') and j.health.level != 'damaged'" as old status
+    outcome=$? && mv c.away keepers/c && return $outcome
+}
+that a_disk_that_is_away__makes_no_damage_of_it away
+uncited() {
+    cp -a keepers keepers.before && clone old citing && person cited &&
+        mv keepers/a a.away && as citing invite cited.card --grant camera && mv a.away keepers/a &&
+        yields 0 "not said('journal-incomplete')" as citing repair &&
+        rm -r keepers && mv keepers.before keepers
+}
+that a_new_entry__does_not_cite_the_roll uncited
 that fill__counts_what_it_takes_from_the_copy says "copied: 1 shard" as old keeper fill a
 fills() { for each in b c; do as old keeper fill "$each" || return 1; done; }
 that fill__completes_the_old_disks fills
+that status__then_advises_no_fill yields 0 "not said('received-not-copied')" as old status
 for shard in keepers/*/*/f/*/*; do flip "$shard" 5000; done
 that restore__passes_over_rotten_disks reads old
+that repair__warns_before_giving_up fails 4 "before you give anything up" as old repair
 that status__knows_of_the_rot yields 0 "any(j.rolls[0].health.damaged)" as old status
 
 # --- a raid interrupts an upload, and the advice must come to an end

@@ -15,6 +15,7 @@
 #include "context/production_state.h"
 #include "home/secret_files.h"
 #include "journal/answered.h"
+#include "journal/disk_sets.h"
 
 /* This secret file has one path on each line. */
 #define FOLDERS_FILE "parcel-folders"
@@ -87,6 +88,29 @@ void sl_received_allow_reading_copies(struct sl *sl, struct sl_production *prod,
         return;
     settings->use = use;
     append_remembered_folders(sl, prod, &settings->folders);
+}
+
+static bool do_keepers_suffice(const struct sl_production *prod)
+{
+    SL_AUTO_FREE(journal) *j = NULL;
+    const struct sl_vault *v = prod->vault;
+    const struct sl_reporter quiet = { prod->reporter.ctx, prod->reporter.is_cancelled, NULL,
+                                       NULL };
+
+    if (sl_journal_load_control_entries(prod->home, v, SL_TIMEOUT_INTERACTIVE, &quiet, &j, NULL) !=
+        SL_OK)
+        return false;
+    const uint32_t members =
+        sl_sets_members(v->keepers, v->keeper_count, sl_disk_sets_read(j).current) & ~v->cancelled;
+    const int answering = __builtin_popcount(members & sl_disk_sets_answering_keepers(j));
+    return answering >= v->need && 2 * answering >= __builtin_popcount(members);
+}
+
+void sl_received_allow_unless_keepers_suffice(struct sl *sl, struct sl_production *prod)
+{
+    if (prod->vault->journal_identity != NULL &&
+        !(sl_received_is_any_copy_available(sl, prod) && do_keepers_suffice(prod)))
+        sl_received_allow_reading_copies(sl, prod, SL_RECEIVED_IF_AWAY);
 }
 
 void sl_received_allow_reading_folder(const struct sl_vault *v, const char *path, bool has_parcels)

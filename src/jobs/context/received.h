@@ -12,6 +12,9 @@
 /* Lets this command read received copies. Call it before the journal is loaded. */
 void sl_received_allow_reading_copies(struct sl *sl, struct sl_production *prod,
                                       enum sl_received_use use);
+/* For `status`. While at least k keepers of the current set answer, and at least half of it, it
+ * reads no copy: a roll that came in parcels is no damage to the keepers' film (AWAY-7). */
+void sl_received_allow_unless_keepers_suffice(struct sl *sl, struct sl_production *prod);
 
 /* Returns SL_E_USAGE if `path` is, or contains, one of the production's real keepers. It writes
  * nothing, and `path` need not exist. */

@@ -65,7 +65,7 @@ static bool has_name(const struct name_set *set, const struct sl_object *name)
            bsearch(name->name, set->at, set->count, sizeof *set->at, compare_names) != NULL;
 }
 
-static sl_rc list_copies(struct comparison *c, const struct sl_production *prod)
+static sl_rc list_copies(struct comparison *c, const struct sl_production *prod, bool with_shards)
 {
     for (size_t i = 0; i < c->journal->keeper_count; i++) {
         SL_AUTO_FREE(keeper) *copy = sl_received_open_copy(c->sl, prod, i);
@@ -74,7 +74,8 @@ static sl_rc list_copies(struct comparison *c, const struct sl_production *prod)
         if (copy == NULL)
             continue;
         SL_TRY(sl_keeper_list(copy, SL_OBJECT_ENTRY, add_name, &c->entries, NULL, NULL));
-        SL_TRY(sl_keeper_list(copy, SL_OBJECT_SHARD, add_name, &c->shards, NULL, NULL));
+        if (with_shards)
+            SL_TRY(sl_keeper_list(copy, SL_OBJECT_SHARD, add_name, &c->shards, NULL, NULL));
         c->with_entries |= 1u << i;
         c->with_shards |= c->shards.count > earlier_shards ? 1u << i : 0;
     }
@@ -160,7 +161,7 @@ bool sl_received_has_surplus(struct sl *sl, const struct sl_production *prod,
 {
     __attribute__((cleanup(comparison_clear))) struct comparison c = { .sl = sl, .journal = j };
 
-    if (list_copies(&c, prod) != SL_OK || has_needed_entry(&c))
+    if (list_copies(&c, prod, true) != SL_OK || has_needed_entry(&c))
         return true;
     for (size_t i = 0; c.with_shards != 0 && i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
@@ -183,4 +184,15 @@ void sl_received_warn_of_surplus(struct sl *sl, const struct sl_production *prod
                 _("the copy from parcels may have the data that the keepers lack\n"
                   "  before you give anything up, run this for each keeper: safelight keeper fill "
                   "NAME"));
+}
+
+void sl_received_advise_fill(struct sl *sl, const struct sl_production *prod,
+                             const struct sl_journal *j)
+{
+    __attribute__((cleanup(comparison_clear))) struct comparison c = { .sl = sl, .journal = j };
+
+    if (list_copies(&c, prod, false) == SL_OK && c.answered != 0 && has_needed_entry(&c))
+        sl_warn(sl, SL_TAG("received-not-copied"), "%s",
+                _("some of what came in parcels is not at the keepers yet\n"
+                  "  to copy it there, run this for each keeper: safelight keeper fill NAME"));
 }

@@ -15,3 +15,8 @@ bool sl_received_has_surplus(struct sl *sl, const struct sl_production *prod,
 /* For a command that calls data lost: warns if the keepers should be filled first. */
 void sl_received_warn_of_surplus(struct sl *sl, const struct sl_production *prod,
                                  const struct sl_journal *j);
+
+/* For a film that is whole at the keepers: warns if the received copies have more entries. It looks
+ * at no shard (AWAY-7). */
+void sl_received_advise_fill(struct sl *sl, const struct sl_production *prod,
+                             const struct sl_journal *j);

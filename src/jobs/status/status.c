@@ -559,7 +559,7 @@ static sl_rc run_status(struct sl *sl, const struct sl_home_at *at, enum depth d
     *status = (struct sl_status){ 0 };
     SL_TRY(sl_production_open(sl, at, &prod, err));
     if (depth != WITHOUT_JOURNAL)
-        sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
+        sl_received_allow_unless_keepers_suffice(sl, &prod);
     fill_production_settings(&prod, status);
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
     SL_TRY(status->can_read && depth != WITHOUT_JOURNAL
@@ -584,6 +584,9 @@ static sl_rc run_status(struct sl *sl, const struct sl_home_at *at, enum depth d
         sl_warn(sl, SL_TAG("received-is-no-keeper"), "%s",
                 _("this status counts only the keepers; `safelight restore` also reads the rolls "
                   "that arrived in parcels"));
+    if (rolls.has_received_copy && rolls.journal != NULL && rolls.health.restorable &&
+        !rolls.survey.omits_later_sets)
+        sl_received_advise_fill(sl, &prod, rolls.journal);
     return show(ctx, status, &rolls, err);
 }
 

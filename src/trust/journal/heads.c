@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "format/field_writer.h"
+#include "journal/from_parcels.h"
 #include "journal/internal.h"
 #include "journal/roles.h"
 
@@ -226,7 +227,7 @@ sl_rc sl_journal_list_heads(const struct sl_journal *j, struct sl_session_head r
 
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
-        if (s.newest == SIZE_MAX || s.outranked)
+        if (s.newest == SIZE_MAX || s.outranked || sl_journal_is_roll_from_parcels(j, i))
             continue;
         struct newest_entry new = { .entry = sl_journal_entry_at(j, s.newest) };
         memcpy(new.session, s.summary.session, sizeof new.session);

@@ -26,6 +26,7 @@ sources = files(
   'suspect_names.c',
   'flood_limit.c',
   'flood_skipped.c',
+  'from_parcels.c',
   'handovers.c',
   'hash_index.c',
   'key_work.c',

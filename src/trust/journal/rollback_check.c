@@ -17,6 +17,7 @@
 #include "durable/store.h"
 #include "format/field_writer.h"
 #include "home/seen_folder.h"
+#include "journal/from_parcels.h"
 #include "journal/internal.h"
 #include "journal/untrusted_work.h"
 
@@ -290,7 +291,7 @@ static sl_rc merge_record_with_journal(const struct sl_journal *j, const struct 
     sl_rc rc = sl_table_add_rows(ret, old->rows, old->count, err);
     for (size_t i = 0; rc == SL_OK && i < j->session_count; i++) {
         struct sl_session_head current = { 0 };
-        if (sl_journal_session_at(j, i).outranked)
+        if (sl_journal_session_at(j, i).outranked || sl_journal_is_roll_from_parcels(j, i))
             continue;
         memcpy(current.session, sl_journal_session_at(j, i).summary.session,
                sizeof current.session);
