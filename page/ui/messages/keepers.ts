@@ -58,6 +58,8 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("The move of %s is cancelled, so its address is again %s. Kits that have the cancelled address must be replaced."), "keeper", "address"],
     "keeper-unused": () =>
         [_("This key does not use the keeper %s. Tell the administrator."), "keeper"],
+    "disk-not-searched": () =>
+        [_("A connected disk may belong to this film, but cannot be read.")],
     "keepers-unused": () =>
         [_("An added keeper is untrusted or conflicts with another, and is not used. Call the administrator.")],
     "keeper-address-differs": () =>
@@ -134,7 +136,8 @@ export const KEEPERS_SENTENCES: Sentences = {
     "set-prepared": () =>
         [_("A new set of disks is already prepared. Plug in its disks, and back up the next card.")],
     "set-disks-waiting": () => [_("The new set is not complete yet. Plug in %s."), "keeper"],
-    "new-keeper-too-small": () => [_("%s is too small for the earlier rolls."), "keeper"],
+    "new-keeper-too-small": () =>
+        [_("%s is too small for the earlier rolls. Use a larger one."), "keeper"],
     "fill-leaves-no-room": () =>
         [_("The earlier rolls would fill %s. For more room, click “The disks are full” under Keepers."), "keeper"],
     "set-disks-smaller": () =>

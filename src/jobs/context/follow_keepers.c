@@ -33,25 +33,20 @@ sl_rc sl_keepers_adopt_changes(struct sl *sl, struct sl_production *prod, struct
     return SL_OK;
 }
 
-sl_rc sl_keepers_rediscover(struct sl *sl, struct sl_production *prod,
-                            enum sl_timeout_policy policy, bool *found, struct sl_err *err)
+bool sl_keepers_follow_remembered_moves(struct sl *sl, struct sl_production *prod,
+                                        enum sl_timeout_policy policy)
 {
     SL_AUTO_FREE(journal) *remembered = NULL;
-    const size_t old_count = prod->vault->keeper_count;
     struct sl_err cause = { 0 };
+    bool moved = false;
 
-    *found = false;
     if (sl_received_copy_read_policy(prod->vault) == SL_RECEIVED_ONLY)
-        return SL_OK;
+        return false;
     if (sl_remembered_load_journal(prod->home, prod->vault, &remembered, &cause) == SL_OK)
-        sl_moved_keepers_follow(sl, prod, remembered, policy != SL_TIMEOUT_SKIP_SLOW, found);
+        sl_moved_keepers_follow(sl, prod, remembered, policy != SL_TIMEOUT_SKIP_SLOW, &moved);
     else
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
-    if (*found || policy == SL_TIMEOUT_SKIP_SLOW)
-        return SL_OK;
-    SL_TRY(sl_named_folder_adopt_new_keepers_on_disks(sl, prod, err));
-    *found = prod->vault->keeper_count > old_count;
-    return SL_OK;
+    return moved;
 }
 
 sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
@@ -72,9 +67,13 @@ sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
 sl_rc sl_keepers_find_by_name(struct sl *sl, struct sl_production *prod, const char *name,
                               size_t *ret, struct sl_err *err)
 {
+    bool found = false;
+
     if (sl_production_find_keeper(prod->vault, name, ret, NULL) == SL_OK)
         return SL_OK;
     SL_TRY(sl_keepers_update_from_journal(sl, prod, SL_TIMEOUT_INTERACTIVE, err));
+    if (sl_production_find_keeper(prod->vault, name, ret, NULL) != SL_OK)
+        SL_TRY(sl_named_folder_adopt_new_keepers_on_disks(sl, prod, &found, err));
     SL_TRY(sl_keepers_check_none_deferred(prod, err));
     return sl_production_find_keeper(prod->vault, name, ret, err);
 }

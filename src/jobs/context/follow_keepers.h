@@ -19,12 +19,13 @@ sl_rc sl_keepers_adopt_changes(struct sl *sl, struct sl_production *prod, struct
 sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
                                      enum sl_timeout_policy policy, struct sl_err *err);
 
-/* For a home that reaches none of its keepers: tries the moves that it remembers, and looks for
- * keepers that it has never heard of. If *found is true, load the journal again. */
-sl_rc sl_keepers_rediscover(struct sl *sl, struct sl_production *prod,
-                            enum sl_timeout_policy policy, bool *found, struct sl_err *err);
+/* For a home that reaches none of its keepers: tries the moves that it remembers. If it returns
+ * true, load the journal again. */
+bool sl_keepers_follow_remembered_moves(struct sl *sl, struct sl_production *prod,
+                                        enum sl_timeout_policy policy);
 
-/* Works like sl_production_find_keeper(), but looks for an unknown name in the journal too. */
+/* Works like sl_production_find_keeper(), but looks for an unknown name in the journal and on the
+ * connected disks too. */
 sl_rc sl_keepers_find_by_name(struct sl *sl, struct sl_production *prod, const char *name,
                               size_t *ret, struct sl_err *err);
 

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "base/mounts.h"
 #include "context/added_keepers.h"
@@ -22,15 +23,17 @@
 #include "keeper/sets.h"
 #include "transfer/findings.h"
 
-/* Number of entries that are tried before a folder counts as belonging to another production. */
-#define SAMPLE_MAX      256u
-#define NAMES_PER_BATCH 8u
+/* Number of entries that are tried before a folder counts as belonging to another production. The
+ * search runs in every command, and must be quick beside another film's disk. */
+#define SAMPLE_MAX        256u
+#define SEARCH_SAMPLE_MAX 16u
+#define NAMES_PER_BATCH   8u
 
 /* ---- Recognising the keepers in a folder ---- */
 
 struct entry_sample {
     struct sl_object at[SAMPLE_MAX];
-    size_t count;
+    size_t count, wanted;
 };
 
 static sl_rc add_entry_name_to_sample(void *ctx, const struct sl_object *name, uint64_t bytes,
@@ -38,9 +41,9 @@ static sl_rc add_entry_name_to_sample(void *ctx, const struct sl_object *name, u
 {
     struct entry_sample *s = ctx;
 
-    if (bytes == SL_STORED_ENTRY_BYTES && s->count < SAMPLE_MAX)
+    if (bytes == SL_STORED_ENTRY_BYTES && s->count < s->wanted)
         s->at[s->count++] = *name;
-    return SL_OK;
+    return s->count < s->wanted ? SL_OK : SL_E_CANCELLED; /* This ends the listing. */
 }
 
 /* An entry's object name is derived from its keeper's id, so this test rejects another keeper's
@@ -74,17 +77,20 @@ static bool is_entry_of_keeper(const struct sl_vault *v, const struct sl_id *kee
 }
 
 static sl_rc add_keeper_if_ours(struct sl *sl, const struct sl_vault *v, const struct sl_id *id,
-                                struct sl_named_folder *f, struct sl_err *err)
+                                size_t sample_size, struct sl_named_folder *f, struct sl_err *err)
 {
     SL_AUTO_CLEAR(journal_buffers) buffers = { 0 };
     SL_AUTO_FREE(keeper) *k = NULL;
-    struct entry_sample sample = { 0 };
+    struct entry_sample sample = { .wanted = sample_size };
+    struct sl_err cause = { 0 };
 
     SL_TRY(sl_journal_buffers_init(&buffers, err));
     if (sl_keeper_open_received_or_original(sl_context_os(sl), f->root, id, &k, &f->read_error) ==
-        SL_OK)
-        (void)sl_keeper_list(k, SL_OBJECT_ENTRY, add_entry_name_to_sample, &sample, NULL,
-                             &f->read_error);
+            SL_OK &&
+        sl_keeper_list(k, SL_OBJECT_ENTRY, add_entry_name_to_sample, &sample, NULL, &cause) !=
+            SL_OK &&
+        sample.count < sample.wanted)
+        f->read_error = cause;
     /* An on-set key folder has no journal key, so it can only compare the keeper's id. */
     const bool can_decrypt = v->journal_identity != NULL;
     bool ours = !can_decrypt && sample.count > 0 && sl_keepers_index_of(v, id) < v->keeper_count;
@@ -106,9 +112,11 @@ static bool parse_keeper_folder_name(const char *name, struct sl_id *ret)
     return strlen(name) == SL_ID_TEXT - 1 && sl_id_parse(sl_view_of(name), ret, NULL) == SL_OK;
 }
 
-sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, const char *path,
-                                   struct sl_named_folder *ret, struct sl_err *err)
+/* With `only_unknown`, the folders of the vault's keepers are not opened. */
+static sl_rc list_keepers(struct sl *sl, const struct sl_vault *v, const char *path,
+                          bool only_unknown, struct sl_named_folder *ret, struct sl_err *err)
 {
+    const size_t sample_size = only_unknown ? SEARCH_SAMPLE_MAX : SAMPLE_MAX;
     const struct sl_os *os = sl_context_os(sl);
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0) };
     struct sl_os_entry names[NAMES_PER_BATCH];
@@ -126,16 +134,26 @@ sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, cons
                        sl_printable(path).text);
     while ((count = os->list(os->self, dir.fd, names, NAMES_PER_BATCH)) > 0)
         for (ssize_t i = 0; i < count; i++)
-            if (parse_keeper_folder_name(names[i].name, &id))
-                SL_TRY(add_keeper_if_ours(sl, v, &id, ret, err));
+            if (parse_keeper_folder_name(names[i].name, &id) &&
+                (!only_unknown || sl_keepers_index_of(v, &id) == v->keeper_count))
+                SL_TRY(add_keeper_if_ours(sl, v, &id, sample_size, ret, err));
     if (count < 0)
         return sl_fail_errno(err, _("cannot list folder '%s'"), sl_printable(path).text);
+    return SL_OK;
+}
+
+sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, const char *path,
+                                   struct sl_named_folder *ret, struct sl_err *err)
+{
+    struct sl_id id;
+
+    SL_TRY(list_keepers(sl, v, path, false, ret, err));
     char *slash = strrchr(ret->root, '/');
     if (ret->count + ret->received_count > 0 || slash == NULL ||
         !parse_keeper_folder_name(slash + 1, &id))
         return SL_OK;
     slash[slash == ret->root ? 1 : 0] = '\0';
-    return add_keeper_if_ours(sl, v, &id, ret, err);
+    return add_keeper_if_ours(sl, v, &id, SAMPLE_MAX, ret, err);
 }
 
 /* ---- Reading the journal from a folder that the user named ---- */
@@ -325,39 +343,80 @@ sl_rc sl_named_folder_adopt_all_keepers(struct sl *sl, struct sl_production *pro
 struct keeper_search {
     struct sl *sl;
     struct sl_production *prod;
+    size_t searched; /* The paths of this many keepers have been searched. */
 };
 
+/* Most keepers' paths are mount points too. */
+static bool was_searched(const struct keeper_search *s, const char *path)
+{
+    for (size_t i = 0; i < s->searched; i++)
+        if (strcmp(s->prod->vault->keepers[i].url, path) == 0)
+            return true;
+    return false;
+}
+
+/* The keeper's recorded address stays, because dir_find.c searches the same places. */
+static sl_rc adopt_found_keeper(const struct keeper_search *s, const char *root,
+                                const struct sl_id *id, struct sl_err *err)
+{
+    const struct sl_vault *v = s->prod->vault;
+    struct sl_keeper_info found = { .id = *id };
+
+    if (sl_keepers_index_of(v, id) < v->keeper_count)
+        return SL_OK;
+    (void)snprintf(found.url, sizeof found.url, "%s", root);
+    if (!sl_added_keepers_is_deferred(s->prod, id))
+        SL_TRY(adopt_keepers_from_folder_journal(s->sl, s->prod, &found, err));
+    return sl_keepers_index_of(v, id) < v->keeper_count ? SL_OK
+                                                        : fail_unknown_keeper(s->prod, &found, err);
+}
+
+/* Anybody may plug in a disk, so nothing on it stops the command. Many volumes are not this user's
+ * to read, so only a keeper's folder gets a warning for that. */
 static sl_rc adopt_unknown_keepers_in_folder(void *ctx, const char *path, struct sl_err *err)
 {
     const struct keeper_search *s = ctx;
     const struct sl_vault *v = s->prod->vault;
+    struct sl_err cause = { 0 };
     struct sl_named_folder f;
-    size_t unknown = 0;
 
-    if (sl_named_folder_find_keepers(s->sl, v, path, &f, NULL) != SL_OK)
-        return sl_check_cancelled(s->sl, err);
+    if (was_searched(s, path))
+        return SL_OK;
+    (void)list_keepers(s->sl, v, path, true, &f, NULL);
+    SL_TRY(sl_check_cancelled(s->sl, err));
+    if (f.count + f.received_count == 0 && sl_is_io_error(f.read_error.rc))
+        sl_warn(s->sl, SL_TAG("disk-not-searched", .cause = &f.read_error),
+                _("'%s' may hold a keeper of this film, but cannot be read: %s"),
+                sl_printable(path).text, f.read_error.text);
+    if (sl_received_copy_read_policy(v) != SL_RECEIVED_NEVER &&
+        sl_received_adopt_unknown_keepers(s->sl, s->prod, f.root, f.received, f.received_count,
+                                          &cause) != SL_OK &&
+        cause.rc != SL_E_CANCELLED)
+        sl_warn(s->sl, SL_CAUSE(&cause), "%s", cause.text);
     for (size_t i = 0; i < f.count; i++)
-        if (sl_keepers_index_of(v, &f.ids[i]) == v->keeper_count)
-            f.ids[unknown++] = f.ids[i];
-    f.count = unknown;
-    if (sl_received_copy_read_policy(v) != SL_RECEIVED_NEVER)
-        SL_TRY(sl_received_adopt_unknown_keepers(s->sl, s->prod, f.root, f.received,
-                                                 f.received_count, err));
-    return sl_named_folder_adopt_all_keepers(s->sl, s->prod, &f, err);
+        if (adopt_found_keeper(s, f.root, &f.ids[i], &cause) != SL_OK && cause.rc != SL_E_CANCELLED)
+            sl_warn(s->sl, SL_CAUSE(&cause), "%s", cause.text);
+    return sl_check_cancelled(s->sl, err);
 }
 
 sl_rc sl_named_folder_adopt_new_keepers_on_disks(struct sl *sl, struct sl_production *prod,
-                                                 struct sl_err *err)
+                                                 bool *found, struct sl_err *err)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
-    const size_t count = prod->vault->keeper_count;
-    struct keeper_search s = { sl, prod };
+    const struct sl_vault *v = prod->vault;
+    const size_t old_count = v->keeper_count;
+    struct keeper_search s = { sl, prod, 0 };
 
+    *found = false;
+    if (v->journal_identity == NULL || sl_received_copy_read_policy(v) == SL_RECEIVED_ONLY)
+        return SL_OK;
     SL_TRY(sl_mounts_read(sl_context_os(sl), &mounts, err));
-    for (size_t i = 0; i < count; i++) {
-        const char *url = prod->vault->keepers[i].url;
+    for (; s.searched < v->keeper_count; s.searched++) {
+        const char *url = v->keepers[s.searched].url;
         if (!sl_keeper_is_server_url(url) && !sl_mounts_is_remote_or_fuse(&mounts, url))
             SL_TRY(adopt_unknown_keepers_in_folder(&s, url, err));
     }
-    return sl_mounts_each_removable(&mounts, adopt_unknown_keepers_in_folder, &s, err);
+    SL_TRY(sl_mounts_each_removable(&mounts, adopt_unknown_keepers_in_folder, &s, err));
+    *found = v->keeper_count > old_count;
+    return SL_OK;
 }

@@ -32,10 +32,10 @@ sl_rc sl_named_folder_save_as_keeper_path(struct sl *sl, struct sl_production *p
 sl_rc sl_named_folder_adopt_all_keepers(struct sl *sl, struct sl_production *prod,
                                         const struct sl_named_folder *f, struct sl_err *err);
 
-/* For a home that reaches none of its keepers: looks for keepers that it has never heard of, at the
- * paths of its own and on the connected disks, and uses them. */
+/* Looks for keepers that the home has never heard of, at the paths of its own and on the connected
+ * disks, and uses them (AWAY-1). If *found is true, load the journal again. */
 sl_rc sl_named_folder_adopt_new_keepers_on_disks(struct sl *sl, struct sl_production *prod,
-                                                 struct sl_err *err);
+                                                 bool *found, struct sl_err *err);
 
 /* Borrows a slot of the vault for keeper `id` in `root`, so that a journal can be loaded from
  * there. Do not save the vault, or write to its keepers, before the slot is restored. */

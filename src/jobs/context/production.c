@@ -21,6 +21,7 @@
 #include "context/lost_news.h"
 #include "context/mail_copy.h"
 #include "context/member_lockers.h"
+#include "context/named_folder.h"
 #include "context/received.h"
 #include "context/role_changes.h"
 #include "context/set_state.h"
@@ -468,16 +469,27 @@ static sl_rc load_offline_journal(struct sl *sl, struct sl_production *prod,
     return received_rc;
 }
 
-static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *prod,
-                                         struct load_options options, struct sl_journal **ret,
-                                         struct sl_err *err)
+/* An offload does not wait for other disks (AWAY-1). */
+static sl_rc search_disks_once(struct sl *sl, struct sl_production *prod,
+                               struct load_options options, bool *searched, bool *found,
+                               struct sl_err *err)
 {
-    bool found = false;
+    if (*searched || options.policy == SL_TIMEOUT_SKIP_SLOW)
+        return SL_OK;
+    *searched = true;
+    return sl_named_folder_adopt_new_keepers_on_disks(sl, prod, found, err);
+}
 
+static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *prod,
+                                         struct load_options options, bool *searched,
+                                         struct sl_journal **ret, struct sl_err *err)
+{
     sl_rc rc = load_journal_from_keepers(prod, options, ret, err);
     if (rc != SL_E_RETRY)
         return rc;
-    SL_TRY(sl_keepers_rediscover(sl, prod, options.policy, &found, err));
+    bool found = sl_keepers_follow_remembered_moves(sl, prod, options.policy);
+    if (!found)
+        SL_TRY(search_disks_once(sl, prod, options, searched, &found, err));
     if (found)
         return load_journal_from_keepers(prod, options, ret, err);
     if (options.mail_fallback)
@@ -499,7 +511,7 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
 {
     SL_AUTO_FREE(journal) *j = NULL;
     const enum sl_timeout_policy policy = options.policy;
-    bool gained_access = false;
+    bool gained_access = false, searched = false;
 
     if (prod->vault->keys_wiped) {
         SL_TRY(load_journal_from_keepers(prod, options, &j, err));
@@ -509,8 +521,10 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
     }
     for (bool changed = true; changed;) {
         sl_journal_free(SL_TAKE(j));
-        SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
+        SL_TRY(load_journal_with_fallbacks(sl, prod, options, &searched, &j, err));
         SL_TRY(sl_keepers_adopt_changes(sl, prod, j, policy, &changed, err));
+        if (!changed)
+            SL_TRY(search_disks_once(sl, prod, options, &searched, &changed, err));
     }
     sl_set_state_update(prod, j);
     sl_received_report_copy_in_use(sl, j);
@@ -523,11 +537,11 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
      * home write to more keepers. */
     if (gained_access) {
         sl_journal_free(SL_TAKE(j));
-        SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
+        SL_TRY(load_journal_with_fallbacks(sl, prod, options, &searched, &j, err));
     }
     if (policy != SL_TIMEOUT_SKIP_SLOW && sl_forward_spooled_entries(sl, prod, j)) {
         sl_journal_free(SL_TAKE(j));
-        SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
+        SL_TRY(load_journal_with_fallbacks(sl, prod, options, &searched, &j, err));
         SL_TRY(sl_cancelled_keepers_update(sl, prod, j, NULL, NULL, err));
         sl_later_lockers_update_readiness(prod, j);
     }
