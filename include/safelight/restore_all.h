@@ -57,7 +57,7 @@ struct sl_late_parcels {
 struct sl_restored_all {
     bool ran;          /* the journal was read, so the rest is filled in */
     bool from_parcels; /* a copy from parcels was read, and no keeper answered */
-    uint32_t unread;   /* bit i: keeper i is in the newest set, and may have unlisted rolls */
+    uint32_t unread;   /* bit i: keeper i was not read, and may have unlisted rolls */
     struct sl_restored total;
     struct sl_roll_report *rolls;
     struct sl_late_parcels *late; /* as the last `receive` found them */

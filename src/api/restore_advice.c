@@ -12,9 +12,9 @@
 #include "base/message.h"
 #include "context/received.h"
 #include "journal/answered.h"
-#include "journal/disk_sets.h"
 #include "journal/unsent_entries.h"
 #include "restore/holders.h"
+#include "select/hidden_rolls.h"
 #include "select/plug_in.h"
 #include "select/proxies.h"
 #include "transfer/ledger_seen.h"
@@ -177,17 +177,15 @@ void sl_restore_advice_warn_unsent(struct sl *sl, const struct sl_production *pr
 void sl_restore_advice_explain_not_found(struct sl *sl, const struct sl_production *prod,
                                          const struct sl_journal *j)
 {
-    struct sl_err cause = { 0 };
-
     sl_restore_advice_warn_unsent(sl, prod, j);
     if (j != NULL && sl_journal_is_only_from_parcels(j))
         sl_received_warn_may_be_unsent(sl);
-    else if (j != NULL && sl_plug_in_require_newest_set(j, &cause) != SL_OK)
-        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
+    else if (j != NULL)
+        sl_hidden_rolls_warn(sl, prod->vault, sl_hidden_rolls_find(prod, j, SL_HIDING_SETS_OPEN));
 }
 
 /* A cut names its clips, and reports those that it misses. */
-static bool may_mean_unlisted_rolls(const struct sl_restore *job, const struct sl_vault *v)
+static bool may_mean_unlisted_rolls(const struct sl_restore *job, const struct sl_journal *j)
 {
     const char *const *args = job->words != NULL ? job->words : &job->what;
     const size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;
@@ -198,23 +196,23 @@ static bool may_mean_unlisted_rolls(const struct sl_restore *job, const struct s
         const char *roll = args[i] + strcspn(args[i], "/");
         (void)snprintf(first, sizeof first, "%.*s", (int)(roll - args[i]), args[i]);
         roll += strspn(roll, "/");
-        if (sl_vault_find_locker(v, first) < 0)
+        const int locker = sl_vault_find_locker(j->vault, first);
+        if (locker < 0)
             roll = args[i];
-        is_open_ended |= roll[0] == '\0' || strcspn(roll, "*?") < strcspn(roll, "/");
+        const struct sl_view name = { (const uint8_t *)roll, strcspn(roll, "/") };
+        /* A roll's own name may look like a pattern. */
+        if (locker < 0 || !sl_journal_find_roll(j, locker, name, &(struct sl_roll){ 0 }))
+            is_open_ended |= roll[0] == '\0' || strcspn(roll, "*?[") < name.len;
     }
     return is_open_ended && job->used_in_count == 0;
 }
 
-uint32_t sl_restore_advice_disks_not_to_name(const struct sl_restore *job,
-                                             const struct sl_journal *j)
+uint32_t sl_restore_advice_disks_not_to_name(const struct sl_journal *j)
 {
-    const unsigned current = sl_disk_sets_read(j).current;
-    const bool wants_newer_rolls = may_mean_unlisted_rolls(job, j->vault);
     uint32_t disks = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].unreachable && sl_whereabouts_is_unplugged(j->os, j->vault, i, NULL) &&
-            (!wants_newer_rolls || sl_sets_number_of(&j->vault->keepers[i]) < current))
+        if (j->keepers[i].unreachable && sl_whereabouts_is_unplugged(j->os, j->vault, i, NULL))
             disks |= 1u << i;
     return disks;
 }
@@ -227,7 +225,7 @@ void sl_restore_advice_warn_of_unsent_original(struct sl *sl, const struct sl_re
     struct sl_roll original;
 
     if (!sl_proxies_is_proxy_roll(roll->name) || !sl_journal_is_only_from_parcels(j) ||
-        !may_mean_unlisted_rolls(job, j->vault))
+        !may_mean_unlisted_rolls(job, j))
         return;
     sl_proxies_original_roll_name(roll->name, name);
     if (strchr(name, '~') == NULL &&
@@ -236,10 +234,27 @@ void sl_restore_advice_warn_of_unsent_original(struct sl *sl, const struct sl_re
                 _("only the proxy clips of roll '%s' have come in parcels"), name);
 }
 
-sl_rc sl_restore_advice_require_every_roll(const struct sl_restore *job, const struct sl_journal *j,
+sl_rc sl_restore_advice_require_every_roll(struct sl *sl, const struct sl_production *prod,
+                                           const struct sl_restore *job,
+                                           const struct sl_selection *selection, sl_rc rc,
                                            struct sl_err *err)
 {
-    return may_mean_unlisted_rolls(job, j->vault) ? sl_plug_in_require_newest_set(j, err) : SL_OK;
+    const size_t undecided = selection->undecided_left_out;
+
+    if (!may_mean_unlisted_rolls(job, selection->journal))
+        return rc;
+    const struct sl_hidden_rolls hidden =
+        sl_hidden_rolls_find_at_keepers(prod, selection->journal, SL_HIDING_SETS_OPEN);
+    if (rc == SL_OK && hidden.whole_set)
+        return sl_hidden_rolls_fail(prod->vault, hidden, err);
+    sl_hidden_rolls_warn(sl, prod->vault, hidden);
+    if (rc != SL_OK || undecided == 0)
+        return rc;
+    return sl_fail_as(err, SL_E_RETRY,
+                      SL_TAG("untrusted-rolls-skipped", .count = SL_NUMBER(undecided)),
+                      _("rolls that are left out until the administrator decides on them: %zu\n"
+                        "  the administrator runs: safelight kit believe"),
+                      undecided);
 }
 
 /* A spot check would seldom find the same gap again, so `status` relies on this record. A received

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "context/production.h"
+#include "select/selection.h"
 
 /* Adds the cause to *failure, the error of a roll that was not restored completely.
  * `missing_before` is each keeper's `lacks_shards` before this roll. If a server's refusal explains
@@ -21,11 +22,13 @@ void sl_restore_advice_warn_unsent(struct sl *sl, const struct sl_production *pr
 void sl_restore_advice_explain_not_found(struct sl *sl, const struct sl_production *prod,
                                          const struct sl_journal *j);
 
-/* Returns the unplugged disks that need no warning: a roll that fails names its own (SHOOT-6). */
-uint32_t sl_restore_advice_disks_not_to_name(const struct sl_restore *job,
-                                             const struct sl_journal *j);
-/* Fails if the job asks for a locker or a pattern, and later rolls may be left out. */
-sl_rc sl_restore_advice_require_every_roll(const struct sl_restore *job, const struct sl_journal *j,
+/* Returns the unplugged disks, which need no warning: a roll that fails names its own (SHOOT-6). */
+uint32_t sl_restore_advice_disks_not_to_name(const struct sl_journal *j);
+/* If the job asks for a locker or a pattern, fails or warns when rolls may be left out (AWAY-6).
+ * `rc` is the result of the restore; a failure is passed on. */
+sl_rc sl_restore_advice_require_every_roll(struct sl *sl, const struct sl_production *prod,
+                                           const struct sl_restore *job,
+                                           const struct sl_selection *selection, sl_rc rc,
                                            struct sl_err *err);
 
 /* For each roll of a restore by locker or pattern. A proxy roll shows that its original exists. */

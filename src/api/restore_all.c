@@ -11,11 +11,12 @@
 #include "api/restore_advice.h"
 #include "api/restore_survey.h"
 #include "base/message.h"
+#include "context/follow_keepers.h"
 #include "context/private_path.h"
 #include "context/received.h"
 #include "home/scratch.h"
 #include "members/revoked_rolls.h"
-#include "select/plug_in.h"
+#include "select/hidden_rolls.h"
 #include "select/restore_warnings.h"
 #include "select/restored_rolls.h"
 #include "select/selection.h"
@@ -153,10 +154,41 @@ static sl_rc fail_if_film_incomplete(const struct sl_restored_all *result, struc
         return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-missing"),
                           _("parcels are missing: wait for the upload to finish, or read these "
                             "numbers to the sender"));
+    return SL_OK;
+}
+
+/* For a run that has restored every roll that the journal lists. */
+static sl_rc fail_if_rolls_may_be_unlisted(const struct film_restore *run, struct sl_err *err)
+{
+    const struct sl_restored_all *result = run->result;
+
+    /* A server that has just become known was not counted, and may have the other copy. */
+    if (result->unread != 0 && run->prod->has_deferred_keepers)
+        return sl_keepers_check_none_deferred(run->prod, err);
     if (result->roll_count == 0)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
                           _("there is no roll that this key folder can read"));
+    /* Parcels bring the journal in parts, and have their own account of what is late. */
+    if (!result->from_parcels && run->selection->journal->missing > 0)
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("journal-incomplete"),
+            _("some journal entries are known to exist, but no reachable keeper has them\n"
+              "  connect the other keepers"));
     return SL_OK;
+}
+
+static sl_rc restore_and_judge(struct film_restore *run, struct sl_hidden_rolls hidden,
+                               struct sl_err *err)
+{
+    sl_rc rc = restore_surveyed_rolls(run, err);
+
+    if (rc == SL_OK)
+        rc = fail_if_film_incomplete(run->result, err);
+    /* With --new, the next run brings what this one could not see (AWAY-6). */
+    if (rc == SL_OK && hidden.keepers != 0 && (hidden.whole_set || !run->job->only_new))
+        return sl_hidden_rolls_fail(run->prod->vault, hidden, err);
+    sl_hidden_rolls_warn(run->sl, run->prod->vault, hidden);
+    return rc == SL_OK ? fail_if_rolls_may_be_unlisted(run, err) : rc;
 }
 
 sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
@@ -164,7 +196,6 @@ sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     struct sl_scratch_spill scratch;
-    struct sl_err unlisted = { 0 };
 
     *ret = (struct sl_restored_all){ 0 };
     if (!job->dry_run && (job->dest == NULL || job->dest[0] == '\0'))
@@ -181,24 +212,17 @@ sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
     SL_TRY(sl_restore_survey_rolls(sl, &prod, selection.journal, job, ret, err));
     ret->ran = true;
     sl_restore_advice_warn_unsent(sl, &prod, selection.journal);
-    if (!ret->from_parcels && sl_plug_in_require_newest_set(selection.journal, &unlisted) != SL_OK)
-        sl_warn(sl, SL_CAUSE(&unlisted), "%s", unlisted.text);
-    if (job->dry_run)
+    const struct sl_hidden_rolls hidden =
+        sl_hidden_rolls_find_at_keepers(&prod, selection.journal, SL_HIDING_SETS_OPEN);
+    ret->unread |= hidden.keepers;
+    if (job->dry_run) {
+        sl_hidden_rolls_warn(sl, prod.vault, hidden);
         return SL_OK;
+    }
     struct film_restore run = {
         .sl = sl, .prod = &prod, .job = job, .selection = &selection, .result = ret
     };
-    SL_TRY(restore_surveyed_rolls(&run, err));
-    SL_TRY(fail_if_film_incomplete(ret, err));
-    if (unlisted.rc != SL_OK)
-        return sl_fail_from(err, unlisted.rc, &unlisted);
-    /* Parcels bring the journal in parts, and have their own account of what is late. */
-    if (!ret->from_parcels && selection.journal->missing > 0)
-        return sl_fail_as(
-            err, SL_E_RETRY, SL_TAG("journal-incomplete"),
-            _("some journal entries are known to exist, but no reachable keeper has them\n"
-              "  connect the other keepers"));
-    return SL_OK;
+    return restore_and_judge(&run, hidden, err);
 }
 
 void sl_restored_all_clear(struct sl_restored_all *restored)

@@ -89,8 +89,8 @@ that "locked_locker__is_named" lacks locked ed camera sound
 that "unlocked_locker__is_complete" report 0 ed --day today camera
 
 mv keepers/1 away-1
-that "one_keeper_away__is_a_warning" report 0 abroad --day today
-that "... in the report" holds "'warning' in report and totals['files'] == 6"
+that "one_keeper_away__is_no_fault" report 0 abroad --day today # AWAY-6
+that "... in the report" holds "'warning' not in report and totals['files'] == 6"
 mv keepers/2 away-2
 that "too_few_keepers__leave_the_roll_named" lacks unreadable abroad sound
 that "... and not safe" holds "totals['unsafe_rolls'] == 1"

@@ -65,7 +65,7 @@ that "status__repeats_that_absent_disks_were_declared" \
     yields 0 "[roll.said_disks for roll in j.rolls if roll.roll == 'A001'] == [3]" as maker status
 only a
 that "an_old_set__is_not_the_whole_locker" \
-    fails 6 "later rolls are left out" as maker restore camera film
+    yields 6 "said('later-rolls-unlisted')" as maker restore camera film
 only de
 that "the_newest_set__completes_it" as maker restore camera film
 that "a_recovery_phrase__works_with_a_new_disk" from_paper paper again --keeper "$work/keepers/d"

@@ -134,6 +134,7 @@ foreach story, suites : {
   '91-close-set': ['main'],
   '91-brim-full-set': ['root'],
   '91-disks': ['long'],
+  '91-every-disk': ['long'],
   '91-any-keeper': ['long'],
   '91-misplaced-files': ['long'],
   '91-received-copies': ['long'],

@@ -22,7 +22,7 @@ import { showUndecidedWork } from "../people/undecided_work";
 import { goHome, goTo } from "../shell/places";
 import { type FilmRoll, type Outcome, type SavedFilm } from "./answers";
 import { askToUnlock } from "./locked_locker";
-import { KEEPER_AWAY, saveWarnings } from "./save_results";
+import { KEEPER_AWAY, MORE_ROLLS, moreRollsNote, saveWarnings } from "./save_results";
 
 export type NextRound = "same-disk" | "other-disk" | "keepers" | Back;
 
@@ -100,13 +100,22 @@ function rollNames(film: SavedFilm, rolls: FilmRoll[]) {
     return make("b roll-names", {}, rolls.map((roll) => [rollLabel(film, roll), " "]));
 }
 
-/** After a raid, a gap in the journal may stay for ever. Its warning is shown with the result. */
+/** After a raid, a disk or a part of the journal may be missing for ever. The result says so. */
 export function areListedRollsSaved(film: SavedFilm) {
-    return film.exit === 0 || failedWith(film, "journal-incomplete");
+    return film.exit === 0 || failedWith(film, "journal-incomplete", MORE_ROLLS);
 }
 
 function lacksDisks(film: SavedFilm) {
-    return rollsWith(film, "elsewhere").length > 0 || warnedOf(film, "later-rolls-unlisted");
+    return rollsWith(film, "elsewhere").length > 0;
+}
+
+/** Any absent disk may have a roll that was not safe yet. Several may have safe ones (AWAY-6). */
+function unreadKeepers(film: SavedFilm) {
+    const { unread_keepers: unread = [] } = film;
+    return failedWith(film, MORE_ROLLS) || warnedOf(film, MORE_ROLLS) ? moreRollsNote(film)
+        : unread.length > 0 && !lacksDisks(film) && soft(
+            say(_("Not read: %s. A roll that is only there may be missing from this list."),
+                listed(unread)));
 }
 
 /** The filled button is the one that gets more of the film saved. */
@@ -125,7 +134,7 @@ function roundButtons(film: SavedFilm, done: (next: NextRound) => void) {
         mayHaveMore && choosesKeepers && !has("no-space") &&
             offer("more-keepers", _("Choose more keepers' disks"), "keepers"),
         mayHaveMore && (film.from_parcels && best === BACK ? receiveButton()
-            : ((film.exit !== 0 && best !== "keepers") || !choosesKeepers) &&
+            : ((!areListedRollsSaved(film) && best !== "keepers") || !choosesKeepers) &&
                 offer("resume", _("Continue saving"), "same-disk")),
         offer("done", best === BACK ? _("Done") : _("Leave the rest unsaved"), BACK));
 }
@@ -160,21 +169,17 @@ function failedFiles(film: SavedFilm) {
 export function filmResultView(key: Key, film: SavedFilm, done: (next: NextRound) => void,
     one?: Run) {
     const leftOut = (film.rolls ?? []).filter((roll) => whyLeftOut(film, roll));
-    const { unread_keepers: unread = [] } = film;
     const isExplained = areListedRollsSaved(film) ||
-        failedWith(film, "rolls-not-restored", "parcels-missing", "later-rolls-unlisted");
+        failedWith(film, "rolls-not-restored", "parcels-missing");
     return [pageHead(resultTitle(film)),
         make("div stack film-result",
             { "data-save": one && areListedRollsSaved(film) ? "saved" : "failed" },
             one?.stopped ? big(whoStopped(one)) : !isExplained && problemOf(film),
             film.rolls?.length === 0 && big(_("No roll was found.")),
             Boolean(film.files) && host.footage.afterSave(), lateParcels(film),
-            unread.length > 0 && !lacksDisks(film) && soft(
-                say(_("Not read: %s. A roll that is only there may be missing from this list."),
-                    listed(unread))),
-            roundButtons(film, done),
+            unreadKeepers(film), roundButtons(film, done),
             leftOut.length > 0 && listPanel(_("Not saved, or only in part"), "",
                 leftOutRows(key, film, leftOut)),
-            saveWarnings(one ?? film, ...KEEPER_AWAY, "keeper-missing", "file-failed"),
+            saveWarnings(one ?? film, ...KEEPER_AWAY, MORE_ROLLS, "keeper-missing", "file-failed"),
             savedPanel(film), failedFiles(film))];
 }

@@ -8,7 +8,7 @@ import { type Answer } from "../core/answers";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { progressOf, resultOf } from "../core/jobs";
-import { details, failedWith, hasKind, problemOf } from "../core/messages";
+import { details, failedWith, hasKind, messageText, problemOf } from "../core/messages";
 import { big, folded, progressRow, small, soft, tile, warning } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
@@ -29,6 +29,15 @@ const LISTED_IN_VIEW = 5;
 const LACK_OF_DATA = ["cannot-rebuild", "not-in-parcels"];
 /** The warnings that keeperReport() replaces. */
 export const KEEPER_AWAY = ["keeper-unreachable"];
+/** The kind of the message which says that absent keepers may hold more rolls (AWAY-6). */
+export const MORE_ROLLS = "later-rolls-unlisted";
+
+/** This is no failure: the keepers may have been seized. */
+export function moreRollsNote(answer: Answer) {
+    const said = [answer.error_message, ...warningsOf(answer)]
+        .find((one) => hasKind(one, MORE_ROLLS));
+    return said && make("p", { "data-kind": MORE_ROLLS }, messageText(said));
+}
 
 /** The newest first. "A001 is saved" waits for its own key: another film has an A001 too. */
 export function shownSaves() {
@@ -123,8 +132,10 @@ export function keeperReport(answer?: Restored, path?: string) {
 
 /** Advice, if data could not be rebuilt while some keepers were not connected. */
 export function tooFewKeepers(answer: Restored, path?: string) {
-    if (failedWith(answer, ...SERVER_REFUSALS, "later-rolls-unlisted"))
+    if (failedWith(answer, ...SERVER_REFUSALS))
         return problemOf(answer);
+    if (failedWith(answer, "untrusted-rolls-skipped"))
+        return false;
     if (arrivals() && [4, 6].includes(answer.exit))
         return warnedOf(answer, "received-gone", "received-damaged") ? [] : whyNotArrived();
     const away = answer.keepers?.some((one) => one.away && !one.lost);
@@ -223,8 +234,9 @@ export function savesView(aside: Library["aside"]) {
                 saveWarnings(one, ...answer?.keepers ? KEEPER_AWAY : []));
         if (answer === undefined)
             return panel("running", tile("save", "act"), running, saveProgress(one));
-        if (answer.exit === 0)
-            return panel("saved", tile("check", "act"), saved, wasSaved(one, answer));
+        if (answer.exit === 0 || failedWith(answer, MORE_ROLLS))
+            return panel("saved", tile("check", "act"), saved,
+                [wasSaved(one, answer), answer.exit !== 0 && moreRollsNote(answer)]);
         return panel("failed", tile("alert", "warn"), failed,
             lacksOnlyClips(answer) ? wasSaved(one, answer) : notSaved(one, answer, aside));
     });

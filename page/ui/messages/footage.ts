@@ -87,7 +87,7 @@ export const FOOTAGE_SENTENCES: Sentences = {
     "keepers-not-packed": () =>
         [_("Data that only these keepers hold is not in the parcels: %s. Connect them, and try again."), "keepers"],
     "later-rolls-unlisted": () =>
-        [_("Later rolls are left out, because only the newest disks list them. Plug in one of these: %s."), "keepers"],
+        [_("These keepers may hold more rolls: %s. Connect them, if you still have them."), "keepers"],
     "no-packing-list": () =>
         [_("This kit cannot put all of the footage into parcels here. The film's key can.")],
     "earlier-kit": () =>
@@ -139,6 +139,8 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("The copy from parcels can be read, but does not count as a keeper.")],
     "received-may-help": () =>
         [_("The copy from parcels may have the missing data. Bring each keeper up to date before you give anything up.")],
+    "received-not-copied": () =>
+        [_("Some of what came in parcels is not at the keepers yet. To copy it there, update each disk.")],
     "received-gone": () => [_("The disk with the copy from parcels is not connected.")],
     "received-too-many": () =>
         [_("There are too many folders of received parcels, so the oldest is no longer read.")],

@@ -14,6 +14,7 @@
 #include "members/revoked_rolls.h"
 #include "restore/restore.h"
 #include "select/find.h"
+#include "select/hidden_rolls.h"
 #include "select/misread.h"
 #include "select/plug_in.h"
 #include "select/proxies.h"
@@ -305,13 +306,15 @@ static sl_rc list_queries(struct sl *sl, const struct sl_home_at *at, const char
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_err missing = { 0 }, unlisted = { 0 };
+    struct sl_err missing = { 0 };
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
-    if (sl_plug_in_require_newest_set(j, &unlisted) != SL_OK)
-        sl_warn(sl, SL_CAUSE(&unlisted), "%s", unlisted.text);
+    const struct sl_hidden_rolls hidden =
+        sl_hidden_rolls_find_at_keepers(&prod, j, SL_HIDING_SETS_IN_USE);
+    if (hidden.whole_set)
+        sl_hidden_rolls_warn(sl, prod.vault, hidden);
     if (options->proxies)
         SL_TRY(sl_proxies_reduce_journal(j, err));
     for (size_t i = 0; i < count; i++) {

@@ -267,6 +267,23 @@ struct sl_lost_news sl_lost_news_find(const struct sl_production *prod, const st
     return doubt;
 }
 
+uint32_t sl_lost_news_find_unread_groups(const struct sl_production *prod,
+                                         const struct sl_journal *j)
+{
+    uint32_t groups = 0;
+
+    if (!keeps_history(prod, j))
+        return 0;
+    const struct reading r = describe_reading(j);
+    const struct history h = apply_reading(load_complete_history(prod, j, &r), &r);
+    for (size_t i = 0; i < prod->vault->keeper_count; i++) {
+        const uint32_t unread = h.peers[i] & ~(r.uncounted | h.read_since[i]);
+        if (!has(r.answering | r.uncounted, i) && __builtin_popcount(unread) > prod->vault->need)
+            groups |= unread;
+    }
+    return groups;
+}
+
 static void warn_of_unread_keepers(struct sl *sl, const struct sl_vault *v, uint32_t unread)
 {
     const struct sl_keeper_names names = sl_production_list_keeper_names(v, unread);

@@ -15,6 +15,10 @@ struct sl_lost_news { /* the unread keepers that may be the only ones to hold su
 
 /* In all these functions, `j` may be NULL. */
 struct sl_lost_news sl_lost_news_find(const struct sl_production *prod, const struct sl_journal *j);
+/* Returns the groups of more than k keepers, lost or not, that were all unread since one of them
+ * last answered. Such a group may hide a card, whatever the user has confirmed (AWAY-6). */
+uint32_t sl_lost_news_find_unread_groups(const struct sl_production *prod,
+                                         const struct sl_journal *j);
 /* Warns, and returns true, if a seizure may be unknown. */
 bool sl_lost_news_warn_of_seizure(struct sl *sl, const struct sl_production *prod,
                                   const struct sl_journal *j);

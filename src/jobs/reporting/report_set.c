@@ -10,8 +10,6 @@
 
 #include "base/message.h"
 #include "context/received.h"
-#include "journal/answered.h"
-#include "journal/disk_sets.h"
 #include "journal/roll_name.h"
 #include "members/identity.h"
 #include "report/set.h"
@@ -19,6 +17,7 @@
 #include "reporting/report_day.h"
 #include "restore/restore.h"
 #include "select/find.h"
+#include "select/hidden_rolls.h"
 #include "select/proxies.h"
 #include "select/restore_setup.h"
 
@@ -156,25 +155,23 @@ static sl_rc fail_empty_selection(const struct set_report *r, struct sl_err *err
 /* A roll can be absent from the journal, and the report then cannot even name it. */
 static void warn_if_rolls_might_be_missing(struct set_report *r)
 {
-    const struct sl_vault *v = r->prod.vault;
-    const uint32_t ignored = v->lost | sl_disk_sets_uncounted(r->journal);
-    unsigned unreachable = 0;
+    const struct sl_hidden_rolls hidden =
+        sl_hidden_rolls_find(&r->prod, r->journal, SL_HIDING_SETS_IN_USE);
 
-    for (size_t i = 0; i < r->journal->keeper_count; i++)
-        unreachable +=
-            !sl_journal_keeper_answered(&r->journal->keepers[i]) && (ignored >> i & 1u) == 0;
-    if (!r->may_miss_rolls || (unreachable == 0 && r->journal->missing == 0))
+    if (!r->may_miss_rolls || (hidden.keepers == 0 && r->journal->missing == 0))
         return;
-    if (unreachable > 0)
+    r->heading.complete = false;
+    if (hidden.keepers != 0) {
         (void)snprintf(
             r->warning, sizeof r->warning,
             _("unreachable keepers: %u; a roll that only they hold is not in the report"),
-            unreachable);
-    else
-        (void)snprintf(r->warning, sizeof r->warning, "%s",
-                       _("the journal lacks entries, so rolls may be missing from the report"));
+            (unsigned)__builtin_popcount(hidden.keepers));
+        sl_hidden_rolls_warn(r->sl, r->prod.vault, hidden);
+        return;
+    }
+    (void)snprintf(r->warning, sizeof r->warning, "%s",
+                   _("the journal lacks entries, so rolls may be missing from the report"));
     sl_warn(r->sl, NULL, "%s", r->warning);
-    r->heading.complete = unreachable < v->need && r->journal->missing == 0;
 }
 
 static void make_heading(struct set_report *r)

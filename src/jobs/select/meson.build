@@ -10,6 +10,7 @@ sources = files(
   'complete_roll.c',
   'cut_references.c',
   'find_by_name.c',
+  'hidden_rolls.c',
   'misread.c',
   'name_scanner.c',
   'plug_in.c',

@@ -4,11 +4,6 @@
  */
 #include "select/plug_in.h"
 
-#include <stdio.h>
-#include <string.h>
-
-#include "base/message.h"
-#include "journal/disk_sets.h"
 #include "restore/holders.h"
 
 struct sl_plug_in sl_plug_in_find(struct sl_home *home, const struct sl_journal *j,
@@ -34,28 +29,4 @@ struct sl_plug_in sl_plug_in_find(struct sl_home *home, const struct sl_journal 
         if ((wanted >> i & 1) != 0)
             ret.names[ret.count++] = v->keepers[i].alias;
     return ret;
-}
-
-sl_rc sl_plug_in_require_newest_set(const struct sl_journal *j, struct sl_err *err)
-{
-    const struct sl_vault *v = j->vault;
-    const unsigned current = sl_disk_sets_read(j).current;
-    const uint32_t members = sl_sets_members(v->keepers, j->keeper_count, current) & ~v->lost;
-    char names[300] = "";
-
-    for (size_t i = 0, used = 0; i < j->keeper_count; i++, used = strlen(names)) {
-        if ((members >> i & 1) == 0)
-            continue;
-        if (!j->keepers[i].unreachable)
-            return SL_OK;
-        (void)snprintf(names + used, sizeof names - used, "%s'%s'", used > 0 ? ", " : "",
-                       v->keepers[i].alias);
-    }
-    if (current == 1 || members == 0)
-        return SL_OK;
-    return sl_fail_as(
-        err, SL_E_RETRY, SL_TAG("later-rolls-unlisted", .keepers = names),
-        _("later rolls are left out, because only the newest set of disks lists them\n"
-          "  connect one of these disks, and repeat the command: %s"),
-        names);
 }

@@ -16,7 +16,3 @@ struct sl_plug_in {
  * those that may. */
 struct sl_plug_in sl_plug_in_find(struct sl_home *home, const struct sl_journal *j,
                                   const struct sl_roll *roll, uint32_t absent);
-
-/* A disk does not list the rolls of later sets. Fails with SL_E_RETRY if the journal was read only
- * from sets that are older than the one in use. */
-sl_rc sl_plug_in_require_newest_set(const struct sl_journal *j, struct sl_err *err);

@@ -575,6 +575,7 @@ static sl_rc build_selection_from_arguments(struct sl *sl, struct sl_production 
     if (rc == SL_OK)
         rc = resolve_search_terms(&resolver, err);
     const sl_rc warned = sl_left_out_warn(sl, ret->journal, &resolver.left_out, err);
+    ret->undecided_left_out = resolver.left_out.undecided;
     resolver_clear(&resolver);
     SL_TRY(warned);
     SL_TRY(sl_selection_io_status(ret, err));

@@ -38,8 +38,9 @@ struct sl_selection {
     /* by journal index: the roll's position in `rolls`, plus 1; valid until
      * sl_selection_finish() */
     struct sl_table positions;
-    bool in_folders; /* each roll gets its own folder, even if there is only one */
-    bool proxies;    /* the journal has its proxy rolls under the names of their originals */
+    size_t undecided_left_out; /* matching rolls that wait for the administrator's decision */
+    bool in_folders;           /* each roll gets its own folder, even if there is only one */
+    bool proxies; /* the journal has its proxy rolls under the names of their originals */
     struct sl_name_index proxy_rolls;         /* see sl_proxies_rename_rolls_as_originals() */
     struct sl_name_index proxy_versions;      /* see proxy_versions.h */
     const struct sl_restore_renames *renames; /* borrowed; or NULL */

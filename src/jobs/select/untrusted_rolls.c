@@ -58,8 +58,8 @@ sl_rc sl_left_out_add_matches(struct sl *sl, const struct sl_production *prod, s
     return rc;
 }
 
-sl_rc sl_left_out_warn(struct sl *sl, const struct sl_journal *j,
-                       const struct sl_left_out *left_out, struct sl_err *err)
+sl_rc sl_left_out_warn(struct sl *sl, const struct sl_journal *j, struct sl_left_out *left_out,
+                       struct sl_err *err)
 {
     char path[SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT];
     uintmax_t rejected = 0;
@@ -70,6 +70,7 @@ sl_rc sl_left_out_warn(struct sl *sl, const struct sl_journal *j,
             continue;
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         SL_TRY(sl_decision_on_roll(j, &roll, &decision, err));
+        left_out->undecided += !decision.rejected;
         if (decision.rejected && ++rejected > REJECTED_NAMES_MAX)
             continue;
         (void)snprintf(path, sizeof path, "%s/%s", j->vault->lockers[roll.locker].alias, roll.name);

@@ -6,8 +6,9 @@
 
 #include "select/find.h"
 
-struct sl_left_out { /* begins as zeros */
-    bool *rolls;     /* by index in the journal */
+struct sl_left_out {  /* begins as zeros */
+    bool *rolls;      /* by index in the journal */
+    size_t undecided; /* how many of them; counted by sl_left_out_warn() */
 };
 void sl_left_out_clear(struct sl_left_out *left_out);
 
@@ -19,5 +20,5 @@ sl_rc sl_left_out_add_matches(struct sl *sl, const struct sl_production *prod, s
                               const struct sl_find_term *terms, size_t count,
                               struct sl_left_out *left_out, struct sl_err *err);
 /* Names each undecided roll and the first rejected ones, and counts the rest. */
-sl_rc sl_left_out_warn(struct sl *sl, const struct sl_journal *j,
-                       const struct sl_left_out *left_out, struct sl_err *err);
+sl_rc sl_left_out_warn(struct sl *sl, const struct sl_journal *j, struct sl_left_out *left_out,
+                       struct sl_err *err);

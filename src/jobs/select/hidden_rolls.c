@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * A safe card is on k + 1 keepers of one set, so it can be hidden only if that many are silent.
+ */
+#include "select/hidden_rolls.h"
+
+#include "base/message.h"
+#include "context/lost_news.h"
+#include "context/production_state.h"
+#include "journal/answered.h"
+#include "journal/disk_sets.h"
+
+/* Returns a mask in which bit n stands for set n. The rolls of a closed set are listed at the
+ * current set, unless that is lost. */
+static uint32_t choose_sets(const struct sl_journal *j, enum sl_hiding_sets which)
+{
+    const struct sl_vault *v = j->vault;
+    const struct sl_disk_sets sets = sl_disk_sets_read(j);
+    const bool is_current_lost =
+        (sl_sets_members(v->keepers, j->keeper_count, sets.current) & ~v->lost) == 0;
+
+    return sets.in_use | (which == SL_HIDING_SETS_OPEN ? sets.spare : 0) |
+           (is_current_lost ? sets.closed : 0);
+}
+
+struct sl_hidden_rolls sl_hidden_rolls_find(const struct sl_production *prod,
+                                            const struct sl_journal *j, enum sl_hiding_sets which)
+{
+    const struct sl_vault *v = j->vault;
+    const uint32_t sets = choose_sets(j, which);
+    const uint32_t answering = sl_disk_sets_answering_keepers(j) & ~v->cancelled;
+    /* The other copies of a card may have been on keepers that are now lost. */
+    const uint32_t unread = v->lost != 0 ? sl_lost_news_find_unread_groups(prod, j) : 0;
+    struct sl_hidden_rolls hidden = { 0 };
+
+    for (unsigned set = 1; set <= SL_SETS_MAX; set++) {
+        const uint32_t members = sl_sets_members(v->keepers, j->keeper_count, set);
+        const uint32_t silent = members & ~(answering | v->lost | v->cancelled);
+        const bool none_answers = (members & answering) == 0;
+        if ((sets >> set & 1) == 0 || silent == 0)
+            continue;
+        hidden.keepers |=
+            none_answers || __builtin_popcount(silent) > v->need ? silent : silent & unread;
+        hidden.whole_set |= none_answers;
+    }
+    return hidden;
+}
+
+struct sl_hidden_rolls sl_hidden_rolls_find_at_keepers(const struct sl_production *prod,
+                                                       const struct sl_journal *j,
+                                                       enum sl_hiding_sets which)
+{
+    return sl_journal_is_only_from_parcels(j) ? (struct sl_hidden_rolls){ 0 }
+                                              : sl_hidden_rolls_find(prod, j, which);
+}
+
+sl_rc sl_hidden_rolls_fail(const struct sl_vault *v, struct sl_hidden_rolls hidden,
+                           struct sl_err *err)
+{
+    if (hidden.keepers == 0)
+        return SL_OK;
+    const struct sl_keeper_names names = sl_production_list_keeper_names(v, hidden.keepers);
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("later-rolls-unlisted", .keepers = names.text),
+                      _("these keepers were not read, and may hold more rolls: %s\n"
+                        "  connect them, and repeat the command; if one is gone for ever, run: "
+                        "safelight keeper lost NAME"),
+                      names.text);
+}
+
+void sl_hidden_rolls_warn(struct sl *sl, const struct sl_vault *v, struct sl_hidden_rolls hidden)
+{
+    struct sl_err cause = { 0 };
+
+    if (sl_hidden_rolls_fail(v, hidden, &cause) != SL_OK)
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
+}
