@@ -113,6 +113,8 @@ def the_film_is_saved_ten_clicks_after_start(top):
             page.at("film-saved")
             print("# clicks:", page.clicks)
             assert page.clicks <= 10
+            page.has("[data-save=saved] > [data-kind=later-rolls-unlisted]")  # AWAY-6
+            assert page.count(".main[data-does=done]") == 1
             for roll in "A001", "A003":
                 assert files_in(next(out.rglob(roll))) == files_in(film.top / roll)
             page.click("done")

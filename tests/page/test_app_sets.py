@@ -180,7 +180,7 @@ def the_film_continues_on_new_disks(top):
         page.again()
         open_film(page, world, "a")
         page.place("footage")
-        page.reads("Plug in one of these:", "[data-kind=later-rolls-unlisted]")
+        page.reads("may hold more rolls", "[data-kind=later-rolls-unlisted]")
         page.look("footage-old-set")
 
 

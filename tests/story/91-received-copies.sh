@@ -1,7 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: the folder that `receive` builds gives the film back, but never passes for a
-# keeper (RECEIVED-1, RECEIVED-2, RECEIVED-3, RECEIVED-4, RECEIVED-5), nor is it missed at them (AWAY-7).
+# keeper (RECEIVED-1, RECEIVED-2, RECEIVED-3, RECEIVED-4, RECEIVED-5).
+# Its rolls are not missed at the keepers (AWAY-7).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
@@ -117,7 +118,7 @@ that repair__misses_nothing yields 0 "j.health.level == 'good'" as old repair
 away() {
     mv keepers/c c.away &&
         yields 0 "said('received-not-copied') and j.health.level != 'damaged'" as old status
-    outcome=$? && mv c.away keepers/c && return $outcome
+    outcome=$? && mv c.away keepers/c && return "$outcome"
 }
 that a_disk_that_is_away__makes_no_damage_of_it away
 uncited() {

@@ -355,7 +355,7 @@ static bool was_searched(const struct keeper_search *s, const char *path)
     return false;
 }
 
-/* The keeper's recorded address stays, because dir_find.c searches the same places. */
+/* The keeper's recorded address stays, because keeper/dir_find.c searches the same places. */
 static sl_rc adopt_found_keeper(const struct keeper_search *s, const char *root,
                                 const struct sl_id *id, struct sl_err *err)
 {
