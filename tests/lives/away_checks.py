@@ -11,9 +11,10 @@ def judge_omission(life, name, roll, result):
     """`restore --all` has succeeded without this safe card."""
     model, home = life.model, life.model.homes[name]
     members = model.members(model.items[roll].set)
+    is_closed = model.items[roll].set < model.first_open_set(model.depends)
     if NO in model.standing(("item", roll), model.view(name)):
         life.tolerate("wrong-no")
-    elif len(model.holders(roll)) < model.need and members & home.marked_lost:
+    elif len(model.holders(roll)) < model.need and (is_closed or members & home.marked_lost):
         life.tolerate("lost-disks")
     elif members & model.rotten:
         life.tolerate("server-rollback")
@@ -76,17 +77,24 @@ def check_copies(life, name, roll, copies):
             life.expect(not holds or state == "unknown", "copy-denied", details)
 
 
-def check_raid(life, name, roll, raid, gone):
-    """A raid takes the connected disks."""
+def check_remains(life, name, roll, card, gone):
+    """From where the card can be restored: now, after a raid here, and after one disk has died."""
     model, item = life.model, life.model.items[roll]
-    beyond = (item.ever_at - gone - model.plugged.keys()) | (item.ever_at & model.servers - gone)
-    details = f"{name} with {sorted(model.plugged)} and without {sorted(gone)}: {roll} {raid}"
-    if raid == "survives":
-        life.expect(len(beyond) >= model.need or roll in model.arrived(), "gone-disk-counts",
-                    details)
-    elif item.home == name and item.safe:
-        proved = beyond & item.first_at - model.servers
-        life.expect(len(proved) < model.need or raid != "destroyed", "copy-denied", details)
+    here = model.holders(roll) & model.plugged.keys()
+    seen = here | (item.ever_at - model.plugged.keys() - gone)
+    losses = {"now": set(), "after_raid": model.plugged.keys() - model.servers,
+              "after_dead_disk": set(sorted(seen - model.servers)[:1])}
+    for when in losses.keys() & card.keys():
+        left, said = seen - losses[when], card[when]
+        details = f"{name} with {sorted(here)}, without {sorted(gone)}: {roll} is {said} {when}"
+        if said in ("reachable", "away"):
+            life.expect(len(left & here if said == "reachable" else left) >= model.need,
+                        "gone-disk-counts", details)
+        elif said == "abroad":
+            life.expect(roll in model.arrived(), "copy-untrue", details)
+        elif item.home == name and item.safe and when != "after_dead_disk":
+            proved = left & item.first_at - model.servers
+            life.expect(len(proved) < model.need or said != "nowhere", "copy-denied", details)
 
 
 @event
@@ -101,7 +109,7 @@ def table(life, name):
     rolls = {item.number: roll for roll, item in model.rolls().items()}
     for row in report.get("rolls", []):
         if row["number"] in rolls and row["survives_raid"] == "yes":
-            check_raid(life, name, rolls[row["number"]], "survives", gone)
+            check_remains(life, name, rolls[row["number"]], {"after_raid": "away"}, gone)
     life.expect("copies" in report, "no-table", f"{name}: {report.get('error')}")
     require("copies" in report)
     keepers = {row["name"]: row for row in report["copies"]["keepers"]}
@@ -114,10 +122,9 @@ def table(life, name):
     for roll, card in cards.items():
         check_copies(life, name, roll, {keeper: (keepers[keeper]["place"], state)
                                         for keeper, state in zip(keepers, card["copies"])})
-        check_raid(life, name, roll, card["raid"], gone)
-        is_abroad = roll in model.arrived() or model.items[roll].ever_at & model.servers
-        life.expect(card["abroad"] != "verified" or is_abroad, "copy-untrue",
-                    f"{name} says that {roll} is abroad")
+        check_remains(life, name, roll, card, gone)
+        life.expect(card["abroad"] not in ("verified", "copied") or roll in model.arrived(),
+                    "copy-untrue", f"{name} says that {roll} is abroad")
 
 
 @event

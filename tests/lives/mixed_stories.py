@@ -182,7 +182,7 @@ class MixedDice(Dice):
 def story(seed, episodes):
     dice = MixedDice(seed)
     choices = EPISODES + WITH_SERVER * bool(dice.servers) + WITH_TRUSTEES * bool(dice.trustees)
-    for _ in range(episodes):
+    for _ in range(episodes - dice.chance(0.6)):
         getattr(dice, dice.pick(choices.split()))()
     dice.audit()
     return dice.story

@@ -170,12 +170,15 @@ class Model:
     def members(self, number):
         return {keeper for keeper in self.sets if self.sets[keeper] in (0, number)}
 
+    @staticmethod
+    def first_open_set(records):
+        return max((record[1] for record in records if record[0] == "closed before"), default=1)
+
     def hears_news(self, name, view, half_suffices=False):
         """Whether enough keepers answer: of the servers, or else of each open set (AWAY-3)."""
         ignored = self.homes[name].marked_lost | self.untrusted_keepers(view)
-        first_open = max(view.all("closed before"), default=1)
         groups = [self.members(number) - ignored
-                  for number in range(first_open, max(self.sets.values()) + 1)]
+                  for number in range(self.first_open_set(view.seen), max(self.sets.values()) + 1)]
         return all(2 * len(group & view.writable) + half_suffices > len(group) > 0
                    for group in ([self.servers - ignored] if self.servers - ignored else groups))
 
