@@ -7,17 +7,27 @@ from people_events import SUCCESSORS, TRUSTEES
 from trust import NO, YES
 
 
+def may_hide_rolls(model, silent):
+    """A safe card is on k + 1 keepers of one set."""
+    return any(len(model.members(number) & silent) > model.need for number in model.sets.values())
+
+
 def judge_omission(life, name, roll, result):
     """`restore --all` has succeeded without this safe card."""
-    model, home = life.model, life.model.homes[name]
-    members = model.members(model.items[roll].set)
-    is_closed = model.items[roll].set < model.first_open_set(model.depends)
-    if NO in model.standing(("item", roll), model.view(name)):
+    model, home, item = life.model, life.model.homes[name], life.model.items[roll]
+    view, members = model.view(name), model.members(item.set)
+    is_closed = item.set < model.first_open_set(model.depends)
+    silent = view.addresses.keys() - view.disks - home.marked_lost
+    if NO in model.standing(("item", roll), view):
         life.tolerate("wrong-no")
     elif len(model.holders(roll)) < model.need and (is_closed or members & home.marked_lost):
         life.tolerate("lost-disks")
     elif members & model.rotten:
         life.tolerate("server-rollback")
+    elif item.after_closing:
+        life.tolerate("late-roll")
+    elif item.first_at - view.addresses.keys() and not may_hide_rolls(model, silent):
+        life.tolerate("unknown-keepers")
     else:
         life.expect(False, "roll-left-out", f"{name} with {sorted(model.plugged)} gets {result} "
                     f"without {roll}, which is at {sorted(model.holders(roll))}")
@@ -46,8 +56,8 @@ def restore_all(life, name):
             judge_omission(life, name, roll, result)
     if missing or model.hideouts or model.may_miss_entries():
         return
-    silent = model.sets.keys() - view.disks - home.marked_lost
-    if all(len(model.members(number) & silent) <= model.need for number in model.sets.values()):
+    silent = model.sets.keys() - view.disks
+    if not may_hide_rolls(model, silent) or view.disks and silent <= home.marked_lost:
         life.expect(result.ok, "needless-alarm", f"{name} lacks only {sorted(silent)}: {result}")
     elif not result.ok:
         life.tolerate("cautious-restore")

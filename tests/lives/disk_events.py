@@ -62,9 +62,10 @@ def rot(life, disk, everything=""):
 
 
 @event
-def lost(life, home, disks):
+def lost(life, home, disks, alive=""):
+    """Marks those of the disks that are dead; `lost:ed,v,alive` one that only seems to be."""
     require(life.owner(home).is_kit or life.member(home))
-    for disk in sorted(life.model.dead & set(disks)):
+    for disk in sorted(set(disks) & (life.model.sets.keys() if alive else life.model.dead)):
         if life.run(home, "keeper", "lost", disk).ok:
             life.model.homes[home].marked_lost.add(disk)
             life.model.homes[home].unnoticed_rot.discard(disk)

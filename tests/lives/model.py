@@ -61,6 +61,7 @@ class Item:
     # Only of a roll in a mixed life:
     name_key: bytes = b""
     first_at: frozenset = frozenset()  # the keepers to which its offload wrote
+    after_closing: bool = False  # of its set
     ever_at: set = empty(set)
     set: int = 0
 

@@ -71,6 +71,23 @@ def check_raid_statements(world, key, report, rolls, connected):
                      "copies-untrue", f"{key} says {row}")
 
 
+def check_table(world, key, table, rolls, connected):
+    """Each card is a row, and no roll of proxy clips is. Each cell agrees with the disk."""
+    cards = {row["number"]: row for row in table["cards"]}
+    world.expect(cards.keys() == {roll.number for roll in rolls if not roll.is_proxy},
+                 "table-untrue", f"{key} has the cards {sorted(cards)} for {sorted(rolls)}")
+    names = [row["name"] for row in table["keepers"] if row["place"] != "gone"]
+    held = {name: {roll.number for roll in world.held(name)} for name in names}
+    proxies = [row for card in cards.values() for row in card["proxies"]] + table["other_proxies"]
+    for row in (*cards.values(), *proxies):
+        claimed = {keeper["name"] for keeper, state in zip(table["keepers"], row["copies"])
+                   if state in ("verified", "copied")} & held.keys()
+        holders = {name for name in names if row["number"] in held[name]}
+        world.expect(claimed <= holders and (row.get("after_raid") not in ("reachable", "away")
+                                             or len(holders - connected) >= world.need),
+                     "table-untrue", f"{key} says {row}, and {sorted(holders)} hold it")
+
+
 def check_room(world, key, rotation, rolls, connected):
     """The number of cards may be wrong by one, or by a fifth (SHOOT-10)."""
     room = [max(0, world.machine.free_bytes(disk) - RESERVE_BYTES) // CARD_BYTES
@@ -99,6 +116,8 @@ def check_statements(world, key, report, connected):
     check_copies(world, key, rotation, rolls, connected)
     check_raid_statements(world, key, report, rolls, connected)
     check_room(world, key, rotation, rolls, connected)
+    if "copies" in report:
+        check_table(world, key, report["copies"], rolls, connected)
 
 
 def check_visitor(world):

@@ -71,6 +71,7 @@ QUICK = {
     "card-lost": ("status", rotation(take=[], bring=[])),
 }
 ALL = QUICK | {
+    "table-untrue": ("status", amend(lambda report: report["copies"]["cards"].pop())),
     "disks-gathered": ("status", amend(take_all)),
     "advice-impossible": ("status", rotation(bring=["a1", "b1", "c1"])),
     "disk-behind-unnamed": ("offload", rotation(update=[])),

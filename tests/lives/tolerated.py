@@ -38,7 +38,7 @@ TOLERATED = {
         "enough keepers, and a key folder that can read the testimony.",
     "unknown-keepers":
         "A key folder does not count keepers that it has never heard of. It can miss, without a "
-        "warning, a seizure or a withdrawal of consent that relies on them.",
+        "warning, a seizure, a withdrawal of consent or a roll that relies on them.",
     "unknown-key":
         "While a person's invitation is undecided, the trustees do not see that person's texts "
         "to sign.",
@@ -56,6 +56,9 @@ TOLERATED = {
     "server-rollback":
         "A server that rolls back can hide a withdrawal of consent, a check-in or a roll from "
         "somebody who reads no other keeper that has it. Use two servers.",
+    "late-roll":
+        "An old kit can still back up to a closed set. `restore --all` misses such a roll, without "
+        "a warning, unless a keeper that lists it is connected.",
     "no-connection":
         "Without a connection, a production with a server can neither confirm a withdrawal of "
         "consent nor export testimony.",

@@ -67,6 +67,7 @@ def offload(life, home, name):
     for disk in result.got_shards:
         model.disks[disk].shards.add(name)
     life.observe(result)
+    item.after_closing = item.set < model.first_open_set(model.depends)
 
 
 def from_page(text, recipient):
