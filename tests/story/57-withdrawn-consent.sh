@@ -48,7 +48,7 @@ that "another__is_allowed_for_now" allow "$id"
 only ab
 that "a_withdrawal_at_half__is_no_success" \
     fails 6 "only 2 of 4 keepers have it" as friend record sort "$id" --may nobody
-that "  and_names_who_lacks_it" heard "keeper 'd' does not have the withdrawal"
+that "  and_names_who_lacks_it" heard "'c', 'd'"
 that "  but_it_is_written" lacks friend "at night"
 that "other_details__need_no_majority" as friend record sort "$id" --who A
 only abc

@@ -135,6 +135,8 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("The trustees were replaced, and your share was erased here. Old shares can still unlock the film. Delete its invitation, and each older copy of your key that no other film needs.")],
     "old-share-remains": () =>
         [_("Your old share can still be recovered from this key. Delete the key when no other film needs it.")],
+    "old-share-waits": () =>
+        [_("The trustees were replaced, but your old share is still in this key. It is erased once enough of these keepers answer: %s."), "keepers"],
     "phrase-holds-share": () =>
         [_("Your recovery phrase may rebuild your share. Guard it, and destroy it when you are no longer a trustee, unless another film needs it.")],
     "phrase-word-wrong": () => [_("Check word %s of the recovery phrase."), "word"],
@@ -159,6 +161,12 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("You once objected to withdrawing this film, so your signature would not count.")],
     "days-not-counted": () =>
         [_("Some days without a check-in could not be counted, so you must wait longer before you sign.")],
+    "days-need-keepers": () =>
+        [_("Today does not count as a day without a check-in, because these keepers do not answer: %s."), "keepers"],
+    "keepers-did-not-store": () =>
+        [_("These keepers did not store this: %s. They may be full, or you may not write there. Ask the administrator."), "keepers"],
+    "lost-servers-left-out": () =>
+        [_("These servers are marked as lost, and did not get this: %s. Tell the people who still use them."), "keepers"],
     "code-differs": () =>
         [_("This is not the right verification code. Have it read to you again.")],
     "setup-not-ready": () => [_("The setup is not finished. Continue with its checklist.")],

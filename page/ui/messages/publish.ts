@@ -38,6 +38,10 @@ export const PUBLISH_SENTENCES: Sentences = {
         [_("%s has changed or is missing. Put the original back, or release the new version from a new folder."), "file"],
     "release-already-asked": () =>
         [_("The trustees were already asked. For another waiting time, give the version another name.")],
+    "silence-needs-server": () =>
+        [_("This film has no server, so trustees abroad can neither see your check-ins nor count the days. Agree with them on how else they will hear from you.")],
+    "check-in-unseen": () =>
+        [_("The trustees may miss your check-in, because it is not at these keepers: %s."), "keepers"],
     "release-trustees-replaced": () =>
         [_("The trustees were replaced. Move the film's own files to a new folder, and release that.")],
     "release-is-final": () =>

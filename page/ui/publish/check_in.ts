@@ -4,6 +4,7 @@
 // file counts no days (VIGIL-2).
 
 import { _ } from "../../common/language";
+import { failedWith, problemText } from "../core/messages";
 import { big, heading, soft, warning } from "../core/parts";
 import { journalNotes, tell } from "../people/parts";
 import { type Team } from "../people/team_state";
@@ -12,7 +13,7 @@ import { explainStop } from "./signatures";
 
 export async function checkIn({ key }: Team) {
     const written = await runJob("check-in", {}, key);
-    if (written.exit !== 0 && written.exit !== 6) // 6: no keeper has it
+    if (written.exit !== 0 && written.exit !== 6) // 6: too few keepers have it
         return explainStop(written);
     const activity = written.exit === 0 ? await runJob("activity", {}, key) : undefined;
     if (activity?.exit === 0 && activity.check_ins.at_server)
@@ -21,7 +22,8 @@ export async function checkIn({ key }: Team) {
     return tell("check-in-unseen", () => [heading(_("No trustee has your check-in yet")),
         warning(_("Call or message each trustee today. Otherwise they may think that you were silenced.")),
         big(written.exit === 0 ? _("It is only on the disks that are here.")
-            : _("It is only beside your key. Connect a keeper, and check in to store it there.")),
+            : failedWith(written, "check-in-unseen") ? problemText(written)
+                : _("It is only beside your key. Connect a keeper, and check in to store it there.")),
         soft(_("A check-in travels by itself only through a server, from Safelight on Linux.")),
         journalNotes(written)]);
 }

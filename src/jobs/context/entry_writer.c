@@ -603,6 +603,13 @@ static sl_rc add_bundle_before_vote(struct sl_entry_writer *writer, const struct
 sl_rc sl_entries_publish(struct sl *sl, struct sl_production *prod, const struct sl_journal *j,
                          const struct sl_entry_content *entries, size_t count, struct sl_err *err)
 {
+    return sl_entries_publish_counted(sl, prod, j, entries, count, NULL, err);
+}
+
+sl_rc sl_entries_publish_counted(struct sl *sl, struct sl_production *prod,
+                                 const struct sl_journal *j, const struct sl_entry_content *entries,
+                                 size_t count, uint32_t *stored, struct sl_err *err)
+{
     SL_AUTO_FREE(entry_writer) *writer = NULL;
 
     SL_TRY(create_entry_writer(sl, prod->home, prod->vault, j, NULL, &writer, err));
@@ -614,7 +621,10 @@ sl_rc sl_entries_publish(struct sl *sl, struct sl_production *prod, const struct
         SL_TRY(sl_entry_writer_add(writer, &entries[i], err));
     SL_TRY(sl_entry_writer_commit(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
-    return sl_entry_writer_check_delivered(writer, err);
+    SL_TRY(sl_entry_writer_check_delivered(writer, err));
+    if (stored != NULL)
+        *stored = writer->stored;
+    return SL_OK;
 }
 
 sl_rc sl_entry_writer_authorise_kit(struct sl *sl, struct sl_production *prod,

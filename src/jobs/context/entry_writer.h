@@ -98,3 +98,7 @@ sl_rc sl_entry_writer_authorise_kit(struct sl *sl, struct sl_production *prod,
  * sl_entry_writer_check_delivered(). */
 sl_rc sl_entries_publish(struct sl *sl, struct sl_production *prod, const struct sl_journal *j,
                          const struct sl_entry_content *entries, size_t count, struct sl_err *err);
+/* Does the same, and also returns the keepers that took all entries. `stored` may be NULL. */
+sl_rc sl_entries_publish_counted(struct sl *sl, struct sl_production *prod,
+                                 const struct sl_journal *j, const struct sl_entry_content *entries,
+                                 size_t count, uint32_t *stored, struct sl_err *err);

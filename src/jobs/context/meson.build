@@ -30,6 +30,7 @@ sources = files(
   'misplaced_files.c',
   'moved_keepers.c',
   'named_folder.c',
+  'news_advice.c',
   'private_path.c',
   'production.c',
   'production_path.c',

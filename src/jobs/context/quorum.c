@@ -281,7 +281,7 @@ sl_rc sl_quorum_load_own_share(const struct sl_production *prod, struct sl_share
 
     if (prod->vault->successors.quorum_bytes > 0 && sl_quorum_own_trustee_number(prod->vault) == 0)
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("trustee-needed"),
-                          _("this production has new trustees, and you no longer have a share"));
+                          _("this production has new trustees, and you are not one of them"));
     SL_TRY(sl_home_share_load(prod->home, prod->vault, prod->passphrase, &bytes, err));
     return sl_quorum_share_read(sl_secret_expose(bytes), ret, err);
 }

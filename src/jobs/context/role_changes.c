@@ -11,11 +11,11 @@
 #include "base/io_error.h"
 #include "base/message.h"
 #include "context/entry_writer.h"
+#include "context/news_advice.h"
 #include "context/quorum.h"
 #include "format/field_writer.h"
 #include "home/keys.h"
 #include "home/signers_files.h"
-#include "journal/disk_sets.h"
 #include "journal/motions.h"
 #include "journal/roles.h"
 #include "signing/signers.h"
@@ -161,9 +161,22 @@ static sl_rc republish_quorum_decisions(struct sl *sl, struct sl_production *pro
     return sl_entry_writer_send(writer, err);
 }
 
+static void warn_that_share_remains(struct sl *sl, const struct sl_vault *v,
+                                    struct sl_news_count count)
+{
+    const struct sl_news_advice advice = sl_news_advice_make(v, count);
+
+    sl_warn(sl, SL_TAG("old-share-waits", .keepers = advice.names.text),
+            _("the trustees were replaced, but your old share is still in this key folder: it is "
+              "erased once enough keepers answer\n"
+              "  %s\n"
+              "  if one is gone for good, run: safelight keeper lost NAME"),
+            advice.text);
+}
+
 /* Returns true if the home has no share afterwards, including if it never had one. */
 static bool wipe_share_if_obsolete(struct sl *sl, struct sl_production *prod,
-                                   const struct sl_journal *j)
+                                   const struct sl_journal *j, struct sl_news_count count)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
     SL_AUTO_CLEAR(share) share = { 0 };
@@ -177,6 +190,10 @@ static bool wipe_share_if_obsolete(struct sl *sl, struct sl_production *prod,
     if (sl_quorum_share_read(sl_secret_expose(bytes), &share, NULL) != SL_OK ||
         !is_share_obsolete(j, &share))
         return false;
+    if (!count.enough) {
+        warn_that_share_remains(sl, prod->vault, count);
+        return false;
+    }
     if (republish_quorum_decisions(sl, prod, j, &share, &cause) != SL_OK ||
         sl_home_share_delete(prod->home, prod->vault, &cause) != SL_OK) {
         sl_warn(sl, SL_TAG("old-share-remains", .cause = &cause),
@@ -262,18 +279,19 @@ static bool was_named_in_past_motion(const struct sl_journal *j,
            is_epoch_superseded(sl_journal_quorum_chain(j), t.epoch - 1);
 }
 
-/* Nothing is wiped unless more than half of the keepers have answered (DEAL-8). */
+/* Nothing is wiped unless enough keepers have answered (DEAL-8). */
 static void wipe_former_trustee_secrets(struct sl *sl, struct sl_production *prod,
                                         const struct sl_journal *j)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
     if (prod->vault->role != SL_ROLE_TRUSTEE || prod->vault->successors.quorum_bytes == 0 ||
-        sl_quorum_own_trustee_number(prod->vault) > 0 || prod->vault->text_sign_key.bytes != NULL ||
-        !sl_disk_sets_majority_answers(j))
+        sl_quorum_own_trustee_number(prod->vault) > 0 || prod->vault->text_sign_key.bytes != NULL)
         return;
+    const struct sl_news_count count = sl_news_count_answering_majority(j);
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
-    if (wipe_share_if_obsolete(sl, prod, j) && was_named_in_past_motion(j, own_key))
+    if (wipe_share_if_obsolete(sl, prod, j, count) && count.enough &&
+        was_named_in_past_motion(j, own_key))
         wipe_contact_private_key(sl, prod);
 }
 

@@ -105,6 +105,11 @@ sl_rc sl_signers_collect_signatures(struct sl_journal *j, const struct sl_quorum
 sl_rc sl_signers_publish_entry(struct sl *sl, struct sl_production *prod,
                                const struct sl_journal *j, const struct sl_entry_content *entry,
                                struct sl_err *err);
+/* Does the same, and also returns the keepers that took the entry. `stored` may be NULL. */
+sl_rc sl_signers_publish_entry_counted(struct sl *sl, struct sl_production *prod,
+                                       const struct sl_journal *j,
+                                       const struct sl_entry_content *entry, uint32_t *stored,
+                                       struct sl_err *err);
 /* Appends an encrypted text for `acks`, which writes it to the journal. A trustee who is offline
  * cannot know about an appointed administrator, so such an administrator decrypts the text with the
  * journal key. */

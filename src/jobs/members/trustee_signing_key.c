@@ -91,23 +91,31 @@ sl_rc sl_signers_publish_entry(struct sl *sl, struct sl_production *prod,
                                const struct sl_journal *j, const struct sl_entry_content *entry,
                                struct sl_err *err)
 {
+    return sl_signers_publish_entry_counted(sl, prod, j, entry, NULL, err);
+}
+
+sl_rc sl_signers_publish_entry_counted(struct sl *sl, struct sl_production *prod,
+                                       const struct sl_journal *j,
+                                       const struct sl_entry_content *entry, uint32_t *stored,
+                                       struct sl_err *err)
+{
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANNOUNCEMENT_BYTES);
     struct sl_entry_content entries[2] = { *entry, { .kind = SL_ENTRY_SIGNING_KEY } };
     struct sl_signing_key_body announcement;
 
     if (prod->vault->role != SL_ROLE_TRUSTEE)
-        return sl_entries_publish(sl, prod, j, entries, 1, err);
+        return sl_entries_publish_counted(sl, prod, j, entries, 1, stored, err);
     sl_rc rc = make_original_key_announcement(prod->vault, &announcement, err);
     if (rc == SL_E_REFUSED)
         rc = make_successor_key_announcement(prod->vault, j, &announcement, err);
     if (rc == SL_E_REFUSED)
-        return sl_entries_publish(sl, prod, j, entries, 1, err);
+        return sl_entries_publish_counted(sl, prod, j, entries, 1, stored, err);
     SL_TRY(rc);
     if (is_own_key_announced(prod->vault, j, &announcement))
-        return sl_entries_publish(sl, prod, j, entries, 1, err);
+        return sl_entries_publish_counted(sl, prod, j, entries, 1, stored, err);
     SL_TRY(sl_signing_key_body_write(&announcement, &body, err));
     entries[1].journal_body = sl_buf_view(&body);
-    return sl_entries_publish(sl, prod, j, entries, 2, err);
+    return sl_entries_publish_counted(sl, prod, j, entries, 2, stored, err);
 }
 
 sl_rc sl_signers_encrypt_for_readers(const struct sl_vault *v, struct sl_view bytes,

@@ -14,6 +14,7 @@
 #include "context/files.h"
 #include "home/issued_pages.h"
 #include "journal/duplicate_names.h"
+#include "journal/news_count.h"
 #include "publish/letter_files.h"
 #include "publish/release_details.h"
 #include "publish/release_extras.h"
@@ -608,6 +609,11 @@ static sl_rc make_release(struct release_builder *builder, struct sl_err *err)
         return sl_fail(err, SL_E_RETRY,
                        _("no keeper answers, so the trustees cannot be sent your request to sign "
                          "the release if your check-ins stop: nothing was written"));
+    if (builder->job->if_silent > 0 && sl_news_count_servers(builder->collector.prod.vault) == 0)
+        sl_warn(builder->folder.sl, SL_TAG("silence-needs-server"),
+                _("this production has no server, so trustees abroad can neither see your "
+                  "check-ins nor count the days without one\n"
+                  "  add a server, or agree with them on how else they will hear from you"));
     SL_TRY(sl_release_folder_has_file(&builder->folder, SL_RELEASE_LIST_FILE, &resuming, err));
     SL_TRY(sl_release_new(&builder->list, err));
     SL_TRY(resuming ? load_existing_release_list(builder, err)

@@ -405,7 +405,7 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
     SL_TRY(check_export_options(sl, job, err));
     SL_TRY(sl_testimony_record_load(sl, &job->at, &e.record, err));
     SL_TRY(sl_majority_require_keepers_read(sl, &e.record, job->incomplete, &e.coverage, err));
-    ret->silent = e.coverage.keepers - e.coverage.answered;
+    ret->silent = e.coverage.silent;
     ret->incomplete = !e.coverage.complete;
     SL_TRY(select_testimonies_with_consent(&e, err));
     for (size_t i = 0; i < e.count; i++) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Checks that more than half of the keepers hold a withdrawal of consent, and that an export has
- * read at least half of them. Each set of disks that is in use is counted by itself (SHOOT-9).
+ * Checks that more than half of the counted keepers hold a withdrawal of consent, and that an
+ * export has read at least half of them (AWAY-3).
  */
 #include "testimony/withdrawal_majority.h"
 
@@ -9,7 +9,7 @@
 
 #include "base/message.h"
 #include "context/lost_news.h"
-#include "context/production_state.h"
+#include "context/news_advice.h"
 #include "context/received.h"
 #include "journal/disk_sets.h"
 #include "journal/key_work.h"
@@ -24,9 +24,10 @@ static uint32_t get_counted_keepers(const struct sl_vault *v, uint32_t sets)
            ~(v->lost | sl_sets_disks(v->keepers, v->keeper_count, ~sets));
 }
 
-static void advise_closing_if_several_sets(struct sl *sl, uint32_t sets)
+static void advise_closing_if_several_sets(struct sl *sl, const struct sl_journal *j)
 {
-    if (__builtin_popcount(sets) > 1)
+    if (j != NULL && sl_news_count_servers(j->vault) == 0 &&
+        __builtin_popcount(sl_disk_sets_read(j).in_use) > 1)
         sl_warn(sl, SL_TAG("set-still-open"),
                 _("an older set of disks is not closed yet, so enough disks of each set must be "
                   "connected\n"
@@ -80,6 +81,20 @@ static uint32_t find_fully_read_keepers(struct sl *sl, const struct sl_journal *
     return (counted & ~answering) != 0 ? answering & ~damaged : answering;
 }
 
+/* A keeper with a damaged entry is connected already, and counts again once all others answer. */
+static struct sl_news_count count_read_keepers(const struct sl_journal *j, uint32_t sets,
+                                               uint32_t read)
+{
+    const uint32_t answering = sl_disk_sets_answering_keepers(j);
+    struct sl_news_count count = sl_news_count_keepers(j->vault, j, read, SL_NEWS_HALF);
+
+    if ((count.lacking & answering) != 0) {
+        count.lacking = get_counted_keepers(j->vault, sets) & ~answering;
+        count.at_servers = false;
+    }
+    return count;
+}
+
 /* The journal never counts untrusted entries as missing. But the administrator's decision to accept
  * a withdrawal proves that its entry exists. */
 static bool is_accepted_withdrawal_missing(const struct sl_testimony_record *record)
@@ -102,26 +117,27 @@ static bool is_accepted_withdrawal_missing(const struct sl_testimony_record *rec
 /* Writes to `ret` why a withdrawal of consent may have been missed, and what to do about it. The
  * text is empty if none can have been missed. */
 static sl_rc explain_incomplete_journal(struct sl_testimony_record *record,
-                                        const struct sl_majority_coverage *coverage,
-                                        char ret[REASON_TEXT], struct sl_err *err)
+                                        struct sl_news_count count, char ret[REASON_TEXT],
+                                        struct sl_err *err)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
     const char *reason = "";
     bool unsent = false;
 
     /* With every keeper marked as lost, a received copy alone would pass as half of them. */
-    if (coverage->answered == 0 && sl_received_keepers_replaced_by_copy(record->prod.vault) != 0) {
+    if (count.count == 0 && sl_received_keepers_replaced_by_copy(record->prod.vault) != 0) {
         (void)snprintf(ret, REASON_TEXT, "%s",
                        _("no keeper answers, and the copy from parcels has nothing that was "
                          "written after they were packed\n"
                          "  connect the keepers"));
         return SL_OK;
     }
-    if (2 * coverage->answered < coverage->keepers) {
+    if (!count.enough) {
         (void)snprintf(ret, REASON_TEXT,
                        _("only %u of %u keepers answer, and %u are needed\n"
-                         "  connect more of them"),
-                       coverage->answered, coverage->keepers, (coverage->keepers + 1) / 2);
+                         "  %s"),
+                       count.count, count.total, count.needed,
+                       sl_news_advice_make(record->prod.vault, count).text);
         return SL_OK;
     }
     SL_TRY(sl_spool_open(record->prod.home, record->prod.vault, &spool, err));
@@ -192,24 +208,22 @@ sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record
 {
     const struct sl_vault *v = record->prod.vault;
     const uint32_t sets = sl_disk_sets_read(record->journal).in_use;
-    /* A closed set cannot answer in place of a later one whose keepers are all lost. */
-    const uint32_t ignored = get_counted_keepers(v, sets) == 0 && v->full_sets != 0 ? 0 : v->lost;
-    const struct sl_set_tally tally = sl_disk_sets_weakest_tally(
-        v, sets, find_fully_read_keepers(sl, record->journal, sets), ignored);
+    const uint32_t read = find_fully_read_keepers(sl, record->journal, sets);
+    const struct sl_set_tally tally = sl_disk_sets_weakest_tally(v, sets, read, v->lost);
+    const struct sl_news_count count = count_read_keepers(record->journal, sets, read);
     char reason[REASON_TEXT];
 
-    ret->keepers = tally.total;
-    ret->answered = tally.count;
+    ret->silent = tally.total - tally.count;
     warn_of_unreachable_keepers(sl, record->journal);
     warn_of_unread_cancelled_keepers(sl, record->journal);
-    SL_TRY(explain_incomplete_journal(record, ret, reason, err));
+    SL_TRY(explain_incomplete_journal(record, count, reason, err));
     if (reason[0] == '\0')
         SL_TRY(explain_flood(sl, record->journal, reason, err));
     const bool news_lost = reason[0] == '\0' && explain_lost_keepers(record, reason);
     ret->complete = reason[0] == '\0';
     if (ret->complete)
         return SL_OK;
-    advise_closing_if_several_sets(sl, sets);
+    advise_closing_if_several_sets(sl, record->journal);
     if (!allow_incomplete)
         return sl_fail_as(
             err, SL_E_RETRY, news_lost ? SL_CODE("news-lost") : NULL,
@@ -234,20 +248,18 @@ static uint32_t get_keepers_with_entry(const struct sl_testimony_entries *entrie
     return 0;
 }
 
+/* The listing is newer than the withdrawal. If it shows no closing, then a later closing will find
+ * the withdrawal and copy it (DEED-36). The caller frees *j, even after a failure. */
 static sl_rc find_keepers_with_withdrawal(struct sl *sl, struct sl_production *prod,
                                           const struct sl_majority_withdrawal *withdrawal,
-                                          uint32_t *ret, uint32_t *sets, struct sl_err *err)
+                                          struct sl_journal **j, uint32_t *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(testimony_entries) entries = { 0 };
 
     sl_received_allow_reading_copies(sl, prod, SL_RECEIVED_NEVER);
-    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
-    SL_TRY(sl_testimony_entries_read(sl, prod, j, &entries, err));
-    /* This listing is newer than the withdrawal. If it shows no closing, then a later closing will
-     * find the withdrawal and copy it (DEED-36). */
-    *sets = sl_disk_sets_read(j).in_use;
-    *ret = sl_disk_sets_answering_keepers(j);
+    SL_TRY(sl_production_load_journal(sl, prod, false, j, err));
+    SL_TRY(sl_testimony_entries_read(sl, prod, *j, &entries, err));
+    *ret = sl_disk_sets_answering_keepers(*j);
     for (size_t i = 0; i < withdrawal->count; i++)
         *ret &= get_keepers_with_entry(&entries, withdrawal->ids[i]);
     return SL_OK;
@@ -257,12 +269,12 @@ sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_produ
                                                   const struct sl_majority_withdrawal *withdrawal,
                                                   struct sl_err *err)
 {
+    SL_AUTO_FREE(journal) *j = NULL;
     const struct sl_vault *v = prod->vault;
-    uint32_t sets = 2u << __builtin_popcount(v->full_sets); /* for the message if none answers */
     struct sl_err cause = { 0 };
     uint32_t holders = 0;
 
-    sl_rc rc = find_keepers_with_withdrawal(sl, prod, withdrawal, &holders, &sets, &cause);
+    sl_rc rc = find_keepers_with_withdrawal(sl, prod, withdrawal, &j, &holders, &cause);
     if (rc != SL_OK && rc != SL_E_RETRY)
         return sl_fail_as(
             err, rc, SL_CAUSE(&cause),
@@ -274,20 +286,19 @@ sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_produ
                        _("the withdrawal of consent to share this testimony is written, but a "
                          "keeper was added that does not have it\n"
                          "  run the same command again"));
-    const struct sl_set_tally tally = sl_disk_sets_weakest_tally(v, sets, holders, v->lost);
-    if (2 * tally.count > tally.total)
+    const struct sl_news_count count = sl_news_count_keepers(v, j, holders, SL_NEWS_MAJORITY);
+    const struct sl_news_advice advice = sl_news_advice_make(v, count);
+    sl_news_advice_warn_of_writing(sl, v, count, holders,
+                                   j != NULL ? sl_disk_sets_answering_keepers(j) : 0);
+    if (count.enough)
         return SL_OK;
-    advise_closing_if_several_sets(sl, sets);
-    for (size_t i = 0; i < prod->vault->keeper_count; i++)
-        if (((get_counted_keepers(v, sets) & ~holders) >> i & 1) != 0)
-            sl_warn(
-                sl, NULL,
-                _("keeper '%s' does not have the withdrawal of consent to share this testimony"),
-                prod->vault->keepers[i].alias);
-    return sl_fail(err, SL_E_RETRY,
-                   _("the withdrawal of consent is written, but only %u of %u keepers have it, and "
-                     "%u are needed\n"
-                     "  tell your colleagues not to export this testimony; run the same command "
-                     "again when more keepers answer"),
-                   tally.count, tally.total, tally.total / 2 + 1);
+    advise_closing_if_several_sets(sl, j);
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("connect-keepers", .keepers = advice.names.text),
+        _("the withdrawal of consent is written, but only %u of %u keepers have it, and %u are "
+          "needed\n"
+          "  %s\n"
+          "  tell your colleagues not to export this testimony; run the same command again when "
+          "more keepers answer"),
+        count.count, count.total, count.needed, advice.text);
 }

@@ -2,7 +2,7 @@
  *
  * Ensures that an export sees every withdrawal of consent (TELL-13, TELL-14). A withdrawal succeeds
  * once more than half of the keepers hold it, and an export reads at least half of them, so one
- * keeper is in both sets. Keepers that are marked as lost do not count here, but see
+ * keeper is in both sets. journal/news_count.h says which keepers count; see also
  * context/lost_news.h.
  */
 #pragma once
@@ -10,7 +10,7 @@
 #include "testimony/internal.h"
 
 struct sl_majority_coverage { /* how much of the journal an export has read */
-    unsigned keepers, answered;
+    unsigned silent;          /* keepers of the set in use that was read least */
     bool complete;
 };
 

@@ -4,8 +4,32 @@
  * still active. Any other entry by the person shows the same.
  */
 #include "base/message.h"
+#include "context/follow_keepers.h"
+#include "context/news_advice.h"
 #include "format/signing_bodies.h"
+#include "journal/disk_sets.h"
 #include "members/signers_state.h"
+
+/* A trustee counts a day after reading more than half of the keepers, so half of them must have the
+ * check-in (AWAY-3). `j` may be NULL. */
+static sl_rc require_enough_keepers(struct sl *sl, const struct sl_production *prod,
+                                    const struct sl_journal *j, uint32_t stored, struct sl_err *err)
+{
+    const struct sl_news_count count = sl_news_count_keepers(prod->vault, j, stored, SL_NEWS_HALF);
+    const struct sl_news_advice advice = sl_news_advice_make(prod->vault, count);
+
+    sl_news_advice_warn_of_writing(sl, prod->vault, count, stored,
+                                   j != NULL ? sl_disk_sets_answering_keepers(j) : 0);
+    if (count.enough) /* The trustees may already count a server that was added just now. */
+        return prod->has_deferred_keepers ? sl_keepers_check_none_deferred(prod, err) : SL_OK;
+    return sl_fail_as(
+        err, SL_E_RETRY,
+        SL_TAG("check-in-unseen", .keepers = advice.names.text, .code = "check-in-unseen"),
+        _("the trustees may miss this check-in: only %u of %u keepers have it, and %u are needed\n"
+          "  %s\n"
+          "  call the trustees, and check in again when more keepers answer"),
+        count.count, count.total, count.needed, advice.text);
+}
 
 /* Writes this person's check-in to the journal. */
 sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *err)
@@ -16,6 +40,7 @@ sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *er
     struct sl_entry_content content = { .kind = SL_ENTRY_CHECK_IN };
     struct sl_check_in_body check_in;
     struct sl_err cause = { 0 };
+    uint32_t stored = 0;
 
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     sl_rc rc = sl_production_load_journal(sl, &prod, false, &j, &cause);
@@ -29,5 +54,6 @@ sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *er
     sl_random_bytes(check_in.duress_field, sizeof check_in.duress_field);
     SL_TRY(sl_check_in_body_write(&check_in, &journal_body, err));
     content.journal_body = sl_buf_view(&journal_body);
-    return sl_signers_publish_entry(sl, &prod, j, &content, err);
+    SL_TRY(sl_signers_publish_entry_counted(sl, &prod, j, &content, &stored, err));
+    return require_enough_keepers(sl, &prod, j, stored, err);
 }

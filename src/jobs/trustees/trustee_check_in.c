@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #include "base/message.h"
+#include "context/news_advice.h"
 #include "home/request_notes.h"
 
 _Static_assert(SL_CHECK_IN_BYTES_MAX <= SL_REQUEST_NOTE_BYTES_MAX, "the record fits a note");
@@ -69,6 +70,20 @@ static void describe_check_in_timer(const struct sl_check_in_timer *timer,
     line->early = line->silent_days < timer->wait_days;
 }
 
+static void warn_if_day_does_not_count(struct sl *sl, const struct sl_journal *j)
+{
+    const struct sl_news_count count = sl_news_count_answering_majority(j);
+    const struct sl_news_advice advice = sl_news_advice_make(j->vault, count);
+
+    if (!count.enough)
+        sl_warn(sl, SL_TAG("days-need-keepers", .keepers = advice.names.text),
+                _("today does not count as a day without a check-in: only %u of %u keepers answer, "
+                  "and %u are needed\n"
+                  "  %s\n"
+                  "  if one is gone for good, run: safelight keeper lost NAME"),
+                count.count, count.total, count.needed, advice.text);
+}
+
 /* The timer has about 12 KiB, which is too large for the stack. The caller frees *ret. */
 static sl_rc load_timer(struct sl *sl, const struct sl_production *prod,
                         const uint8_t hash[SL_SHA256_BYTES], struct sl_check_in_timer **ret,
@@ -106,6 +121,8 @@ sl_rc sl_trustee_check_in_advance_timer(struct sl *sl, const struct sl_productio
     }
     describe_check_in_timer(timer, line);
     free(timer);
+    if (line->early)
+        warn_if_day_does_not_count(sl, j);
     return sl_journal_io_status(j, err);
 }
 

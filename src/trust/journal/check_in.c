@@ -10,8 +10,8 @@
 
 #include "base/message.h"
 #include "format/field_writer.h"
-#include "journal/disk_sets.h"
 #include "journal/internal.h"
+#include "journal/news_count.h"
 
 #define MAGIC "SLWAIT\n\0"
 #define DAY   86400
@@ -141,7 +141,7 @@ static void track_revoked_entries(struct sl_check_in_timer *timer, const struct 
 /* ---- counting the time without a check-in ---- */
 
 /* A new entry by an author resets the count. Otherwise the count grows by the time since the last
- * check, by at most a week, and only if more than half of the keepers answered (VIGIL-2). */
+ * check, by at most a week, and only if enough keepers answered (VIGIL-2). */
 void sl_check_in_timer_update(struct sl_check_in_timer *timer, const struct sl_journal *j,
                               const struct sl_check_in_wait *w, int64_t now)
 {
@@ -155,7 +155,7 @@ void sl_check_in_timer_update(struct sl_check_in_timer *timer, const struct sl_j
         timer->resets += is_first ? 0 : 1;
         timer->checks = 0;
         timer->seconds = 0;
-    } else if (sl_disk_sets_majority_answers(j)) {
+    } else if (sl_news_count_answering_majority(j).enough) {
         if (!__builtin_sub_overflow(now, timer->last_check, &elapsed) && elapsed > 0)
             timer->seconds += (uint64_t)(elapsed < WEEK ? elapsed : WEEK);
         timer->checks++;

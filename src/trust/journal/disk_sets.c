@@ -119,12 +119,6 @@ struct sl_set_tally sl_disk_sets_weakest_tally(const struct sl_vault *v, uint32_
     return weakest;
 }
 
-bool sl_disk_sets_majority_answers(const struct sl_journal *j)
-{
-    return votes_over_half(sl_disk_sets_weakest_tally(j->vault, sl_disk_sets_read(j).in_use,
-                                                      sl_disk_sets_answering_keepers(j), 0)) > 0;
-}
-
 /* ---- Where entries belong ---- */
 
 bool sl_disk_sets_takes_entries(const struct sl_keeper_info *keeper,

@@ -36,8 +36,6 @@ struct sl_set_tally {
  * the set that is furthest from a majority, so a majority there is a majority in each. */
 struct sl_set_tally sl_disk_sets_weakest_tally(const struct sl_vault *v, uint32_t sets,
                                                uint32_t keepers, uint32_t ignored);
-/* Returns whether more than half of each set in use answers, counting lost keepers too. */
-bool sl_disk_sets_majority_answers(const struct sl_journal *j);
 
 /* Returns whether a keeper should hold the entries of a session. A full disk has no room for the
  * entries of later sets' rolls. */

@@ -46,6 +46,7 @@ sources = files(
   'memory_limit.c',
   'missing_entries.c',
   'motions.c',
+  'news_count.c',
   'parse.c',
   'permissions.c',
   'quorum_chain.c',
