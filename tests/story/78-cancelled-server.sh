@@ -31,8 +31,8 @@ while True:
 stop_server() { kill "$server" && wait "$server" 2>/dev/null; }
 pick() { python3 -c 'import json, sys; j = json.load(sys.stdin); print(eval(sys.argv[1]))' "$1"; }
 prepare() {
-    small_production && as maker keeper add backup=@line && appoint ed ana bo &&
-        as ed ls
+    small_production && cp -a homes/ed homes/unaware && as maker keeper add backup=@line &&
+        appoint ed ana bo && as ed ls && as ed ls
 }
 
 "$SAFELIGHT" keep invite --root server --address "127.0.0.1:$port" >line 2>/dev/null
@@ -56,19 +56,27 @@ that journal_file__brings_the_news says "'backup' is cancelled" as bo mail open 
 for trustee in ana bo; do that "trustee__works $trustee" as $trustee requests; done
 as ed testimony export --for court --out court >export.txt 2>&1 # There is no testimony.
 that export__names_it_as_unread grep "may hold a withdrawal of consent: .*backup" export.txt
+doubts() {
+    as "$1" --json testimony export --for court --out court >export.json 2>/dev/null
+    is "$? $(field error_kind export.json)" "6 news-lost"
+}
+that export__waits_for_a_confirmation doubts ed # ARREST-7
+that "  also_where_the_server_was_unknown" doubts unaware
+confirms() { as "$1" keeper lost --asked && ! doubts "$1"; }
+that confirmation__ends_the_doubt confirms unaware
 that repair__does_not_wait as ed repair
 that test__does_not_fail as ed keeper test
 that health__is_good is "$(as ed --json status 2>/dev/null | pick 'j["health"]["level"]')" good
 that recovery_record__is_stored as ed person words --way-back
 on_paper ed >paper 2>/dev/null
 that phrase__recovers from_paper paper again --keeper "$work/keepers/1"
-exits 1 recovery_record__lacks_it grep backup homes/again/productions/film/vault.txt
+that recovered_key_folder__has_the_doubt doubts again
 that server__was_not_contacted test ! -s calls
 
 stop_server
 start_server
 that yes__is_given as ed kit believe "$id"
-for person in ed ana; do
+for person in ed ana unaware; do
     that "server__is_ordinary_again $person" is "$(as $person --json keeper list 2>/dev/null |
         pick '[k["lost"] or k["away"] for k in j["keepers"]]')" "[False, False, False]"
 done

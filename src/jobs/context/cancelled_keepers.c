@@ -11,10 +11,13 @@
 #include "base/io_error.h"
 #include "base/message.h"
 #include "context/added_keepers.h"
+#include "context/credentials.h"
 #include "context/follow_keepers.h"
+#include "context/keeper_claims.h"
 #include "context/keeper_notes.h"
 #include "context/moved_keepers.h"
 #include "context/named_folder.h"
+#include "format/control_bodies.h"
 #include "home/lost_keepers.h"
 #include "home/secret_files.h"
 #include "journal/remembered.h"
@@ -266,7 +269,7 @@ sl_rc sl_cancelled_keepers_update(struct sl *sl, struct sl_production *prod, str
     return SL_OK;
 }
 
-/* ---- Folders that this key folder never used ---- */
+/* ---- Keepers that this key folder never used ---- */
 
 /* Renames `k` if its name is taken. */
 static bool fit_into_vault(const struct sl_vault *v, const struct sl_keeper_records *r,
@@ -302,6 +305,43 @@ static void append_cancelled(struct sl *sl, struct sl_production *prod,
                 _("cannot save the added keepers in this key folder: %s"), cause.text);
 }
 
+/* Such a server may be alone in holding a withdrawal of consent, so a person's key folder must know
+ * it to have the doubt of ARREST-7. No trusted session has a slot for a server that a key added
+ * after it was ended, so that key cannot raise new doubts. */
+static bool is_server_that_was_used(const struct sl_journal *j, const struct sl_keeper_record *r)
+{
+    if (j->vault->person == NULL || r->entry->kind != SL_ENTRY_KEEPER ||
+        sl_sets_number_of(&r->info) != SL_SET_EVERY)
+        return false;
+    for (size_t i = 0; i < j->session_count; i++) {
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
+        for (size_t slot = 0; s.trusted && s.trusted_below > 0 && slot < s.summary.slot_count;
+             slot++)
+            if (sl_id_equal(&s.summary.slots[slot].keeper, &r->info.id))
+                return true;
+    }
+    return false;
+}
+
+/* A later Yes makes the server an ordinary keeper, so its address is shown now (DEED-26), and its
+ * credentials are kept. */
+static sl_rc append_cancelled_server(struct sl *sl, struct sl_production *prod,
+                                     struct sl_journal *j, const struct sl_journal_entry *addition,
+                                     const struct sl_keeper_info *k, struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    struct sl_vault *v = prod->vault;
+    struct sl_keeper_body body;
+
+    SL_TRY(sl_keeper_claims_read_entry(j, addition, &buffer, &body, err));
+    if (body.credentials.len > 0 && sl_credentials_have_only_member_rights(body.credentials))
+        SL_TRY(sl_secret_copy(body.credentials, &v->credentials[v->keeper_count], err));
+    sl_warn(sl, SL_TAG("keeper-added", .keeper = k->alias, .address = sl_printable(k->url).text),
+            _("the administrator added keeper '%s': %s"), k->alias, sl_printable(k->url).text);
+    append_cancelled(sl, prod, k);
+    return SL_OK;
+}
+
 sl_rc sl_cancelled_keepers_adopt_folders(struct sl *sl, struct sl_production *prod,
                                          struct sl_journal *j, const struct sl_keeper_info *named,
                                          struct sl_err *err)
@@ -322,6 +362,9 @@ sl_rc sl_cancelled_keepers_adopt_folders(struct sl *sl, struct sl_production *pr
          i++) {
         struct sl_keeper_info *k = &probe->keepers[0];
         *k = r.at[i].info;
+        if (named == NULL && !r.at[i].trusted && fit_into_vault(prod->vault, &r, k) &&
+            is_server_that_was_used(j, &r.at[i]))
+            SL_TRY(append_cancelled_server(sl, prod, j, r.at[i].entry, k, err));
         if (r.at[i].trusted ||
             (named != NULL ? !sl_id_equal(&named->id, &k->id)
                            : sl_moved_keeper_is_network_address(k->url)) ||

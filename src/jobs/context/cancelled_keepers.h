@@ -20,7 +20,8 @@ sl_rc sl_cancelled_keepers_update(struct sl *sl, struct sl_production *prod, str
                                   struct sl_err *err);
 
 /* Appends cancelled keepers that the vault lacks, so that their footage can be read: the one that
- * the user `named`, or with NULL, those whose folders are connected. */
+ * the user `named`, or with NULL, those whose folders are connected. With NULL, it also appends
+ * the servers that the team has used, which are never contacted. */
 sl_rc sl_cancelled_keepers_adopt_folders(struct sl *sl, struct sl_production *prod,
                                          struct sl_journal *j, const struct sl_keeper_info *named,
                                          struct sl_err *err);

@@ -13,6 +13,7 @@
 #include "context/production_state.h"
 #include "home/secret_files.h"
 #include "journal/disk_sets.h"
+#include "journal/news_count.h"
 
 #define NOTE_NAME "heard"
 
@@ -70,6 +71,7 @@ static struct history load_history(const struct sl_production *prod)
 {
     SL_AUTO_FREE(secret) *note = NULL;
     struct sl_err cause = { 0 };
+    const uint32_t marked = prod->vault->lost & ~prod->vault->cancelled;
     const sl_rc rc = sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, NOTE_NAME,
                                          &note, &cause);
 
@@ -77,7 +79,7 @@ static struct history load_history(const struct sl_production *prod)
         return decode_history(prod->vault, sl_secret_expose(note));
     if (sl_is_io_error(rc))
         sl_reporter_warn(&prod->reporter, SL_CAUSE(&cause), "%s", cause.text);
-    return (struct history){ .confirmed = rc == SL_E_MISSING ? prod->vault->lost : 0 };
+    return (struct history){ .confirmed = rc == SL_E_MISSING ? marked : 0 };
 }
 
 static sl_rc save_history(struct sl_home *home, const struct sl_vault *v, const struct history *h,
@@ -100,6 +102,7 @@ static sl_rc save_history(struct sl_home *home, const struct sl_vault *v, const 
 /* ---- Updating the history ---- */
 
 struct reading { /* what one load of the journal shows */
+    const struct sl_journal *journal;
     const struct sl_vault *vault;
     unsigned current_set;
     uint32_t answering, closed, uncounted;
@@ -111,7 +114,8 @@ static struct reading describe_reading(const struct sl_journal *j)
     const struct sl_disk_sets sets = sl_disk_sets_read(j);
     const uint32_t closed = sl_sets_disks(v->keepers, v->keeper_count, sets.closed);
 
-    return (struct reading){ .vault = v,
+    return (struct reading){ .journal = j,
+                             .vault = v,
                              .current_set = sets.current,
                              .answering = sl_disk_sets_answering_keepers(j) & ~v->cancelled,
                              .closed = closed,
@@ -126,25 +130,45 @@ static uint32_t get_set_members(const struct reading *r, size_t keeper)
                            set == SL_SET_EVERY ? r->current_set : set);
 }
 
+/* Returns the keepers that the author knew, if the entry adds a keeper. Otherwise it returns 0. */
+static uint32_t find_keepers_at_addition(const struct sl_journal *j,
+                                         const struct sl_journal_entry *e)
+{
+    uint32_t slots = 0;
+
+    if (!e->is_setup && (e->kind != SL_ENTRY_KEEPER || e->trust != SL_TRUST_YES))
+        return 0;
+    const struct sl_session_summary s = sl_journal_session_at(j, e->session).summary;
+    for (size_t i = 0; i < s.slot_count; i++)
+        slots |= find_keeper_bit(j->vault, &s.slots[i].keeper);
+    return slots;
+}
+
 /* Returns the keepers that existed when this one was added. The sessions that added later keepers
  * have more slots. */
 static uint32_t find_first_peers(const struct sl_journal *j, size_t keeper, uint32_t members)
 {
     uint32_t first = members;
 
-    for (const struct sl_journal_entry *e = j->control.at; e < j->control.at + j->control.count;
-         e++) {
-        if (!e->is_setup && (e->kind != SL_ENTRY_KEEPER || e->trust != SL_TRUST_YES))
-            continue;
-        const struct sl_session_summary s = sl_journal_session_at(j, e->session).summary;
-        uint32_t slots = 0;
-        for (size_t i = 0; i < s.slot_count; i++)
-            slots |= find_keeper_bit(j->vault, &s.slots[i].keeper) & members;
+    for (size_t i = 0; i < j->control.count; i++) {
+        const uint32_t slots = find_keepers_at_addition(j, &j->control.at[i]) & members;
         const int count = __builtin_popcount(slots);
         if (has(slots, keeper) && count > j->vault->need && count < __builtin_popcount(first))
             first = slots;
     }
     return first;
+}
+
+/* Returns the other servers of which this keeper has no entry. Somebody who reads only such keepers
+ * confirms a withdrawal without these servers, so they are not its peers yet. */
+static uint32_t find_unannounced_servers(const struct sl_journal *j, size_t keeper)
+{
+    uint32_t servers = sl_news_count_all_servers(j->vault) & ~(1u << keeper);
+
+    for (size_t i = 0; servers != 0 && i < j->control.count; i++)
+        if (has(j->control.at[i].held_by, keeper))
+            servers &= ~find_keepers_at_addition(j, &j->control.at[i]);
+    return servers;
 }
 
 /* A keeper that has never answered this key folder may have been gone since it was added. */
@@ -168,7 +192,8 @@ static struct history apply_reading(struct history h, const struct reading *r)
         if (has(copied, i)) {
             h.read_since[i] = h.peers[i];
         } else if (has(r->answering, i)) {
-            h.peers[i] = get_set_members(r, i) & (r->answering | ~lost);
+            h.peers[i] = get_set_members(r, i) & (r->answering | ~lost) &
+                         ~find_unannounced_servers(r->journal, i);
             h.read_since[i] = 0;
         } else {
             h.read_since[i] |= h.peers[i] & (r->answering | (has(r->closed, i) ? 0 : copied));
@@ -237,10 +262,27 @@ static bool can_hide_seizure(const struct sl_vault *v, uint32_t unread)
     return __builtin_popcount(unread) > v->need;
 }
 
-/* A withdrawal succeeds with more than half of the keepers (TELL-13). */
-static bool can_hide_withdrawal(uint32_t peers, uint32_t unread)
+/* A withdrawal succeeds with more than half of the keepers that are counted (AWAY-3). */
+static uint32_t find_unread_majority(uint32_t counted, uint32_t unread)
 {
-    return 2 * __builtin_popcount(unread) > __builtin_popcount(peers);
+    unread &= counted;
+    return 2 * __builtin_popcount(unread) > __builtin_popcount(counted) ? unread : 0;
+}
+
+/* Returns the unread peers of a silent keeper that may be alone in holding a withdrawal. `changed`
+ * are the keepers of its set that were lost or added since. */
+static uint32_t find_hiding_peers(const struct sl_vault *v, size_t keeper, uint32_t peers,
+                                  uint32_t changed, uint32_t unread)
+{
+    const uint32_t servers = sl_news_count_all_servers(v);
+    const uint32_t at_servers = has(servers, keeper) && (changed & servers) != 0
+                                    ? find_unread_majority(peers & servers, unread)
+                                    : 0;
+    /* A new disk changes no count at the servers. A lost one may have had a withdrawal that never
+     * reached them. */
+    const bool disks_matter = (changed & v->lost) != 0 || (peers & servers) == 0;
+
+    return at_servers | (disks_matter ? find_unread_majority(peers, unread) : 0);
 }
 
 struct sl_lost_news sl_lost_news_find(const struct sl_production *prod, const struct sl_journal *j)
@@ -252,17 +294,20 @@ struct sl_lost_news sl_lost_news_find(const struct sl_production *prod, const st
         return doubt;
     const struct reading r = describe_reading(j);
     const struct history h = apply_reading(load_complete_history(prod, j, &r), &r);
+    /* A server that was cancelled by mistake may have confirmed a withdrawal by itself. */
+    doubt.withdrawal = sl_news_count_all_servers(v) & v->cancelled & ~h.confirmed;
+    doubt.must_ask = doubt.withdrawal != 0;
     for (size_t i = 0; i < v->keeper_count; i++) {
         const uint32_t peers = h.peers[i] & ~(r.uncounted | (h.confirmed & v->lost));
-        const uint32_t unread = peers & ~h.read_since[i];
-        const uint32_t newer = get_set_members(&r, i) & ~(peers | v->lost | r.uncounted);
+        const uint32_t unread = peers & ~h.read_since[i], lost = unread & v->lost;
+        const uint32_t changed = lost | (get_set_members(&r, i) & ~(peers | v->lost | r.uncounted));
         /* The ordinary count of the keepers that answer covers one that is merely away. */
-        if (has(r.answering | r.uncounted | h.confirmed, i) || (!has(v->lost, i) && newer == 0))
+        if (has(r.answering | r.uncounted | h.confirmed, i) || changed == 0)
             continue;
         doubt.seizure |= can_hide_seizure(v, unread) ? unread : 0;
-        doubt.withdrawal |= can_hide_withdrawal(peers, unread) ? unread : 0;
+        doubt.withdrawal |= find_hiding_peers(v, i, peers, changed, unread);
         doubt.must_ask |=
-            can_hide_seizure(v, unread & v->lost) || can_hide_withdrawal(peers, unread & v->lost);
+            can_hide_seizure(v, lost) || find_hiding_peers(v, i, peers, changed, lost) != 0;
     }
     return doubt;
 }
