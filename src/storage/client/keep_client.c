@@ -275,6 +275,13 @@ static sl_rc keep_put(struct sl_keeper *keeper, const struct sl_object *name,
         allowed |= TOKEN_BIT(TOKEN_ENTRY);
     SL_TRY(choose_weakest_allowed_token(k, allowed, _("write files"), &request.token, err));
     SL_TRY(send_request_with_bearer_token(k, &request, &response, err));
+    /* A server that is full of footage still accepts the entry token (KEEP-23). */
+    if (response.status == 507 && request.token != TOKEN_ENTRY &&
+        (allowed & TOKEN_BIT(TOKEN_ENTRY)) != 0 && k->token[TOKEN_ENTRY] != NULL) {
+        request.token = TOKEN_ENTRY;
+        response = (struct sl_net_response){ 0 };
+        SL_TRY(send_request_with_bearer_token(k, &request, &response, err));
+    }
     if (response.status == 404)
         return sl_fail(err, SL_E_RETRY,
                        _("this production's folder has disappeared from the keeper"));
