@@ -18,6 +18,7 @@
 #include "context/quorum.h"
 #include "context/recipients.h"
 #include "home/state.h"
+#include "journal/news_count.h"
 #include "members/home_copies.h"
 #include "offload/proxies.h"
 #include "reporting/report.h"
@@ -92,7 +93,8 @@ sl_rc sl_offload_choose_locker(struct sl *sl, struct sl_production *prod, const 
         sl_warn(sl, SL_CAUSE(&warning), "%s", warning.text);
     ret->locker_problem = why_footage_may_be_unusable(&state, ret->locker);
     if (state.journal != NULL && !state.journal->control_only) {
-        sl_forward_to_lagging_keepers(sl, state.journal);
+        /* A card does not wait for copies to a server. */
+        sl_forward_to_keepers(sl, state.journal, ~sl_news_count_all_servers(prod->vault));
         prod->journal = SL_TAKE(state.journal);
     }
     return SL_OK;

@@ -74,16 +74,18 @@ static void carry__brings_to_each_what_it_was_never_given(void)
     end(&c);
 }
 
-/* The maker writes everywhere, and a stranger's word was never anybody's to hold. */
+/* The maker writes everywhere, but a server is refilled instead of being blamed (AWAY-4). A
+ * stranger's word was never anybody's to hold. */
 static void keeper__that_was_given_an_entry_lacks_it(void)
 {
     struct cast c;
 
     begin(&c);
     writer_opened(&c.writer, c.writer.maker, FOLDER);
+    writer_opened(&c.writer, c.writer.maker, SERVER);
     speaks(&c, &c.stranger, FOLDER);
     SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
-    accuses(j, 0, 0, 1, 0);
+    accuses(j, 1, 0, 0, 1);
     end(&c);
 }
 

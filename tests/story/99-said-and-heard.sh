@@ -48,14 +48,13 @@ that "status__shows_it_then" have_accepted 2
 keep stop 1 && keep stop 3
 that "accept__wants_one_keeper_only" says "is recorded in the journal" accepts cy
 keep start 1 && keep start 3
-behind() { # HOW MANY entries were not carried on to k1, as somebody sees who may not write
-    as ana --json status >.said 2>/dev/null && python3 -c 'import json, sys
+is_complete() { # AWAY-4: even somebody who may add only entries has copied them to k1
+    as ana --json status >.said 2>/dev/null && python3 -c 'import json
 k = json.load(open(".said"))["keepers"][0]
-assert k["name"] == "k1" and k["lacks_slips"] == 0 and k["behind"] == int(sys.argv[1]), k' "$1"
+assert k["name"] == "k1" and k["lacks_slips"] == 0 and k["behind"] == 0, k'
 }
-that "status__calls_it_not_yet_carried_on" behind 4
+that "a_trustee__carries_it_on" is_complete
 that "status__shows_all_of_them" have_accepted 3
-that "the_maker__carried_it_on" behind 0
 rm -rf homes/cy/productions/film/spool # what would have sent it there, too
 that "the_maker__makes_a_kit" as maker kit camera --out cam.kit --new-no-passphrase
 

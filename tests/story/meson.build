@@ -143,6 +143,7 @@ foreach story, suites : {
   '92-check-shut': ['long'],
   '92-stored-verdict': ['long'],
   '92-lost-news': ['long'],
+  '92-news-at-servers': ['long'],
   '92-keeper-lost': ['long'],
   '92-keeper-moved': ['long'],
   # What a seizure finds: most of the work is searching, and the memory of a running program takes

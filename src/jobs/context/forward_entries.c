@@ -11,9 +11,11 @@
 #include "base/message.h"
 #include "context/entry_writer.h"
 #include "context/set_state.h"
+#include "format/keep_protocol.h"
 #include "home/lost_keepers.h"
 #include "home/state.h"
 #include "journal/disk_sets.h"
+#include "journal/entry_copy.h"
 #include "transfer/handle_pool.h"
 #include "transfer/put.h"
 #include "transfer/received_reads.h"
@@ -21,6 +23,8 @@
 #define NAMES_PER_BATCH        64u
 /* One command copies at most this many stored entries. The next command continues. */
 #define COPIES_PER_COMMAND_MAX 256u
+/* It begins no further copy to a server that has taken this long. */
+#define SERVER_NS_MAX          ((uint64_t)10 * 1000 * 1000 * 1000)
 
 struct forwarder {
     const struct sl_vault *vault;
@@ -198,45 +202,109 @@ bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struc
 
 /* ---- Copying entries to keepers that lack them ---- */
 
-static void copy_missing_entries(struct sl *sl, struct sl_journal *j, bool of_rolls,
-                                 uint32_t *keepers, size_t *copied)
+/* A withdrawal must not wait behind the thousands of entries of the rolls (AWAY-4). */
+enum urgency { URGENT, ORDINARY, OF_A_ROLL };
+
+struct copy_target {
+    bool stopped;
+    uint64_t spent_ns;
+    uint64_t token_copies; /* how many more may use the entry token */
+};
+
+struct copier {
+    struct sl *sl;
+    struct sl_journal *journal;
+    size_t copied;
+    struct copy_target targets[SL_KEEPERS_MAX];
+};
+
+/* A withdrawal of consent is encrypted, and looks like any other entry about a testimony. */
+static enum urgency urgency_of(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    for (size_t keeper_index = 0; keeper_index < j->keeper_count; keeper_index++) {
-        const struct sl_journal_keeper *k = &j->keepers[keeper_index];
-        const uint32_t bit = 1u << keeper_index;
-        if (k->handle == NULL || k->handle->read_only ||
-            sl_production_stalled_recently(sl, keeper_index))
-            continue;
-        for (size_t i = 0; i < j->entry_count && (*keepers & bit) != 0 && k->behind > 0; i++) {
+    if (e->kind == SL_ENTRY_TESTIMONY || e->kind == SL_ENTRY_REVOKED ||
+        e->kind == SL_ENTRY_CHECK_IN)
+        return URGENT;
+    return e->kind == SL_ENTRY_PART || sl_disk_sets_session_has_roll(j, e->session) ? OF_A_ROLL
+                                                                                    : ORDINARY;
+}
+
+/* An entry token's allowance is never renewed (KEEP-23), so half of it is left for people's own
+ * entries. A server reports neither that allowance nor its use. Its quota is at least the free
+ * space and the entries, and its listing shows what all key folders together have copied. */
+static uint64_t count_allowed_token_copies(const struct sl_journal *j, size_t keeper_index)
+{
+    const uint64_t most = SL_KEEP_ENTRY_BYTES_MAX / SL_STORED_ENTRY_BYTES;
+    struct sl_keeper *k = j->keepers[keeper_index].handle;
+    uint64_t free_bytes = 0;
+
+    if (k->kind->enable_entry_token == NULL ||
+        sl_keeper_get_free_space(k, &free_bytes, NULL) != SL_OK)
+        return 0;
+    const uint64_t allowance =
+        (free_bytes / SL_STORED_ENTRY_BYTES + sl_journal_count_listed_entries(j, keeper_index)) /
+        SL_KEEP_ENTRY_QUOTA_DIVISOR;
+    const uint64_t half = (allowance < most ? allowance : most) / 2;
+    const uint64_t used = sl_entry_copy_count_later_names(j, keeper_index);
+    return used < half ? half - used : 0;
+}
+
+static struct copy_target prepare_target(const struct copier *c, size_t keeper_index)
+{
+    const struct sl_journal_keeper *k = &c->journal->keepers[keeper_index];
+
+    if (k->handle == NULL || k->behind == 0 || sl_production_stalled_recently(c->sl, keeper_index))
+        return (struct copy_target){ .stopped = true };
+    const uint64_t token_copies = count_allowed_token_copies(c->journal, keeper_index);
+    return (struct copy_target){ .stopped = k->handle->read_only && token_copies == 0,
+                                 .token_copies = token_copies };
+}
+
+/* The copying stops after a keeper's first failure. Another home may have write access there. */
+static void copy_entry(struct copier *c, size_t keeper_index, struct sl_journal_entry *e)
+{
+    const struct sl_os *os = sl_context_os(c->sl);
+    const struct sl_journal_keeper *k = &c->journal->keepers[keeper_index];
+    struct copy_target *t = &c->targets[keeper_index];
+    const uint64_t start_ns = os->monotonic_ns(os->self);
+
+    k->handle->may_use_entry_token = t->token_copies > 0;
+    const sl_rc rc = sl_journal_replicate_entry(c->journal, keeper_index, e, NULL);
+    k->handle->may_use_entry_token = false;
+    c->copied += rc == SL_OK ? 1 : 0;
+    t->token_copies -= t->token_copies > 0 ? 1 : 0;
+    t->spent_ns += os->monotonic_ns(os->self) - start_ns;
+    t->stopped = rc != SL_OK || k->behind == 0 || (k->handle->read_only && t->token_copies == 0) ||
+                 (sl_keeper_is_server_url(k->info->url) && t->spent_ns >= SERVER_NS_MAX);
+}
+
+static void copy_missing_entries(struct copier *c, enum urgency urgency)
+{
+    const struct sl_journal *j = c->journal;
+
+    for (size_t keeper_index = 0; keeper_index < j->keeper_count; keeper_index++)
+        for (size_t i = 0; i < j->entry_count && !c->targets[keeper_index].stopped; i++) {
             struct sl_journal_entry e = sl_journal_entry_at(j, i);
-            if ((e.behind & bit) == 0 || (!of_rolls && sl_disk_sets_session_has_roll(j, e.session)))
+            if ((e.behind >> keeper_index & 1) == 0 || urgency_of(j, &e) != urgency)
                 continue;
-            if (*copied == COPIES_PER_COMMAND_MAX || sl_check_cancelled(sl, NULL) != SL_OK)
+            if (c->copied == COPIES_PER_COMMAND_MAX || sl_check_cancelled(c->sl, NULL) != SL_OK)
                 return;
-            /* Stop after a keeper's first failure. Another home may have write access there. */
-            if (sl_journal_replicate_entry(j, keeper_index, &e, NULL) == SL_OK)
-                ++*copied;
-            else
-                *keepers &= ~bit;
+            copy_entry(c, keeper_index, &e);
         }
-    }
 }
 
 bool sl_forward_to_keepers(struct sl *sl, struct sl_journal *j, uint32_t keepers)
 {
-    size_t copied = 0;
+    struct copier c = { .sl = sl, .journal = j };
 
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
-    /* A revocation must not wait behind the thousands of entries of an older set's rolls. */
-    copy_missing_entries(sl, j, false, &keepers, &copied);
-    copy_missing_entries(sl, j, true, &keepers, &copied);
+    for (size_t i = 0; i < j->keeper_count; i++)
+        c.targets[i] = (keepers >> i & 1) != 0 ? prepare_target(&c, i)
+                                               : (struct copy_target){ .stopped = true };
+    copy_missing_entries(&c, URGENT);
+    copy_missing_entries(&c, ORDINARY);
+    copy_missing_entries(&c, OF_A_ROLL);
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
-    return copied > 0;
-}
-
-bool sl_forward_to_lagging_keepers(struct sl *sl, struct sl_journal *j)
-{
-    return sl_forward_to_keepers(sl, j, UINT32_MAX);
+    return c.copied > 0;
 }
 
 /* ---- Advice for an entry that reached no keeper ---- */

@@ -12,10 +12,8 @@
  * prod->sent); the journal must then be loaded again. Nothing is requested twice. */
 bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struct sl_journal *j);
 
-/* Copies entries to keepers that are behind, where this home may write. Returns true if any were
- * copied. */
-bool sl_forward_to_lagging_keepers(struct sl *sl, struct sl_journal *j);
-/* Does the same for the keepers in the mask only. */
+/* Copies entries to those of `keepers` that are behind, where this home may write. Returns true if
+ * any were copied. */
 bool sl_forward_to_keepers(struct sl *sl, struct sl_journal *j, uint32_t keepers);
 
 /* If `rc` is SL_E_RETRY, meaning that an entry reached no keeper, appends the sentence `advice`,

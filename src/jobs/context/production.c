@@ -36,6 +36,7 @@
 #include "home/swap.h"
 #include "journal/answered.h"
 #include "journal/disk_sets.h"
+#include "journal/news_count.h"
 #include "journal/remembered.h"
 #include "journal/roles.h"
 #include "journal/rollback_check.h"
@@ -568,8 +569,9 @@ static sl_rc sync_journal(struct sl *sl, struct sl_production *prod, struct load
 {
     SL_TRY(catch_up_with_journal(sl, prod, options, ret, err));
     sl_append_rights_publish_missing(sl, prod, *ret);
-    if (!sl_forward_to_lagging_keepers(sl, *ret) ||
-        sl_sets_newest(prod->vault->keepers, prod->vault->keeper_count) == 1)
+    if (!sl_forward_to_keepers(sl, *ret, UINT32_MAX) ||
+        (sl_sets_newest(prod->vault->keepers, prod->vault->keeper_count) == 1 &&
+         sl_news_count_servers(prod->vault) == 0))
         return SL_OK;
     /* A majority may depend on the new copies, and the listings do not show them yet. */
     sl_journal_free(SL_TAKE(*ret));

@@ -18,6 +18,10 @@
 #define SL_KEEP_PAGE_BYTES  ((SL_KEEP_PAGE_NAMES + (size_t)1) * SL_KEEP_LINE_MAX)
 #define SL_KEEP_ANSWER_MAX  96u /* a proof, or free space, as text */
 
+/* An entry token may add this many bytes, and at most 1/16 of the invitation's quota (KEEP-23). */
+#define SL_KEEP_ENTRY_BYTES_MAX     (UINT64_C(1) << 30)
+#define SL_KEEP_ENTRY_QUOTA_DIVISOR 16u
+
 enum sl_keep_target_kind {
     SL_KEEP_OWNER_PAGE,  /* "/SECRET": the owner's page */
     SL_KEEP_FOLDER,      /* "/1/FOLDER" */

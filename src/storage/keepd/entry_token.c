@@ -81,10 +81,10 @@ unsigned sl_keepd_enable_entry_token(struct sl_keepd *k, struct keepd_tenant *t,
  * decreases, which limits the total that a stolen token can store. */
 static uint64_t entry_token_quota(const struct keepd_tenant *t)
 {
-    uint64_t fraction = t->invitation.quota / SL_KEEPD_ENTRY_QUOTA_DIVISOR;
-    uint64_t max_bytes = t->invitation.quota > 0 && fraction < SL_KEEPD_ENTRY_BYTES_MAX
+    uint64_t fraction = t->invitation.quota / SL_KEEP_ENTRY_QUOTA_DIVISOR;
+    uint64_t max_bytes = t->invitation.quota > 0 && fraction < SL_KEEP_ENTRY_BYTES_MAX
                              ? fraction
-                             : SL_KEEPD_ENTRY_BYTES_MAX;
+                             : SL_KEEP_ENTRY_BYTES_MAX;
 
     return max_bytes / SL_STORED_ENTRY_BYTES;
 }

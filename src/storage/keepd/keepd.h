@@ -24,14 +24,10 @@
  * SL_SHARD_BYTES of memory. */
 #define SL_KEEPD_UPLOADS_MAX        32u
 #define SL_KEEPD_TENANT_UPLOADS_MAX 24u /* the same limit for one production */
-#define SL_KEEPD_ENTRY_BYTES_MAX                                                                   \
-    (UINT64_C(1) << 30) /* bytes that one invitation's entry token may add */
-/* The entry token may also add at most 1/16 of the invitation's quota. */
-#define SL_KEEPD_ENTRY_QUOTA_DIVISOR 16u
 /* a write token may request a proof for this long after a put */
-#define SL_KEEPD_PROOF_WINDOW_S      86400u
-#define SL_KEEPD_DISK_TEST_S         600u /* interval between write tests of the disk */
-#define SL_KEEPD_ID_TEXT             33u  /* an invitation's ID, with NUL */
+#define SL_KEEPD_PROOF_WINDOW_S     86400u
+#define SL_KEEPD_DISK_TEST_S        600u /* interval between write tests of the disk */
+#define SL_KEEPD_ID_TEXT            33u  /* an invitation's ID, with NUL */
 
 /* ---- invitations: these work whether or not the daemon is running ---- */
 

@@ -19,6 +19,10 @@ struct sl_entry_copy {
  * was, so the new copy cannot be fetched until the journal is loaded again. */
 void sl_entry_copy_mark_stored(struct sl_journal *j, size_t entry, size_t keeper_index);
 
+/* Counts the files of a reachable keeper that do not have an entry's first name. All that were
+ * copied there with an entry token are among them. */
+uint64_t sl_entry_copy_count_later_names(const struct sl_journal *j, size_t keeper_index);
+
 /* A keeper in `held_by` may have the entry only in a misplaced file (keeper/other_copies.h), which
  * does not count as a copy. The second function returns one bit for each such keeper. */
 bool sl_entry_copy_is_misplaced(const struct sl_journal *j, const struct sl_journal_entry *e,

@@ -494,8 +494,9 @@ sl_rc sl_journal_tally_copies_per_keeper(struct sl_journal *j, struct sl_err *er
 /* Counts a keeper as behind, not at fault, for members' and trustees' entries that reached only
  * other keepers. Call it after keepers are compared (replicate.c). */
 void sl_journal_recount_unreplicated_as_behind(struct sl_journal *j);
-/* Does the same for the disks of a production with several sets, once the entries are indexed. */
-void sl_journal_recount_other_sets_as_behind(struct sl_journal *j);
+/* Does the same for every author's entries at servers, and at the disks of a production with
+ * several sets. Call it once the entries are indexed. */
+void sl_journal_recount_uncopied_as_behind(struct sl_journal *j);
 
 /* Drops sessions over the per-author limits. Call it once everything is read, evaluated and
  * compared with the keepers' listings (flood_limit.c). */

@@ -244,7 +244,7 @@ static sl_rc build_views(struct sl_journal *j, bool thorough, struct sl_err *err
     if (!thorough)
         sl_journal_free_heads(j->tables);
     SL_TRY(sl_journal_finish_entry_index(j, err));
-    sl_journal_recount_other_sets_as_behind(j);
+    sl_journal_recount_uncopied_as_behind(j);
     SL_TRY(sl_journal_index_parts(j, err));
     if (!j->control_only)
         SL_TRY(sl_journal_assemble_rolls(j, err));

@@ -4,7 +4,7 @@
  * everywhere, so one keeper is enough to accept an entry. Any home with write access then copies it
  * to the others, encrypting it separately for each. Until then, those keepers count as behind, not
  * as missing the entry. A disk is behind in the same way with the entries that were written while
- * another set of disks was connected.
+ * another set of disks was connected, and a server with every entry that it lacks (AWAY-4).
  */
 #include "base/message.h"
 #include "format/field_writer.h"
@@ -12,6 +12,7 @@
 #include "journal/disk_sets.h"
 #include "journal/entry_copy.h"
 #include "journal/internal.h"
+#include "journal/news_count.h"
 #include "journal/remembered.h"
 #include "transfer/fetch.h"
 
@@ -76,24 +77,28 @@ static void recount_missing_copy_as_behind(struct sl_journal *j, size_t keeper_i
     k->behind++;
 }
 
-/* Returns whether the keeper is a disk in a production with several sets. */
-static bool takes_turns_with_other_sets(const struct sl_journal *j, size_t keeper_index)
+/* Returns whether every author's entries are copied to the keeper: it is a server that is counted,
+ * or a disk in a production with several sets. */
+static bool gets_every_authors_entries(const struct sl_journal *j, size_t keeper_index)
 {
-    return sl_sets_newest(j->vault->keepers, j->keeper_count) > 1 &&
-           sl_sets_number_of(&j->vault->keepers[keeper_index]) != SL_SET_EVERY;
+    if (sl_sets_number_of(&j->vault->keepers[keeper_index]) == SL_SET_EVERY)
+        return (sl_news_count_servers(j->vault) >> keeper_index & 1) != 0;
+    return sl_sets_newest(j->vault->keepers, j->keeper_count) > 1;
 }
 
-/* The entries of the rolls of a disk's own set are left out: they come with the shards. */
-static void recount_disk_of_a_set(struct sl_journal *j, size_t keeper_index)
+/* The entries of the rolls of a disk's own set are left out: they come with the shards. A server
+ * cannot wait for those, because later entries cite the roll, and a reader would miss it. */
+static void recount_every_authors_entries(struct sl_journal *j, size_t keeper_index)
 {
-    const struct sl_keeper_info *disk = &j->vault->keepers[keeper_index];
+    const struct sl_keeper_info *keeper = &j->vault->keepers[keeper_index];
+    const bool is_disk = sl_sets_number_of(keeper) != SL_SET_EVERY;
 
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
         struct sl_journal_entry e;
-        if (s.role == 0 || !sl_disk_sets_takes_entries(disk, &s.summary) ||
-            (sl_disk_sets_session_has_roll(j, i) &&
-             (j->control_only || sl_sets_share_session(disk, &s.summary))))
+        if (s.role == 0 || !sl_disk_sets_takes_entries(keeper, &s.summary) ||
+            ((j->control_only || (is_disk && sl_sets_share_session(keeper, &s.summary))) &&
+             sl_disk_sets_session_has_roll(j, i)))
             continue;
         for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, i);
              sl_journal_walk_next(&w, &e);)
@@ -102,11 +107,11 @@ static void recount_disk_of_a_set(struct sl_journal *j, size_t keeper_index)
     }
 }
 
-void sl_journal_recount_other_sets_as_behind(struct sl_journal *j)
+void sl_journal_recount_uncopied_as_behind(struct sl_journal *j)
 {
     for (size_t i = 0; i < j->keeper_count; i++)
-        if (takes_turns_with_other_sets(j, i) && sl_journal_keeper_answered(&j->keepers[i]))
-            recount_disk_of_a_set(j, i);
+        if (gets_every_authors_entries(j, i) && sl_journal_keeper_answered(&j->keepers[i]))
+            recount_every_authors_entries(j, i);
 }
 
 void sl_journal_recount_unreplicated_as_behind(struct sl_journal *j)
@@ -122,7 +127,7 @@ void sl_journal_recount_unreplicated_as_behind(struct sl_journal *j)
         const bool needs_replication =
             e.held_by != 0 && sl_journal_session_at(j, e.session).needs_replication;
         for (size_t k = 0; needs_replication && k < j->keeper_count; k++)
-            if ((e.held_by >> k & 1) == 0 && !takes_turns_with_other_sets(j, k) &&
+            if ((e.held_by >> k & 1) == 0 && !gets_every_authors_entries(j, k) &&
                 !was_written_to_keeper(k, &e, folder_keepers) && has_slot(j, k, e.session))
                 recount_missing_copy_as_behind(j, k, &e);
     }
@@ -176,14 +181,14 @@ static sl_rc store_under_free_name(struct sl_journal *j, size_t keeper_index,
     sl_rc rc = SL_E_REFUSED;
     bool name_taken = true;
     const struct sl_wrapped_key name_key = sl_journal_session_at(j, e->session).name_key;
-    /* The author's own copy may still arrive from a spool, and can use only the first name. */
-    const uint32_t first =
-        takes_turns_with_other_sets(j, keeper_index) && has_slot(j, keeper_index, e->session) ? 1
-                                                                                              : 0;
+    /* The author's own copy may still arrive from a spool, and can use only the first name. A copy
+     * with an entry token avoids that name too, so that it can be counted. */
+    const bool avoids_first = k->read_only || (gets_every_authors_entries(j, keeper_index) &&
+                                               has_slot(j, keeper_index, e->session));
 
     SL_TRY(sl_journal_io_status(j, err));
-    for (uint32_t attempt = first; rc == SL_E_REFUSED && name_taken && attempt < SL_ATTEMPTS_MAX;
-         attempt++) {
+    for (uint32_t attempt = avoids_first ? 1 : 0;
+         rc == SL_E_REFUSED && name_taken && attempt < SL_ATTEMPTS_MAX; attempt++) {
         struct sl_object name;
         sl_object_derive_name_wrapped(&name_key, SL_OBJECT_ENTRY,
                                       &j->vault->keepers[keeper_index].id, e->number, 0, attempt,
@@ -193,6 +198,22 @@ static sl_rc store_under_free_name(struct sl_journal *j, size_t keeper_index,
             name_taken = false;
     }
     return rc;
+}
+
+uint64_t sl_entry_copy_count_later_names(const struct sl_journal *j, size_t keeper_index)
+{
+    const struct sl_journal_keeper *k = &j->keepers[keeper_index];
+    uint64_t count = sl_journal_count_listed_entries(j, keeper_index);
+
+    for (size_t i = 0; i < j->entry_count && count > 0; i++) {
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        const struct sl_wrapped_key key = sl_journal_session_at(j, e.session).name_key;
+        struct sl_object first;
+        struct listing_row listed;
+        sl_object_derive_name_wrapped(&key, SL_OBJECT_ENTRY, &k->info->id, e.number, 0, 0, &first);
+        count -= sl_listing_find_first_attempt(k->listing, e.index, first.name, &listed) ? 1 : 0;
+    }
+    return count;
 }
 
 void sl_entry_copy_mark_stored(struct sl_journal *j, size_t entry, size_t keeper_index)
