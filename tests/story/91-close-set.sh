@@ -52,7 +52,7 @@ failing() ( # DISKS CONNECTED COMMAND...: afterwards, everything is as before
 )
 closes_without_a() {
     fails 6 "keeper lost a" close_set && ! grep "Plug in" .heard &&
-        as maker keeper lost a && as maker keeper lost b && close_set
+        as maker keeper lost a && as maker keeper lost b --asked && close_set
 }
 joins_old_set() {
     says "joins set 1" as maker keeper add "$(disk g),set=1" && heard "keep disk 'a'" &&

@@ -21,7 +21,7 @@ that "send__waits_for_it" leaves 6 abroad send
 that "status__names_the_command_too" says "abroad keeper lost k2" abroad status
 
 that "keeper_lost__wants_one_that_there_is" leaves 3 abroad keeper lost k9
-that "keeper_lost__is_no_word_of_a_home_on_set" leaves 5 on_set keeper lost k2
+that "keeper_lost__is_also_for_a_home_on_set" leaves 0 on_set keeper lost k2
 that "keeper_lost__writes_it_off" leaves 0 abroad keeper lost k2
 that "keeper_lost__can_be_said_twice" leaves 0 abroad keeper lost k2
 abroad --json keeper list >list.json

@@ -31,12 +31,16 @@ begin() {
         cp -a homes/maker homes/together && cp -a homes/maker homes/apart
 }
 that "the_story__has_a_testimony" begin
+cp -a homes/maker homes/earlier
 only bc
 that "one_lost_disk_of_three__raises_no_doubt" loses together a "[] false"
 only b
 that "  unless_another_is_unread" loses apart a "[ac] false"
 only c
 that "  which_can_be_read_on_another_day" exports apart
+
+read_before_the_loss() { only b && as earlier status; only c && loses earlier a "[ab] false"; }
+that "  but_not_before_the_loss" read_before_the_loss
 
 replace_two() {
     loses maker a "[ab] false" && loses maker b "[ab] true" && only cde &&
@@ -73,11 +77,13 @@ that "a_disk_that_is_found__ends_the_doubt" exports friend
 
 second_loss() { only e && loses maker c "[cd] false" && loses maker d "[cd] true" && doubts maker; }
 that "a_later_loss__raises_new_doubt" second_loss
-next_set() {
-    only eghi && as maker keeper add --new-set "$(disk g)" "$(disk h)" "$(disk i)" && only ghi &&
-        doubts maker
+close_set() { as maker keeper fill --close-set; }
+next_set() { # AWAY-5
+    only eghi && warns maker keeper add --new-set "$(disk g)" "$(disk h)" "$(disk i)" &&
+        leaves 6 close_set && doubts maker && leaves 6 exports friend
 }
-that "  which_a_new_set_does_not_end" next_set
-that "  but_a_confirmation_does" confirms maker
+that "  which_keeps_the_old_set_open" next_set
+closes() { as maker keeper lost --asked && close_set && only ghi && exports maker; }
+that "  until_it_is_confirmed" closes
 that "a_disk_that_is_lost_after_its_set_was_closed__raises_none" loses maker e "[] false"
 the_end

@@ -18,6 +18,7 @@
 #include "context/follow_keepers.h"
 #include "context/forward_entries.h"
 #include "context/keeper_notes.h"
+#include "context/lost_news.h"
 #include "format/next_set.h"
 #include "journal/disk_sets.h"
 #include "journal/unread.h"
@@ -208,6 +209,20 @@ static bool assess_copying(const struct sl_set_run *run, uint32_t open,
 
 /* ---- Closing ---- */
 
+/* The closing would end the doubt in every key folder that has not marked the disks (AWAY-5). */
+static bool warn_if_news_may_be_lost(const struct sl_set_run *run)
+{
+    const struct sl_lost_news doubt = sl_lost_news_find(&run->prod, run->journal);
+
+    if ((doubt.seizure | doubt.withdrawal) == 0)
+        return false;
+    sl_lost_news_warn(run->sl, &run->prod, run->journal);
+    sl_warn(run->sl, SL_TAG("set-still-open"),
+            _("the older set of disks stays open until then, but backups do not wait\n"
+              "  afterwards, run: safelight keeper fill --close-set"));
+    return true;
+}
+
 sl_rc sl_close_set_advance(struct sl_set_run *run, struct sl_err *err)
 {
     struct sl_vault *v = run->prod.vault;
@@ -229,7 +244,7 @@ sl_rc sl_close_set_advance(struct sl_set_run *run, struct sl_err *err)
         old_disks & sl_disk_sets_answering_keepers(run->journal) & ~find_redirecting_keepers(run);
     SL_TRY(sl_close_set_copy_entries(run, err));
     SL_TRY(record_sources(run, sources, err));
-    if (!assess_copying(run, open, sources))
+    if (!assess_copying(run, open, sources) || warn_if_news_may_be_lost(run))
         return SL_OK;
     SL_TRY(publish_stage(run, SL_CLOSING_DONE, err));
     run->report->closed = true;
