@@ -18,12 +18,14 @@ import { stopButton } from "../core/progress";
 import { type Back, BACK, draw, moment, question } from "../core/screen";
 import { type Status } from "../core/status";
 import { alias, listed, say } from "../core/text";
+import { warnedOf } from "../core/warnings";
 import { type Disk, type Run, world } from "../core/world";
 import { eachField, makeCrewKit } from "../people/kit";
 import { codeCheck, explainFailure, tell } from "../people/parts";
 import { requireMemberKey } from "../shell/open";
 import { goTo } from "../shell/places";
 import { type SetJob } from "./answers";
+import { confirmTeamWasAsked } from "./lost_news";
 import { confirmOrCancel, taskWithStatus } from "./parts";
 import { ENTRY_BYTES, keeperNameProblem, mayAddKeeper } from "./replace_disk";
 import { disksOfSet, setNumbers } from "./rows";
@@ -137,6 +139,11 @@ export async function closeFullSet(key: Key) {
         if (!answer || answer.exit === 0)
             return;
         const { plug_in: wanted = [] } = answer;
+        if (wanted.length === 0 && warnedOf(answer, "news-lost")) { // AWAY-5
+            if (await confirmTeamWasAsked(key))
+                continue;
+            return;
+        }
         if (wanted.length === 0) {
             await explainFailure(() => _("The full set is not closed yet"), answer);
             return;
