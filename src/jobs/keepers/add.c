@@ -295,8 +295,7 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
         struct sl_keeper_info *added = &prod.vault->keepers[keeper_index];
         SL_TRY(choose_set(job, j, added, err));
         SL_TRY(estimate_data_for_new_keeper(j, added, &estimate, err));
-        SL_TRY(sl_free_space_require_at_place(sl, prod.vault, keeper_index, estimate.bytes,
-                                              job->dry_run, err));
+        SL_TRY(sl_free_space_require_at_place(sl, added, estimate.bytes, err));
         SL_TRY(confirm_free_space(sl, job, j, added, estimate.bytes, err));
     }
     if (job->dry_run) {

@@ -30,18 +30,12 @@ sl_rc sl_free_space_require_at_keeper(struct sl *sl, const char *alias, struct s
                                      sl_room_for_accepted_footage(sl_context_os(sl), k), err);
 }
 
-sl_rc sl_free_space_require_at_place(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
-                                     uint64_t bytes, bool dry_run, struct sl_err *err)
+sl_rc sl_free_space_require_at_place(struct sl *sl, const struct sl_keeper_info *info,
+                                     uint64_t bytes, struct sl_err *err)
 {
-    const struct sl_os *os = sl_context_os(sl);
-    const struct sl_keeper_info *info = &v->keepers[keeper_index];
-    SL_AUTO_FREE(keeper) *server = NULL;
     struct sl_os_space space;
 
-    if (dry_run && sl_keeper_is_server_url(info->url) &&
-        sl_vault_open_keeper(os, v, keeper_index, false, &server, NULL) == SL_OK)
-        return sl_free_space_require_at_keeper(sl, info->alias, server, bytes, err);
-    if (!sl_new_keeper_measure_disk(os, info, &space) || space.total_bytes == 0)
+    if (!sl_new_keeper_measure_disk(sl_context_os(sl), info, &space) || space.total_bytes == 0)
         return SL_OK;
     const uint64_t reserve = sl_room_reserve_bytes(space.total_bytes) / 2;
     return require_room(info->alias, bytes,

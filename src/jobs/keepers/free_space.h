@@ -8,8 +8,9 @@
 
 /* Both return SL_E_SYSTEM if `bytes` do not fit, and SL_OK if the free space is unknown. */
 
-/* Creates nothing. A server is asked only in a dry run: otherwise it is asked once it is open. */
-sl_rc sl_free_space_require_at_place(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
-                                     uint64_t bytes, bool dry_run, struct sl_err *err);
+/* Measures a disk, and creates nothing. */
+sl_rc sl_free_space_require_at_place(struct sl *sl, const struct sl_keeper_info *info,
+                                     uint64_t bytes, struct sl_err *err);
+/* A server reports its free space only once the keeper's folder exists. */
 sl_rc sl_free_space_require_at_keeper(struct sl *sl, const char *alias, struct sl_keeper *k,
                                       uint64_t bytes, struct sl_err *err);
