@@ -41,7 +41,7 @@ static const char HELP[] = gettext_noop(
     "first six characters of an ID are enough. Nothing may be shown to anyone until\n"
     "its author has consented. --may nobody withdraws consent; that succeeds once\n"
     "more than half of the keepers have the withdrawal. An export needs answers from\n"
-    "at least half.\n"
+    "at least half. If the production has servers, only they are counted.\n"
     "\n"
     "date has the testimonies timestamped by timestamp authorities (RFC 3161), over\n"
     "the network. The authorities learn nothing about the contents. Run it once a\n"
