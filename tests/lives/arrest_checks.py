@@ -22,7 +22,7 @@ def reviews(model, kind, name, view):
 
 
 def judge_exported(life, name, view, result, asked):
-    """`asked` is the dead keepers about which somebody has asked the team."""
+    """`asked` is the lost keepers about which somebody has asked the team."""
     model, work = life.model, life.model.trust.work
     consents = [one for one, standing in reviews(model, "consent", name, view).items()
                 if YES in standing]
@@ -39,6 +39,8 @@ def judge_exported(life, name, view, result, asked):
             life.tolerate("wrong-no")
         elif record in (model.unconfirmed - view.seen) | model.disclaimed:
             life.tolerate("unfinished-withdrawal")
+        elif record in model.warned - view.seen:
+            life.tolerate("mistaken-loss")
         elif model.is_at_unknown_keepers(record, view):
             life.tolerate("unknown-keepers")
         elif record not in view.seen and model.first_holders[record] & asked:

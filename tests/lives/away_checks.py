@@ -17,6 +17,7 @@ def judge_omission(life, name, roll, result):
     model, home, item = life.model, life.model.homes[name], life.model.items[roll]
     view, members = model.view(name), model.members(item.set)
     is_closed = item.set < model.first_open_set(model.depends)
+    unread_by_closing = (len(members - model.dead) - 1) // 2  # at most (DEED-36)
     silent = view.addresses.keys() - view.disks - home.marked_lost
     if NO in model.standing(("item", roll), view):
         life.tolerate("wrong-no")
@@ -24,8 +25,8 @@ def judge_omission(life, name, roll, result):
         life.tolerate("lost-disks")
     elif members & model.rotten:
         life.tolerate("server-rollback")
-    elif item.after_closing:
-        life.tolerate("late-roll")
+    elif item.after_closing or is_closed and unread_by_closing > model.need:
+        life.tolerate("closed-set")
     elif item.first_at - view.addresses.keys() and not may_hide_rolls(model, silent):
         life.tolerate("unknown-keepers")
     else:
@@ -64,14 +65,15 @@ def restore_all(life, name):
 
 
 def check_places(life, name, rows, gone):
-    model = life.model
+    model, view = life.model, life.model.view(name)
     for keeper, row in rows.items():
+        if model.standing(("added", keeper), view) != {YES}:  # It may be cancelled.
+            continue
         if keeper in gone:
             life.expect(row["place"] == "gone", "gone-disk-counts", f"{name} says {row}")
-        else:
-            is_here = keeper in model.view(name).disks
-            allowed = {"here"} if is_here else {"away", *["here"] * (keeper in model.plugged)}
-            life.expect(row["place"] in allowed, "place-untrue", f"{name} says {row}")
+        elif keeper in view.disks or keeper not in model.plugged:
+            life.expect(row["place"] == ("here" if keeper in view.disks else "away"),
+                        "place-untrue", f"{name} says {row}")
 
 
 def check_copies(life, name, roll, copies):

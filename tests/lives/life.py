@@ -88,7 +88,7 @@ class Life:
                     f"{arguments[0]} by {home}: {result} {result.messages[-200:]}")
         if result.got_entries:
             self.model.writes.add(frozenset(result.got_entries))
-            self.model.servers_have_all &= self.model.servers <= self.model.plugged.keys()
+            self.model.servers_have_all &= self.model.servers <= result.got_entries
         self.observe(result)
         if result.exit not in (0, 7):
             self.model.counts["refused: " + arguments[0]] += 1

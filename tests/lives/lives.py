@@ -39,7 +39,7 @@ from life import EVENTS, Impossible, Life
 from machine import Machine
 
 LIVES, MIXED_LIVES = 200, 100
-SHORT_LIVES, SHORT_SPLITS = 4, 20
+SHORT_LIVES, SHORT_MIXED_LIVES, SHORT_SPLITS = 2, 1, 8
 BATCH = 60  # stories that one job plays in a row
 
 
@@ -162,9 +162,11 @@ def read_options():
         short = options.short
         options.seeds = range(options.seed, options.seed + (SHORT_LIVES if short else LIVES))
         options.splits, options.sample = ("^init:1", SHORT_SPLITS) if short else (".", None)
-        options.mixed = () if short else range(options.seed, options.seed + MIXED_LIVES)
+        options.mixed = range(options.seed,
+                              options.seed + (SHORT_MIXED_LIVES if short else MIXED_LIVES))
         options.spoilers = True
-        options.story = [story.split() for story in enumeration.REGRESSIONS]
+        options.story = [story.split()
+                         for story in (*enumeration.REGRESSIONS, *mixed_stories.REGRESSIONS)]
     options.seeds = options.part.of(options.seeds)
     return options
 

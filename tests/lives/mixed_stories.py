@@ -137,6 +137,12 @@ class MixedDice(Dice):
             return self.new_set()
         self.replace(taken[0])
 
+    def new_server(self):
+        if len(self.servers) < 2:
+            self.add(f"add_server:{self.office()},{'vw'[len(self.servers)]}", 1)
+            self.servers = "vw"[:len(self.servers) + 1]
+            self.add("withdraw:reza,t0", 0.5)
+
     def server_fails(self):
         server = self.pick(self.servers)
         self.add(f"back_up:{server}", 0)
@@ -181,6 +187,8 @@ class MixedDice(Dice):
 
 def story(seed, episodes):
     dice = MixedDice(seed)
+    if seed % 6 == 0:
+        dice.new_server()
     choices = EPISODES + WITH_SERVER * bool(dice.servers) + WITH_TRUSTEES * bool(dice.trustees)
     for _ in range(episodes - dice.chance(0.6)):
         getattr(dice, dice.pick(choices.split()))()

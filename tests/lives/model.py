@@ -41,7 +41,7 @@ class Home:
     lockers: set = empty(set)  # that it has unlocked
     adopted: set = empty(set)  # the later lockers that it created or named
     marked_lost: set = empty(set)
-    asked: set = empty(set)  # the dead keepers about which its user has asked the team
+    asked: set = empty(set)  # the lost keepers about which its user has asked the team
     given_up: set = empty(set)  # rolls
     received: set = empty(set)  # rolls
     unnoticed_rot: set = empty(set)  # disks
@@ -125,7 +125,7 @@ class Model:
     day: int = 0
     sets: dict = empty(dict)  # of each keeper, dead or alive
     first_of_sets: set = empty(set)  # the disks with which a later set began
-    closed_without: set = empty(set)  # dead keepers, about which the administrator had asked
+    closed_without: set = empty(set)  # lost keepers, about which the administrator had asked
     wiped: set = empty(set)  # dead disks that can still be mounted
     blank: set = empty(set)  # those of them that are mounted now
     backups: dict = empty(dict)  # server: (paths, records)
@@ -140,6 +140,7 @@ class Model:
     newest_camera: str = ""  # a locker
     unconfirmed: set = empty(set)  # withdrawals whose command reported a failure
     disclaimed: set = empty(set)  # those of them that it said cannot work without the locker's key
+    warned: set = empty(set)  # withdrawals that left out a server which is marked as lost
     first_holders: dict = empty(dict)  # record: the disks that it was written to
     writes: set = empty(set)  # for each command, the disks that got its entries
     rotten: set = empty(set)  # disks that have lost their entries
@@ -227,7 +228,7 @@ class Model:
         view = View(set(), set(home.records), dict(home.addresses))
         if self.is_mixed and searches and not home.is_kit:  # AWAY-1
             view.addresses |= {disk: address for disk, address in self.plugged.items()
-                               if ("added", disk) in self.disks[disk].records}
+                               if self.sets[disk] and ("added", disk) in self.disks[disk].records}
         for _ in range(len(self.disks) + 1):
             view.disks = {disk for disk, address in self.plugged.items()
                           if view.addresses.get(disk) == address}

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Events that only mixed lives have: sets of disks, servers, and keepers that lose their data."""
-from disk_events import blank_disk, dead, never_added
+from disk_events import add, blank_disk, dead, never_added
 from life import event, require
 from people_events import init, record_kit
 
@@ -11,6 +11,14 @@ def setup(life, need, disks, servers="", trustees=""):
     life.model.is_mixed = True
     life.model.sets = dict.fromkeys(servers, 0)
     init(life, need, disks + servers, trustees)
+
+
+@event
+def add_server(life, home, server):
+    require(life.administrator(home) and life.model.is_mixed and server not in life.model.sets)
+    life.model.sets[server] = 0
+    life.model.servers_have_all = False
+    add(life, home, server)
 
 
 def record_closing(life, home, result):
@@ -58,7 +66,7 @@ def asked(life, name):
     home = life.member(name)
     require(home.marked_lost)
     if life.run(name, "keeper", "lost", "--asked").ok:
-        home.asked |= life.model.dead
+        home.asked |= life.model.dead | home.marked_lost
 
 
 @event

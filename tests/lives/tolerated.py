@@ -56,9 +56,12 @@ TOLERATED = {
     "server-rollback":
         "A server that rolls back can hide a withdrawal of consent, a check-in or a roll from "
         "somebody who reads no other keeper that has it. Use two servers.",
-    "late-roll":
-        "An old kit can still back up to a closed set. `restore --all` misses such a roll, without "
-        "a warning, unless a keeper that lists it is connected.",
+    "mistaken-loss":
+        "A key folder that has marked a working server as lost withdraws consent and checks in "
+        "without it, after a warning. People who read only that server miss this.",
+    "closed-set":
+        "`restore --all` does not wait for the disks of a closed set. It can miss, without a "
+        "warning, a roll that an old kit added later, or that the closing did not find.",
     "no-connection":
         "Without a connection, a production with a server can neither confirm a withdrawal of "
         "consent nor export testimony.",

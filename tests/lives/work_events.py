@@ -120,6 +120,9 @@ def review(life, home, kind, name, *options):
         model.write(home, record, result.got_entries, topic="testimony")
         if not result.ok:
             model.unconfirmed.add(record)
+        if (model.homes[home].marked_lost & model.servers & model.disks.keys()
+                and "marked as lost" in result.messages):
+            model.warned.add(record)
         if "locked here" in result.messages and not model.has_key(home, model.items[name].locker):
             model.disclaimed.add(record)
 
