@@ -335,6 +335,10 @@ def two_of_three_disks_are_enough_on_set(laptop: Laptop) -> None:
             "red", "Verified", "blue", "Verified"]
         page.place("keepers")
         page.reads("Rolls missing: 1", "[data-keeper=green]")
+        for step in "keeper-green", "lose", "yes":  # AWAY-2
+            page.click(step)
+        page.reads("No longer counted", "[data-keeper=green]")
+        page.look("kit-disk-gone")
 
 
 def disks_that_are_pulled_together_count_as_one(laptop: Laptop) -> None:

@@ -65,7 +65,7 @@ left() { # what machines read
     abroad --json status 2>/dev/null | python3 -c 'import json, sys
 s = json.load(sys.stdin)
 assert s["left"] == 2 and not s["health"]["restorable"], s
-assert {(r["what"], r["left"]) for r in s["raids"]} == {
+assert {(r["what"], r["left"]) for r in s["copies"]["raids"]} == {
     ("machine", 2), ("device", 3), ("country", 3)}, s'
 }
 command -v python3 >/dev/null && that "status__counts_so_for_machines" left

@@ -159,7 +159,8 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t roll_index,
     result.at_most = assessment.max_bytes;
     result.safe_by_lists = assessment.verdict_here.passed;
     result.kept = assessment.verdict_here.kept;
-    result.said_disks = assessment.verdict_here.declared_disks;
+    result.said_disks = result.safe_by_lists ? assessment.verdict_here.declared_disks
+                                             : assessment.verdict.declared_disks;
     *ret = result;
     return SL_OK;
 }
