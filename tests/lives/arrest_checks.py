@@ -87,7 +87,7 @@ def export(life, home):
         exported = b"".join(life.machine.output())
         has_all = model.disks.keys() <= view.disks or (
             model.servers and model.servers_have_all and not model.dead and not model.hideouts)
-        is_informed = (has_all and not model.may_miss_entries()
+        is_informed = (has_all and not model.may_miss_entries() and not model.new_servers(home)
                        and (asked or model.hears_news(home, view, half_suffices=True)))
         if not result.ok and model.servers and not model.servers & view.disks:
             life.tolerate("no-connection")

@@ -55,7 +55,7 @@ def restore_all(life, name):
                         f"{name} with {sorted(model.plugged)} does not get {roll}: {result}")
         elif result.ok and roll in missing:
             judge_omission(life, name, roll, result)
-    if missing or model.hideouts or model.may_miss_entries():
+    if missing or model.hideouts or model.new_servers(name) or model.may_miss_entries():
         return
     silent = model.sets.keys() - view.disks
     if not may_hide_rolls(model, silent) or view.disks and silent <= home.marked_lost:

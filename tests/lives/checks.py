@@ -78,11 +78,12 @@ def restore(life, home, disks=""):
     """Each safe card comes back from these disks, or else from its k weakest holders."""
     model = life.model
     life.member(home)
+    usable = set(disks or model.disks) - model.new_servers(home)
     due = [name for name, roll in model.rolls().items()
-           if roll.safe and len(model.holders(name) & set(disks or model.disks)) >= model.need]
+           if roll.safe and len(model.holders(name) & usable) >= model.need]
     require(due)
     while due:
-        chosen = set(disks or model.weakest(due[-1]))
+        chosen = set(disks or model.weakest(due[-1], usable))
         rolls = [roll for roll in due if len(model.holders(roll) & chosen) >= model.need]
         comes_back(life, home, rolls, chosen, "card-lost")
         due = [roll for roll in due if roll not in rolls]

@@ -2,7 +2,7 @@
 """Makes the story of a mixed life: sets, servers, arrests, silence and parcels in any order.
 
 People work on set, abroad, at a cupboard, or with everything. The key folder `abroad` is older
-than every later set, and reads nothing before the audit.
+than every later set, and seldom reads before the audit.
 """
 import itertools
 
@@ -141,7 +141,7 @@ class MixedDice(Dice):
         if len(self.servers) < 2:
             self.add(f"add_server:{self.office()},{'vw'[len(self.servers)]}", 1)
             self.servers = "vw"[:len(self.servers) + 1]
-            self.add("withdraw:reza,t0", 0.5)
+            self.add("withdraw:reza,t0" + self.pick(["", " status:abroad"]), 0.5)
 
     def server_fails(self):
         server = self.pick(self.servers)

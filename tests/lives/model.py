@@ -184,6 +184,10 @@ class Model:
         return all(2 * len(group & view.writable) + half_suffices > len(group) > 0
                    for group in ([self.servers - ignored] if self.servers - ignored else groups))
 
+    def new_servers(self, name):
+        """A command shows the address of such a server, and only the next contacts it (DEED-26)."""
+        return self.servers - self.homes[name].addresses.keys()
+
     def arrived(self):
         """The rolls that somebody has received in parcels."""
         return set().union(*(home.received for home in self.homes.values()))
@@ -231,7 +235,7 @@ class Model:
                                if self.sets[disk] and ("added", disk) in self.disks[disk].records}
         for _ in range(len(self.disks) + 1):
             view.disks = {disk for disk, address in self.plugged.items()
-                          if view.addresses.get(disk) == address}
+                          if view.addresses.get(disk) == address} - self.new_servers(name)
             if home.is_kit:
                 break
             found = home.records.union(*(self.disks[disk].records for disk in view.disks))
@@ -307,7 +311,7 @@ class Model:
                 and self.trust.work[record].key == self.administrator
                 and len(self.stored_at(record) & view.writable) > self.need)
 
-    def weakest(self, roll):
+    def weakest(self, roll, among):
         """The k holders of a roll that know least about everything else."""
-        return sorted(sorted(self.holders(roll), reverse=True),
+        return sorted(sorted(self.holders(roll) & among, reverse=True),
                       key=lambda disk: len(self.disks[disk].records))[:self.need]
