@@ -36,6 +36,10 @@ that the_story__has_a_roll_that_c_lacks set_up
 afresh one-set bc
 that one_disk_away__is_no_fault saves 0 "A1 A2" "" reader --all
 that "  nor_in_a_report" reports 0 reader
+afresh one-set ac
+rm -r keepers/a/*/*
+that an_emptied_disk__is_not_read saves 6 A1 b reader --all
+that "  nor_for_an_export" yields 6 "'b' in j.error" as reader testimony export --for court --out o
 afresh one-set c
 that two_disks_away__let_new_rolls_only_warn saves 0 A1 ab reader --all --new
 that "  and_a_locker" saves 0 A1 ab reader camera

@@ -27,7 +27,7 @@ add_server() { # SERVER [OPTION...]
     start "$1" && shift &&
         (umask 077 && "$SAFELIGHT" keep invite --root "$server" "$@" \
             --address "127.0.0.1:$(cat "$server.port")" >"$server.access") &&
-        as maker keeper add "$server=@$server.access,device=$server"
+        with_json 0 as maker keeper add "$server=@$server.access,device=$server"
 }
 reads() { for person; do as "$person" check-in --dry-run >/dev/null 2>&1; done; true; }
 
@@ -70,6 +70,8 @@ that "one_disk_of_three__confirms_no_check_in" \
 
 # --- a server of which most disks have no entry yet (ARREST-7)
 that "a_server__is_added" add_server one
+that "  and_the_disks_that_lack_it_are_named" \
+    result_has "said('server-unannounced', keepers=\"'b', 'c'\")"
 reads friend friend
 only bc
 reads friend
@@ -130,7 +132,7 @@ start one
 adds_disk() { only abcd && as maker keeper add "$(disk d)" && only "" && lacks lawyer late; }
 that "a_new_disk__does_not_stop_the_export_abroad" adds_disk
 only abcd
-that "a_second_server__is_added" add_server two --quota 40M
+that "a_second_server__is_added" add_server two --quota 64M
 reads friend friend lawyer lawyer ana ana bo bo
 silence two
 that "one_server_of_two__is_enough_to_export" lacks friend late
@@ -138,14 +140,14 @@ that "  and_to_check_in" as maker check-in
 that "  but_not_to_withdraw" yields 6 "said('connect-keepers', keepers=\"'two'\")" \
     withdraw maker often
 
-# --- a server that has lost its entries; its entry token may add 40, so members copy up to 20
+# --- a server that has lost its entries; its entry token may add 64, so members copy up to 32
 entries() { find two -path '*/s/*' -type f; }
 revive two
 stop two
 entries | xargs rm
 start two
 reads friend lawyer
-that "members__leave_half_of_the_entry_token" test "$(entries | wc -l)" -le 20
+that "members__leave_half_of_the_entry_token" test "$(entries | wc -l)" -le 32
 silence one
 only ""
 that "  and_copy_the_check_ins_first" yields 0 "j.check_ins.count == 5" as maker check-in --dry-run

@@ -11,6 +11,8 @@ export const KEEPERS_SENTENCES: Sentences = {
     "disk-blank": () =>
         [_("Was %s erased? The disk in its place has none of its data. If it was, choose it under Keepers, and stop counting it."), "keeper"],
     "disk-not-gone": () => [_("%s is connected. Check that you chose the right keeper."), "keeper"],
+    "server-unannounced": () =>
+        [_("These disks do not know of the server yet: %s. Ask your team not to export testimony until you have updated them."), "keepers"],
     "keeper-refuses": () => [_("%s cannot store data."), "keeper"],
     "keeper-spooled": () =>
         [_("Data for %s is waiting on this computer. Send it when that keeper works again."), "keeper"],

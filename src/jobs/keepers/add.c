@@ -15,10 +15,12 @@
 #include "context/cancelled_keepers.h"
 #include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
+#include "context/production_state.h"
 #include "context/received.h"
 #include "home/lost_keepers.h"
 #include "journal/answered.h"
 #include "journal/disk_sets.h"
+#include "journal/news_count.h"
 #include "keeper/keeper.h"
 #include "keeper/room.h"
 #include "keepers/fill.h"
@@ -215,6 +217,26 @@ static void warn_if_replaced_keeper_counts(struct sl *sl, const struct sl_vault 
                 alias, sl_shell_quoted(alias).text);
 }
 
+/* From now on the server alone confirms a withdrawal of consent. Somebody who reads only disks must
+ * therefore learn of it (AWAY-3). */
+static void warn_if_server_is_unannounced(struct sl *sl, const struct sl_journal *j,
+                                          size_t keeper_index)
+{
+    const struct sl_news_count informed =
+        sl_news_count_majority_of_disks(j, sl_disk_sets_answering_keepers(j));
+
+    if (sl_news_count_servers(j->vault) != 1u << keeper_index || informed.lacking == 0)
+        return;
+    const struct sl_keeper_names names =
+        sl_production_list_keeper_names(j->vault, informed.lacking);
+    sl_warn(sl, SL_TAG("server-unannounced", .keepers = names.text),
+            _("these disks do not know of the server yet: %s\n"
+              "  somebody who reads only them may export testimony that was withdrawn since\n"
+              "  ask your team not to export, until you have run for each: safelight keeper fill "
+              "NAME --quick"),
+            names.text);
+}
+
 static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *job,
                                    struct sl_production *prod, size_t keeper_index,
                                    struct sl_filled *ret, struct sl_absent_disks *absent,
@@ -234,6 +256,7 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
     const sl_rc rc = sl_keepers_fill(sl, prod, j, keeper_index, false, ret, err);
     warn_of_unseen_rolls(sl, j, keeper_index, job->replaces, absent);
     warn_if_replaced_keeper_counts(sl, prod->vault, job->replaces);
+    warn_if_server_is_unannounced(sl, j, keeper_index);
     return rc;
 }
 
@@ -297,6 +320,10 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
         SL_TRY(estimate_data_for_new_keeper(j, added, &estimate, err));
         SL_TRY(sl_free_space_require_at_place(sl, added, estimate.bytes, err));
         SL_TRY(confirm_free_space(sl, job, j, added, estimate.bytes, err));
+        if (job->dry_run && sl_keeper_is_server_url(added->url))
+            sl_log(sl, SL_SAY_INFO, "%s",
+                   _("a dry run does not contact the server; the real run checks its free space "
+                     "before it copies"));
     }
     if (job->dry_run) {
         *ret = estimate;

@@ -9,6 +9,7 @@
 #include "context/production_state.h"
 #include "journal/answered.h"
 #include "journal/disk_sets.h"
+#include "journal/news_count.h"
 
 /* Returns a mask in which bit n stands for set n. The rolls of a closed set are listed at the
  * current set, unless that is lost. */
@@ -31,6 +32,7 @@ struct sl_hidden_rolls sl_hidden_rolls_find(const struct sl_production *prod,
     const uint32_t answering = sl_disk_sets_answering_keepers(j) & ~v->cancelled;
     /* The other copies of a card may have been on keepers that are now lost. */
     const uint32_t unread = v->lost != 0 ? sl_lost_news_find_unread_groups(prod, j) : 0;
+    const uint32_t emptied = sl_news_count_emptied_keepers(j) & ~v->lost;
     struct sl_hidden_rolls hidden = { 0 };
 
     for (unsigned set = 1; set <= SL_SETS_MAX; set++) {
@@ -39,8 +41,8 @@ struct sl_hidden_rolls sl_hidden_rolls_find(const struct sl_production *prod,
         const bool none_answers = (members & answering) == 0;
         if ((sets >> set & 1) == 0 || silent == 0)
             continue;
-        hidden.keepers |=
-            none_answers || __builtin_popcount(silent) > v->need ? silent : silent & unread;
+        const bool are_enough = __builtin_popcount(silent | (members & emptied)) > v->need;
+        hidden.keepers |= none_answers || are_enough ? silent : silent & unread;
         hidden.whole_set |= none_answers;
     }
     return hidden;

@@ -69,15 +69,16 @@ static uint32_t find_fully_read_keepers(struct sl *sl, const struct sl_journal *
 {
     const uint32_t answering = sl_disk_sets_answering_keepers(j);
     const uint32_t counted = get_counted_keepers(j->vault, sets);
-    uint32_t damaged = 0;
+    uint32_t damaged = sl_news_count_emptied_keepers(j) & counted;
 
     for (size_t i = 0; i < j->keeper_count; i++)
         damaged |= j->keepers[i].unrecognised > 0 ? 1u << i & counted : 0;
     if (damaged != 0)
-        sl_warn(sl, NULL,
-                _("these keepers have damaged journal entries, and one may be a withdrawal of "
-                  "consent: %s"),
-                sl_production_list_keeper_names(j->vault, damaged).text);
+        sl_warn(
+            sl, NULL,
+            _("these keepers have damaged or lost journal entries, and one may be a withdrawal of "
+              "consent: %s"),
+            sl_production_list_keeper_names(j->vault, damaged).text);
     return (counted & ~answering) != 0 ? answering & ~damaged : answering;
 }
 

@@ -61,6 +61,24 @@ struct sl_news_count sl_news_count_keepers(const struct sl_vault *v, const struc
     return c.total == 0 && v->full_sets != 0 ? count_sets(v, sets, v->cancelled, keepers, need) : c;
 }
 
+struct sl_news_count sl_news_count_majority_of_disks(const struct sl_journal *j, uint32_t keepers)
+{
+    const struct sl_vault *v = j->vault;
+
+    return count_sets(v, sl_disk_sets_read(j).in_use,
+                      v->lost | v->cancelled | sl_news_count_all_servers(v), keepers,
+                      SL_NEWS_MAJORITY);
+}
+
+uint32_t sl_news_count_emptied_keepers(const struct sl_journal *j)
+{
+    uint32_t holders = 0;
+
+    for (size_t i = 0; i < j->control.count; i++)
+        holders |= j->control.at[i].is_setup ? j->control.at[i].held_by : 0;
+    return holders != 0 ? sl_disk_sets_answering_keepers(j) & ~holders : 0;
+}
+
 struct sl_news_count sl_news_count_answering_majority(const struct sl_journal *j)
 {
     return sl_news_count_keepers(j->vault, j, sl_disk_sets_answering_keepers(j), SL_NEWS_MAJORITY);

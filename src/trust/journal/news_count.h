@@ -30,5 +30,10 @@ uint32_t sl_news_count_servers(const struct sl_vault *v);
  * key folder's notes say which set that is. */
 struct sl_news_count sl_news_count_keepers(const struct sl_vault *v, const struct sl_journal *j,
                                            uint32_t keepers, enum sl_news_need need);
+/* Counts as somebody does who has not heard of any server. */
+struct sl_news_count sl_news_count_majority_of_disks(const struct sl_journal *j, uint32_t keepers);
+/* Returns the keepers that answer, but lack even the setup entry. That they lack another entry
+ * proves nothing. */
+uint32_t sl_news_count_emptied_keepers(const struct sl_journal *j);
 /* Counts whether so many keepers answered that no check-in or vote can be hidden. */
 struct sl_news_count sl_news_count_answering_majority(const struct sl_journal *j);
