@@ -77,7 +77,10 @@ other() { # FILE PLACE
 }
 that "a_card__is_no_erased_disk" other DCIM/100CANON/MVI_0001.MP4 away
 that "a_stick_with_a_kit__neither" other cam.kit away
-that "another_films_disk__neither" other 0123456789abcdef0123456789abcdef/file away
+that "a_keeper_that_a_kit_does_not_know__neither" other 0123456789abcdef0123456789abcdef/file away
+plug green other
+that "  but_a_member_knows_another_film" places admin here here gone
+pull green
 that "a_volume_with_other_files__is" other holiday/notes.txt gone
 that "  and_the_user_is_asked" result_has "said('disk-blank', '--kit cam.kit', keeper='green')"
 that "  and_it_holds_no_card" cards vvm:nowhere vvm:nowhere
@@ -100,6 +103,8 @@ that "  and_gets_no_spool" yields 0 "j.safe and not j.rotation.bring" shoot A003
 that "  at_all" yields 0 "j.waiting_objects == 0" kit status
 plug green
 that "the_mark__ends_when_the_disk_is_seen" places kit here here here
+updates() { kit send && with_json 0 kit status && cards vvv:nowhere vvv:nowhere vvv:nowhere; }
+that "  and_the_kit_updates_it" updates
 pull green
 that "  for_good" places kit here here away
 that "an_offload__warns_scripts_of_a_disk_that_it_spools_for" \

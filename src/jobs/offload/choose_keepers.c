@@ -197,7 +197,9 @@ sl_rc sl_offload_choose_keepers(struct offload *o, struct sl_err *err)
     if (has_sets || args->connected_only || args->unplug != NULL)
         disks = sl_offload_survey_disks(args);
     choice->set = has_sets ? select_set(o, &disks) : 1;
-    choice->members = sl_sets_members(v->keepers, v->keeper_count, choice->set) & ~v->lost;
+    /* A kit's mark ends when the disk returns, and the kit must then be able to update it. */
+    choice->members = sl_sets_members(v->keepers, v->keeper_count, choice->set) &
+                      ~(v->person != NULL ? v->lost : 0);
     choice->entries_only = disks.connected & ~choice->members;
 
     const uint32_t keepers = sl_offload_keepers_of_set(args, choice->set);

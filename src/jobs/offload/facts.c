@@ -67,7 +67,7 @@ static void add_keeper_facts(const struct offload *o, struct sl_verdict_facts *f
     for (size_t i = 0; i < o->slot_count; i++)
         f->keepers[f->keeper_count++] = get_keeper_facts(o, &o->slots[i]);
     for (size_t i = 0; i < v->keeper_count; i++)
-        if (((o->args->without & o->choice.members) >> i & 1) != 0)
+        if (((o->args->without & o->choice.members & ~v->lost) >> i & 1) != 0)
             f->keepers[f->keeper_count++] = (struct sl_keeper_facts){
                 .keeper.info = &v->keepers[i], .left_out = true, .counterfeit = is_counterfeit(o, i)
             };

@@ -23,38 +23,62 @@ struct place {
     char volume[PATH_MAX]; /* the innermost mount point above the path, or "" */
 };
 
-/* /mnt may be a volume itself, and still only hold the mount points of others. */
+static bool is_below(const char *path, const char *folder)
+{
+    return strncmp(path, folder, strlen(folder)) == 0 && path[strlen(folder)] == '/';
+}
+
 static sl_rc note_volume_above(void *ctx, const char *folder, struct sl_err *)
 {
     struct place *place = ctx;
-    const size_t len = strlen(folder);
 
-    if (strncmp(place->path, folder, len) == 0 && len > strlen(place->volume) &&
-        (place->path[len] == '\0' || (place->path[len] == '/' && strcmp(folder, "/mnt") != 0)))
+    if ((strcmp(place->path, folder) == 0 || is_below(place->path, folder)) &&
+        strlen(folder) > strlen(place->volume))
         (void)snprintf(place->volume, sizeof place->volume, "%s", folder);
     return SL_OK;
 }
 
-/* On Windows the stick with the key takes the letter of whichever disk is away. */
-static bool is_keeper_or_key(const char *name)
+/* A volume above the places of several keepers only holds their mount points. */
+static bool holds_mount_points(const struct sl_vault *v, const struct place *place)
 {
-    const char *extension = strrchr(name, '.');
+    for (size_t i = 0; i < v->keeper_count && is_below(place->path, place->volume); i++)
+        if (is_below(v->keepers[i].url, place->volume) &&
+            strcmp(v->keepers[i].url, place->path) != 0)
+            return true;
+    return false;
+}
+
+/* A write-only key cannot distinguish another film's keeper from one of a newer set. */
+static bool may_be_our_keeper(const struct sl_vault *v, const char *name)
+{
     struct sl_id id;
 
-    return sl_id_parse(sl_view_of(name), &id, NULL) == SL_OK || strcmp(name, "safelight") == 0 ||
-           strcmp(name, "safelight-state") == 0 ||
+    if (sl_id_parse(sl_view_of(name), &id, NULL) != SL_OK)
+        return false;
+    for (size_t i = 0; i < v->keeper_count; i++)
+        if (sl_id_equal(&v->keepers[i].id, &id))
+            return true;
+    return v->journal_identity == NULL;
+}
+
+/* On Windows the stick with the key takes the letter of whichever disk is away. */
+static bool is_key(const char *name)
+{
+    const char *extension = strrchr(name, '.');
+
+    return strcmp(name, "safelight") == 0 || strcmp(name, "safelight-state") == 0 ||
            (extension != NULL && strcmp(extension, ".kit") == 0);
 }
 
 /* A folder that cannot be listed to its end may hold anything. */
-static bool may_hold_keeper_or_key(const struct sl_os *os, int folder)
+static bool may_hold_keeper_or_key(const struct sl_os *os, const struct sl_vault *v, int folder)
 {
     struct sl_os_entry names[NAMES_AT_ONCE];
     ssize_t count = 0;
 
     while ((count = os->list(os->self, folder, names, NAMES_AT_ONCE)) > 0)
         for (ssize_t i = 0; i < count; i++)
-            if (is_keeper_or_key(names[i].name))
+            if (may_be_our_keeper(v, names[i].name) || is_key(names[i].name))
                 return true;
     return count < 0;
 }
@@ -83,14 +107,14 @@ static bool is_place_blank(const struct sl_os *os, const struct sl_vault *v, siz
 
     if (sl_mounts_read(os, &mounts, NULL) != SL_OK ||
         sl_mounts_each_removable(&mounts, note_volume_above, &place, NULL) != SL_OK ||
-        place.volume[0] == '\0')
+        place.volume[0] == '\0' || holds_mount_points(v, &place))
         return false;
     SL_AUTO_FD top = { os,
                        os->open(os->self, SL_OS_CWD, place.volume, O_RDONLY | O_DIRECTORY, 0, 0) };
     SL_AUTO_FD folder = { os,
                           os->open(os->self, SL_OS_CWD, place.path, O_RDONLY | O_DIRECTORY, 0, 0) };
-    return top.fd >= 0 && !may_hold_keeper_or_key(os, top.fd) &&
-           (folder.fd < 0 || !may_hold_keeper_or_key(os, folder.fd)) &&
+    return top.fd >= 0 && !may_hold_keeper_or_key(os, v, top.fd) &&
+           (folder.fd < 0 || !may_hold_keeper_or_key(os, v, folder.fd)) &&
            !has_keeper_in_subfolder(os, v, top.fd) && sl_camera_is_card_root(os, top.fd, true) == 0;
 }
 
