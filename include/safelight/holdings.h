@@ -25,6 +25,8 @@ struct sl_status_disks {
     struct sl_copies copies;
     /* For each of the status's raids: like its `left`, but only of the keepers that answer. */
     unsigned left_answering[SL_RAIDS_MAX];
+    /* For each of them: enough keepers would be left only if unverified copies are counted. */
+    bool is_uncertain[SL_RAIDS_MAX];
 };
 
 enum sl_raid_outcome { SL_RAID_DESTROYS, SL_RAID_UNKNOWN, SL_RAID_SURVIVED };

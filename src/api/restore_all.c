@@ -129,7 +129,9 @@ static sl_rc restore_surveyed_rolls(struct film_restore *run, struct sl_err *err
         else
             SL_TRY(restore_one_roll(run, i, err));
     }
-    sl_restore_warn_of_all_keeper_faults(run->sl, run->prod->vault, &run->result->total);
+    sl_restore_warn_of_faulty_keepers(run->sl, run->prod->vault, &run->result->total,
+                                      (const uint64_t[SL_KEEPERS_MAX]){ 0 },
+                                      sl_restore_advice_disks_not_to_name(run->selection->journal));
     return SL_OK;
 }
 

@@ -122,7 +122,9 @@ def disk_that_a_kit_updates__is_unknown_then_lacking_then_copied():
     run("send --kit cam.kit", "crew")
     assert holders(status())[:3] == ("ab", "c", "")
     connect_only("ab")
-    assert holders(status()) == ("ab", "c", "", "", "unknown")
+    report = status()
+    assert holders(report) == ("ab", "c", "", "", "unknown")
+    assert [one["what"] for one in report["copies"]["raids"] if "uncertain" in one] == ["machine"]
 
 
 def own_update_or_fill__is_remembered_without_another_status():

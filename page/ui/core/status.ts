@@ -120,6 +120,8 @@ export interface Raid {
     taken: number;
     left: number;
     suffice: boolean;
+    /** They suffice only with unverified copies. */
+    uncertain?: boolean;
     move_disks: number;
     update_keepers: number;
     add_keepers: number;

@@ -56,13 +56,17 @@ function dangerBox(raid: Raid, { keepers, need }: RaidFacts) {
             raidAdvice(raid)));
 }
 
-/** One box for each raid that could lose the film, and one for all the others. */
+/** One box for each raid that could lose the film. The others share a box for each outcome. */
 export function raidLines(status: RaidFacts): Content {
     // A disk may be all that a country has. Such a raid is shown once.
     const raids = status.raids.filter((raid, i, all) => raid.what === "machine" || all.findIndex(
         (one) => one.what !== "machine" && String(one.keepers) === String(raid.keepers)) === i);
-    const survived = raids.filter((raid) => raid.suffice);
+    const survived = raids.filter((raid) => raid.suffice && !raid.uncertain);
+    const uncertain = raids.filter((raid) => raid.uncertain);
     return [raids.map((raid) => !raid.suffice && dangerBox(raid, status)),
+        uncertain.length > 0 && make("div box row raid", {}, tile("alert", "warn"),
+            make("div grow", {}, make("b", {}, _("Not known to survive")),
+                small(facts(...uncertain.map(raidName))))),
         survived.length > 0 && make("div box row raid survived", {}, tile("shield"),
             make("div grow", {},
                 make("b", {}, _("If one of these is taken, the film would survive.")),

@@ -89,7 +89,7 @@ struct loss {
     /* A roll with fewer holders would hide the raid's effect on the others, so it counts only if
      * all rolls have fewer. */
     unsigned least_holders;
-    bool with_proxies;
+    bool with_proxies, only_verified;
 };
 
 /* Returns how many keepers would still hold the least protected roll, or else the next card. */
@@ -101,7 +101,8 @@ static unsigned count_worst_roll_survivors(const struct sl_status *status,
     for (size_t i = 0; i < copies->row_count; i++) {
         const struct sl_copies_row *row = &copies->rows[i];
         const uint32_t holders = (row->verified | row->copied) & loss.counted;
-        const unsigned left = (unsigned)__builtin_popcount(holders & ~loss.taken);
+        const uint32_t proved = loss.only_verified ? row->verified : UINT32_MAX;
+        const unsigned left = (unsigned)__builtin_popcount(holders & proved & ~loss.taken);
         if (row->is_proxy && !loss.with_proxies)
             continue;
         if (left < min_of_all)
@@ -130,22 +131,29 @@ void sl_keepers_count_raid_survivors(struct sl_status *status, struct sl_status_
     const struct sl_copies *copies = &disks->copies;
     const uint32_t known = status->here | disks->unplugged;
     const unsigned need = status->need;
+    const struct loss none = { .counted = known, .least_holders = need };
 
     status->left = count_worst_roll_survivors(
-        status, copies, (struct loss){ status->here | disks->stored, 0, need, true });
-    disks->known_left =
-        count_worst_roll_survivors(status, copies, (struct loss){ known, 0, need, false });
+        status, copies,
+        (struct loss){
+            .counted = status->here | disks->stored, .least_holders = need, .with_proxies = true });
+    disks->known_left = count_worst_roll_survivors(status, copies, none);
     for (unsigned i = 0; i < status->raid_count; i++) {
         struct sl_status_raid *raid = &status->raids[i];
         const bool is_here = strcmp(raid->what, "machine") == 0;
         raid->keepers &= is_here ? ~disks->unplugged : UINT32_MAX;
         raid->taken = (unsigned)__builtin_popcount(raid->keepers);
         /* The rotation names every card that a raid here would destroy, so none is left out. */
-        const unsigned least = is_here ? 0 : need;
-        raid->left = count_worst_roll_survivors(
-            status, copies, (struct loss){ known, raid->keepers, least, false });
+        const struct loss loss = { .counted = known,
+                                   .taken = raid->keepers,
+                                   .least_holders = is_here ? 0 : need };
+        struct loss verified = loss, answering = loss;
+        verified.only_verified = answering.with_proxies = true;
+        answering.counted = status->here;
+        raid->left = count_worst_roll_survivors(status, copies, loss);
         raid->suffice = raid->left >= need;
-        disks->left_answering[i] = count_worst_roll_survivors(
-            status, copies, (struct loss){ status->here, raid->keepers, least, true });
+        disks->is_uncertain[i] =
+            raid->suffice && count_worst_roll_survivors(status, copies, verified) < need;
+        disks->left_answering[i] = count_worst_roll_survivors(status, copies, answering);
     }
 }

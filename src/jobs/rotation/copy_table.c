@@ -138,10 +138,10 @@ static sl_rc join_proxies(struct sl_copies *copies, struct sl_err *err)
 /* ---- the whole table ---- */
 
 /* An empty table must not promise more than the first card will get. */
-static struct sl_copies_row imagine_first_card(const struct sl_copy_table *table)
+static struct sl_copies_row imagine_first_card(const struct sl_copy_table *table, uint32_t lacking)
 {
     const unsigned newest = sl_sets_newest(table->keepers, table->keeper_count);
-    struct sl_copies_row row = { .set = 1, .verified = UINT32_MAX };
+    struct sl_copies_row row = { .set = 1, .verified = ~lacking, .lacking = lacking };
 
     while (row.set < newest && ((table->closed_sets >> row.set & 1) != 0 ||
                                 sl_copy_table_disks_of_set(table, row.set) == 0))
@@ -167,9 +167,9 @@ sl_rc sl_copy_table_evaluate(struct sl_copy_table *table, struct sl_err *err)
         copies->after_dead_disk = worse(copies->after_dead_disk, row->after_dead_disk);
     }
     if (!has_cards) {
-        const struct sl_copies_row first = imagine_first_card(table);
-        copies->after_raid = first.after_raid;
-        copies->after_dead_disk = first.after_dead_disk;
+        const uint32_t absent_disks = copies->keepers.away & ~copies->keepers.servers;
+        copies->after_raid = imagine_first_card(table, absent_disks).after_raid;
+        copies->after_dead_disk = imagine_first_card(table, 0).after_dead_disk;
     }
     return SL_OK;
 }

@@ -45,15 +45,16 @@ static void print_raid_advice(struct sl_cli_out *o, struct sl_raid_advice advice
                              advice.add_on_set);
 }
 
-void sl_cli_raid_print(struct sl_cli_out *o, const struct sl_status_raid *raid,
+void sl_cli_raid_print(struct sl_cli_out *o, const struct sl_status_raid *raid, bool is_uncertain,
                        const struct sl_cli_raid_keepers *keepers)
 {
     struct sl_cli_safe_text name = sl_cli_escape(raid->name);
     unsigned taken = (unsigned)__builtin_popcount(raid->keepers & keepers->reachable);
     const bool is_machine = strcmp(raid->what, "machine") == 0;
     const struct sl_rotation *rotation = is_machine ? keepers->rotation : NULL;
-    const bool is_unknown = rotation != NULL && rotation->cards_at_risk.count == 0 &&
-                            (rotation->cards_uncertain.count > 0 || rotation->incomplete);
+    const bool is_unknown =
+        is_uncertain || (rotation != NULL && rotation->cards_at_risk.count == 0 &&
+                         (rotation->cards_uncertain.count > 0 || rotation->incomplete));
     const char *outcome = is_unknown                    ? _("not certain")
                           : raid->left > keepers->need  ? _("enough")
                           : raid->left == keepers->need ? _("just enough")
@@ -79,7 +80,7 @@ void sl_cli_raid_print(struct sl_cli_out *o, const struct sl_status_raid *raid,
 }
 
 void sl_cli_raid_json(struct sl_json_writer *writer, const struct sl_status_raid *raid,
-                      const struct sl_cli_raid_keepers *keepers)
+                      bool is_uncertain, const struct sl_cli_raid_keepers *keepers)
 {
     const struct sl_raid_advice advice = sl_cli_raid_advice(raid, keepers);
 
@@ -94,6 +95,8 @@ void sl_cli_raid_json(struct sl_json_writer *writer, const struct sl_status_raid
     sl_json_put_u64(writer, "taken", raid->taken);
     sl_json_put_u64(writer, "left", raid->left);
     sl_json_put_bool(writer, "suffice", raid->suffice);
+    if (is_uncertain)
+        sl_json_put_bool(writer, "uncertain", true);
     sl_json_put_u64(writer, "move_disks", advice.move);
     sl_json_put_u64(writer, "update_keepers", advice.update);
     sl_json_put_u64(writer, "add_keepers", advice.add);
@@ -106,6 +109,6 @@ void sl_cli_raid_list_json(struct sl_json_writer *writer, const struct sl_status
 {
     sl_json_begin_array(writer, "raids");
     for (unsigned i = 0; i < count; i++)
-        sl_cli_raid_json(writer, &raids[i], keepers);
+        sl_cli_raid_json(writer, &raids[i], false, keepers);
     sl_json_end(writer);
 }

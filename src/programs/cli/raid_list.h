@@ -19,9 +19,10 @@ struct sl_cli_raid_keepers {
 
 struct sl_raid_advice sl_cli_raid_advice(const struct sl_status_raid *raid,
                                          const struct sl_cli_raid_keepers *keepers);
-void sl_cli_raid_print(struct sl_cli_out *o, const struct sl_status_raid *raid,
+/* `is_uncertain`: only unverified copies make the remaining keepers enough. */
+void sl_cli_raid_print(struct sl_cli_out *o, const struct sl_status_raid *raid, bool is_uncertain,
                        const struct sl_cli_raid_keepers *keepers);
 void sl_cli_raid_json(struct sl_json_writer *writer, const struct sl_status_raid *raid,
-                      const struct sl_cli_raid_keepers *keepers);
+                      bool is_uncertain, const struct sl_cli_raid_keepers *keepers);
 void sl_cli_raid_list_json(struct sl_json_writer *writer, const struct sl_status_raid *raids,
                            unsigned count, const struct sl_cli_raid_keepers *keepers);

@@ -89,7 +89,7 @@ void sl_cli_setup_print_checklist(struct sl_cli_out *o, const struct sl_checklis
         sl_cli_print_wrapped(o, _("  any %u of %u trustees unlock a locker\n"), report->quorum,
                              report->trustees);
     for (unsigned i = 0; i < report->raid_count; i++)
-        sl_cli_raid_print(o, &report->raids[i], &keepers);
+        sl_cli_raid_print(o, &report->raids[i], false, &keepers);
     for (unsigned i = 0; i < report->locker_count; i++)
         sl_cli_print_wrapped(o, "locker %s\n", report->lockers[i]);
     for (unsigned i = 0; i < report->person_count; i++) {

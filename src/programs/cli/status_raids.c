@@ -160,13 +160,16 @@ static const char *describe_remaining_safety(const struct sl_status *status,
                                              const struct sl_status_disks *disks)
 {
     const struct sl_rotation *r = &disks->rotation;
+    bool is_uncertain = r->cards_uncertain.count > 0 || r->incomplete;
 
+    for (unsigned i = 0; i < status->raid_count; i++)
+        is_uncertain |= disks->is_uncertain[i] && survives_each_single_raid(status);
     if (status->left <= status->need && disks->known_left > status->left)
         return status->left == status->need
                    ? _("one more loss would destroy the film, if the unplugged disks are gone")
                    : _("nothing can be restored now without the unplugged disks");
     if (status->left > status->need)
-        return r->cards_at_risk.count == 0 && (r->cards_uncertain.count > 0 || r->incomplete)
+        return r->cards_at_risk.count == 0 && is_uncertain
                    ? _("it is not certain that the film would survive a raid")
                : r->cards_at_risk.count == 0 && survives_each_single_raid(status)
                    ? _("the film would survive any one of the raids listed here")
@@ -222,7 +225,7 @@ void sl_cli_print_raid_outlook(struct sl_cli *c, const struct sl_status *status,
     /* A raid is omitted if all of its keepers are already unreachable. */
     for (unsigned i = 0; i < status->raid_count; i++)
         if ((status->raids[i].keepers & status->here) != 0)
-            sl_cli_raid_print(&c->out, &status->raids[i], &keepers);
+            sl_cli_raid_print(&c->out, &status->raids[i], disks->is_uncertain[i], &keepers);
     sl_cli_print_wrapped(&c->out,
                          sl_status_health(rolls) != NULL || disks->rotation.rolls > 0
                              ? _("left now: %u of %u keepers, %u needed: %s\n")
@@ -256,7 +259,10 @@ void sl_cli_raid_outlook_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_cli_json_rotation(writer, &disks->rotation);
     sl_json_begin_object(writer, "copies");
     sl_status_copies_json(writer, status, rolls);
-    sl_cli_raid_list_json(writer, status->raids, status->raid_count, &keepers);
+    sl_json_begin_array(writer, "raids");
+    for (unsigned i = 0; i < status->raid_count; i++)
+        sl_cli_raid_json(writer, &status->raids[i], disks->is_uncertain[i], &keepers);
+    sl_json_end(writer);
     sl_json_end(writer);
     /* This older key counts only the keepers that answer. */
     sl_json_begin_array(writer, "raids");
@@ -264,7 +270,7 @@ void sl_cli_raid_outlook_json(const struct sl_cli *c, struct sl_json_writer *wri
         struct sl_status_raid raid = status->raids[i];
         raid.left = disks->left_answering[i];
         raid.suffice = raid.left >= status->need;
-        sl_cli_raid_json(writer, &raid, &keepers);
+        sl_cli_raid_json(writer, &raid, false, &keepers);
     }
     sl_json_end(writer);
     sl_json_put_u64(writer, "left", status->left);
