@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the work of a key that may be stolen, and the administrator's answers to the question
- * "Did its owner do this?" (docs/format/arrest.md). Include this file in addition to safelight.h if
- * you need it.
+ * Public API: the work of a key that may be stolen, and the questions that the administrator
+ * answers about it (docs/format/arrest.md). Include this file in addition to safelight.h if you
+ * need it.
  */
 #ifndef SAFELIGHT_KEY_WORK_H
 #define SAFELIGHT_KEY_WORK_H
@@ -43,20 +43,50 @@ struct sl_work_item { /* one roll, or what one run of another command wrote */
     struct sl_work_act *acts;
     /* The rest is used only before a revocation. */
     bool unseen;                   /* no other key has cited this work */
-    enum sl_work_answer suggested; /* the answer to offer a person */
+    enum sl_work_answer suggested; /* the answer if a person replies to nothing */
     enum sl_work_answer answer;    /* Yes, unless `ask` changes it */
+    size_t question;               /* 1 + its index in the list's questions; 0: nobody is asked */
+    enum sl_work_answer if_yes, if_no; /* the answer for each reply to that question */
+};
+
+enum sl_access_subject {
+    SL_ACCESS_KEEPER,
+    SL_ACCESS_PERSON,
+    SL_ACCESS_KIT,
+    SL_ACCESS_REVOCATION,
+    SL_ACCESS_ROLLS,
+};
+enum sl_access_state { SL_ACCESS_UNCONFIRMED, SL_ACCESS_TRUSTED, SL_ACCESS_BLOCKED };
+
+struct sl_access_question { /* what a person is asked about some items. Only a yes gives access. */
+    char id[33];            /* it changes when the items change */
+    enum sl_access_subject about;
+    char name[240]; /* safe to print; "" for unknown keys */
+    char key[65];   /* in hex; "" for keepers and unknown keys */
+    size_t line_count;
+    struct sl_work_act *lines;
+    size_t first_item;
+    enum sl_work_answer reply; /* SL_WORK_UNSURE: none */
 };
 
 struct sl_work_list {
     size_t count;
     struct sl_work_item *items;
+    size_t question_count; /* 0 before a member or kit is revoked */
+    struct sl_access_question *questions;
+    unsigned owner_count;
+    char owners[32][65]; /* before a revocation: the names of the keys */
 };
 void sl_work_list_clear(struct sl_work_list *list);
+/* Sets every item's `answer` from the `reply` to its question. */
+void sl_work_list_apply_replies(struct sl_work_list *list);
+/* Returns the state that a question's `reply`, or the lack of one, gives to its subject. */
+enum sl_access_state sl_work_list_state_of(const struct sl_work_list *list, size_t question);
 
 /* ---- before a revocation ---- */
 
 /* `ask` is called once, before anything is written, also in a dry run and for an empty list. It may
- * change only each item's `answer`. If it fails, nothing is revoked. */
+ * change only each item's `answer` and each question's `reply`. If it fails, nothing is revoked. */
 struct sl_work_question {
     sl_rc (*ask)(void *who, struct sl_work_list *list, struct sl_err *err);
     void *who;
@@ -91,6 +121,10 @@ sl_rc sl_status_undecided_work(const struct sl_status_rolls *rolls, struct sl_wo
 /* Works like sl_work_list_undecided(), for the work with a No, which can still become a Yes. */
 sl_rc sl_work_list_rejected(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
                             struct sl_work_reader *reader, struct sl_err *err);
+
+/* Records the replies to the questions of such a list. A question without a reply stays open. */
+sl_rc sl_work_record_replies(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *list,
+                             struct sl_err *err);
 
 struct sl_work_decided {
     struct sl_work_list work; /* one item for each different ID */

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The part of the health that concerns the work of revoked and unknown keys. It may be the only
- * copy of a card, or protect a person. The health is therefore weak until the administrator has
- * trusted or rejected it (REPAIR-8, ARREST-1).
+ * The part of the health that concerns unconfirmed work. The health is weak while `confirm` has a
+ * question: about a roll, which may be the only copy of a card, or about access (REPAIR-8, ASK-1).
  */
 #include <stdlib.h>
 #include <string.h>
@@ -31,9 +30,8 @@ static sl_rc lower_health_for_other_work(struct sl_journal *j, struct sl_health 
     bool waits = false;
 
     SL_TRY(sl_key_work_list_undecided(j, &work, err));
-    /* An encrypted item may be a consent, which an administrator who can read it never answers. */
-    for (size_t i = 0; i < work.count; i++)
-        waits |= work.items[i].kind != SL_WORK_ENCRYPTED || j->vault->role == SL_ROLE_ADMIN;
+    for (size_t i = 0; i < work.count && !waits; i++)
+        waits = sl_key_work_needs_answer(j, &work.items[i]);
     if (!waits)
         return SL_OK;
     h->level = SL_HEALTH_WEAK;

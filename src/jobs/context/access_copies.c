@@ -1,16 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds the keepers that lack a recovery record or a grant. For a keeper that is away, the ledger
- * has what was last seen, under the key of the entry's session. It has no row if all went as
- * expected.
+ * Finds the keepers that lack a recovery record, a grant or a revocation. For a keeper that is
+ * away, the ledger has what was last seen, under the key of the entry's session. It has no row if
+ * all went as expected.
  */
 #include "context/access_copies.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"
+#include "base/utf8.h"
 #include "context/production_state.h"
 #include "journal/disk_sets.h"
+#include "journal/news_count.h"
 #include "journal/roles.h"
 #include "transfer/ledger_seen.h"
 
@@ -113,4 +116,60 @@ void sl_access_copies_warn(struct sl *sl, const struct sl_vault *v, uint32_t kin
             _("these keepers lack a grant, so they alone do not give its member the locker: %s\n"
               "  connect each together with the other keepers, and run: safelight keeper fill %s"),
             names.text, sl_shell_quoted(name).text);
+}
+
+/* ---- revocations ---- */
+
+static bool is_first_revocation_of_key(const struct sl_journal *j, const struct sl_journal_entry *e)
+{
+    for (const struct sl_journal_entry *other = j->control.at; other < e; other++)
+        if (other->kind == SL_ENTRY_REVOKED && other->session == e->session &&
+            memcmp(other->fields->subject_key, e->fields->subject_key, SL_SIGN_PUBLIC_BYTES) == 0)
+            return false;
+    return true;
+}
+
+struct sl_unspread_revocations sl_access_copies_update_revocations(struct sl_home *home,
+                                                                   const struct sl_journal *j)
+{
+    struct sl_unspread_revocations found = { 0 };
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
+    char alias[SL_ALIAS_MAX + 1];
+    size_t used = 0;
+
+    sl_sign_get_public_key(&j->vault->sign_key, own_key);
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (e->kind != SL_ENTRY_REVOKED || e->trust != SL_TRUST_YES ||
+            memcmp(e->fields->author.key, own_key, sizeof own_key) != 0 ||
+            !is_first_revocation_of_key(j, e))
+            continue;
+        const uint32_t holders =
+            sl_session_slot_mask(j->vault->keeper_count) & ~update_lacking_keepers(home, j, e);
+        const struct sl_news_count count =
+            sl_news_count_keepers(j->vault, j, holders & ~j->vault->lost, SL_NEWS_MAJORITY);
+        if (count.lacking == 0 || sl_journal_role_of(j, e->fields->subject_key, alias) == 0)
+            continue;
+        found.keepers |= count.lacking;
+        if (used < sizeof found.names)
+            used += (size_t)snprintf(found.names + used, sizeof found.names - used, "%s%s",
+                                     used > 0 ? ", " : "", sl_printable(alias).text);
+    }
+    found.names[sl_utf8_trim_partial_char(found.names).len] = '\0';
+    return found;
+}
+
+void sl_access_copies_warn_of_revocations(struct sl *sl, struct sl_home *home,
+                                          const struct sl_journal *j)
+{
+    const struct sl_unspread_revocations found = sl_access_copies_update_revocations(home, j);
+    const struct sl_keeper_names keepers = sl_production_list_keeper_names(j->vault, found.keepers);
+
+    if (found.keepers != 0)
+        sl_warn(sl, SL_TAG("block-not-spread", .name = found.names, .keepers = keepers.text),
+                _("the key of '%s', and any consent that it recorded, may still work until more "
+                  "keepers know that it is blocked: %s\n"
+                  "  connect them, together or one by one, and run: safelight send\n"
+                  "  if one is gone: safelight keeper lost NAME"),
+                found.names, keepers.text);
 }

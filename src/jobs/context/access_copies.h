@@ -20,3 +20,14 @@ struct sl_access_gaps sl_access_copies_update(struct sl_home *home, const struct
 /* Names the keepers, if there are any. `kind` is SL_ENTRY_RECOVERY_RECORD or SL_ENTRY_GRANT. */
 void sl_access_copies_warn(struct sl *sl, const struct sl_vault *v, uint32_t kind,
                            uint32_t keepers);
+
+struct sl_unspread_revocations {
+    char names[200];
+    uint32_t keepers; /* those that are needed; 0: every revocation has reached enough */
+};
+/* Does the same as sl_access_copies_update() for this person's revocations (ASK-4). */
+struct sl_unspread_revocations sl_access_copies_update_revocations(struct sl_home *home,
+                                                                   const struct sl_journal *j);
+/* Calls that function, and warns if keepers are needed. */
+void sl_access_copies_warn_of_revocations(struct sl *sl, struct sl_home *home,
+                                          const struct sl_journal *j);

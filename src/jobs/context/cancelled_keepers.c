@@ -50,14 +50,14 @@ static void warn_cancelled(struct sl *sl, const struct sl_vault *v, const struct
 {
     if (v->role != SL_ROLE_ADMIN)
         sl_warn(sl, SL_TAG("keeper-cancelled", .keeper = k->alias),
-                _("keeper '%s' is cancelled, and gets no more data: a thief may have added it"),
+                _("keeper '%s' is not confirmed, and gets no more data: a thief may have added it"),
                 k->alias);
     else
         sl_warn(sl, SL_TAG("keeper-cancelled-kits", .keeper = k->alias),
-                _("keeper '%s' is cancelled, and gets no more data: a thief may have added it\n"
-                  "  kits that have this keeper still write to it, so replace them: safelight kit "
-                  "LOCKER... --out FILE\n"
-                  "  then check that the other keepers hold everything: safelight status"),
+                _("keeper '%s' is not confirmed, and gets no more data: a thief may have added it\n"
+                  "  if it is yours, run: safelight confirm\n"
+                  "  otherwise replace the kits that have it, because they still write to it: "
+                  "safelight kit LOCKER... --out FILE"),
                 k->alias);
 }
 
@@ -112,7 +112,7 @@ sl_rc sl_cancelled_keepers_load(struct sl *sl, struct sl_production *prod, struc
         return SL_OK;
     /* The note is damaged, or encrypted to a former trustee's wiped identity (DEAL-8). */
     if (sl_remembered_load_journal(prod->home, prod->vault, &j, &cause) == SL_OK)
-        return sl_cancelled_keepers_update(sl, prod, j, NULL, NULL, err);
+        return sl_cancelled_keepers_update(sl, prod, j, NULL, err);
     sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     return SL_OK;
 }
@@ -125,9 +125,30 @@ sl_rc sl_cancelled_keepers_refuse(const struct sl_vault *v, size_t keeper_index,
         return SL_OK;
     return sl_fail_as(
         err, SL_E_REFUSED, SL_TAG("keeper-cancelled", .keeper = alias),
-        _("keeper '%s' is cancelled, and gets no more data: a thief may have added it\n"
-          "  if it is yours, the administrator adds it again: safelight keeper add %s=PLACE"),
-        alias, sl_shell_quoted(alias).text);
+        _("keeper '%s' is not confirmed, and gets no more data: a thief may have added it\n"
+          "  if it is yours, the administrator runs: safelight confirm (after a no, add "
+          "--rejected)"),
+        alias);
+}
+
+sl_rc sl_cancelled_keepers_reopen(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                  const struct sl_journal_entry *addition, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(keeper_records) r = { 0 };
+    const struct sl_vault *v = prod->vault;
+
+    if (v->cancelled == 0 || addition->kind != SL_ENTRY_KEEPER)
+        return SL_OK;
+    SL_TRY(sl_keeper_records_read(j, &r, err));
+    for (size_t n = 0; n < r.count; n++) {
+        const size_t i = sl_keepers_index_of(v, &r.at[n].info.id);
+        if (r.at[n].entry->index != addition->index || i == v->keeper_count ||
+            v->keepers[i].shard != r.at[n].info.shard)
+            continue;
+        set_marks(prod, v->cancelled & ~(1u << i));
+        sl_keepers_reset_unreachable(sl, v, i);
+    }
+    return SL_OK;
 }
 
 /* ---- Moves ---- */
@@ -201,8 +222,8 @@ static sl_rc undo_cancelled_move(struct sl *sl, struct sl_production *prod, stru
     sl_warn(sl,
             SL_TAG("keeper-move-cancelled", .keeper = k->alias,
                    .address = sl_printable(last->info.url).text),
-            _("the move of keeper '%s' to '%s' is cancelled, so its address is again: %s\n"
-              "  the administrator must replace the kits that have the cancelled address, and run: "
+            _("the move of keeper '%s' to '%s' is not confirmed, so its address is again: %s\n"
+              "  the administrator must replace the kits that have the other address, and run: "
               "safelight repair\n"
               "  if the keeper really is in another folder: safelight keeper choose %s FOLDER"),
             k->alias, sl_printable(k->url).text, sl_printable(last->info.url).text,
@@ -243,16 +264,15 @@ void sl_cancelled_keepers_free_name(struct sl_vault *v, const char *name)
 }
 
 sl_rc sl_cancelled_keepers_update(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                  const struct sl_planned_revocation *planned, bool *changed,
-                                  struct sl_err *err)
+                                  bool *changed, struct sl_err *err)
 {
     SL_AUTO_CLEAR(keeper_records) r = { 0 };
     struct sl_vault *v = prod->vault;
     bool any = false;
 
-    if (v->cancelled == 0 && !sl_keeper_records_any_untrusted(j, planned))
+    if (v->cancelled == 0 && !sl_keeper_records_any_untrusted(j))
         return SL_OK;
-    SL_TRY(sl_keeper_records_read(j, planned, &r, err));
+    SL_TRY(sl_keeper_records_read(j, &r, err));
     if (!r.complete)
         sl_warn(sl, SL_TAG("journal-incomplete"),
                 _("some journal entries about keepers cannot be read, so a cancelled keeper may "
@@ -352,9 +372,9 @@ sl_rc sl_cancelled_keepers_adopt_folders(struct sl *sl, struct sl_production *pr
     unsigned probes = 0;
 
     /* Saving the open vault would drop the deferred keepers. */
-    if (prod->has_deferred_keepers || !sl_keeper_records_any_untrusted(j, NULL))
+    if (prod->has_deferred_keepers || !sl_keeper_records_any_untrusted(j))
         return SL_OK;
-    SL_TRY(sl_keeper_records_read(j, NULL, &r, err));
+    SL_TRY(sl_keeper_records_read(j, &r, err));
     SL_TRY(sl_vault_new(&probe, err));
     probe->keeper_count = 1;
     for (size_t i = 0;

@@ -13,11 +13,9 @@
 sl_rc sl_cancelled_keepers_load(struct sl *sl, struct sl_production *prod, struct sl_err *err);
 
 /* Marks the keepers that `j` shows as cancelled, clears the other marks, and undoes cancelled
- * moves. It sets *changed if the journal should be loaded again. `planned` and `changed` may be
- * NULL. */
+ * moves. It sets *changed if the journal should be loaded again. `changed` may be NULL. */
 sl_rc sl_cancelled_keepers_update(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                  const struct sl_planned_revocation *planned, bool *changed,
-                                  struct sl_err *err);
+                                  bool *changed, struct sl_err *err);
 
 /* Appends cancelled keepers that the vault lacks, so that their footage can be read: the one that
  * the user `named`, or with NULL, those whose folders are connected. With NULL, it also appends
@@ -36,3 +34,7 @@ void sl_cancelled_keepers_free_name(struct sl_vault *v, const char *name);
 /* Returns SL_E_REFUSED, with advice, if this keeper is cancelled. */
 sl_rc sl_cancelled_keepers_refuse(const struct sl_vault *v, size_t keeper_index,
                                   struct sl_err *err);
+/* Lets this command write to the keeper of an entry that is about to get a Yes (ASK-4). The saved
+ * mark ends when a later command reads that Yes. */
+sl_rc sl_cancelled_keepers_reopen(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                  const struct sl_journal_entry *addition, struct sl_err *err);

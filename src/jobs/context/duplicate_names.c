@@ -30,7 +30,7 @@ static void append_key_description(const struct sl_journal_author *author, char 
         (void)snprintf(day, sizeof day, "%04u-%02u-%02u", t.year, t.month, t.day);
     (void)snprintf(list + used, LIST_SIZE - used,
                    author->revoked ? _("\n"
-                                       "  '%s', added on %s, key %s (revoked)")
+                                       "  '%s', added on %s, key %s (blocked)")
                                    : _("\n"
                                        "  '%s', added on %s, key %s"),
                    sl_printable(author->alias).text, day, key);

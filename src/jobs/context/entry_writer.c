@@ -51,7 +51,7 @@ struct sl_entry_writer {
     uint32_t not_awaited; /* disks of full or spare sets that did not take the entries */
     uint32_t in_received; /* bit mask of the keepers whose received copy has all entries */
     uint32_t stored;      /* bit mask of the keepers that took all entries */
-    uint32_t access_kind; /* of a recovery record, or a grant to another person; otherwise 0 */
+    uint32_t access_kind; /* of a recovery record, a revocation, or a grant to another person */
     bool by_mail;         /* no keeper is reachable, and the entries go into a reply file */
     struct sl_entry_set written; /* entries that the home will remember once a keeper has them */
     struct sl_buf bundle; /* the author's bundle, stored with a testimony or a recovery record */
@@ -284,7 +284,7 @@ sl_rc sl_entry_writer_add(struct sl_entry_writer *writer, const struct sl_entry_
                        salted = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_entry_args args = { .kind = content->kind, .file_key = content->file_key };
 
-    if (content->kind == SL_ENTRY_RECOVERY_RECORD ||
+    if (content->kind == SL_ENTRY_RECOVERY_RECORD || content->kind == SL_ENTRY_REVOKED ||
         is_grant_to_other_person(writer->vault, content))
         writer->access_kind = content->kind;
     if (content->kind == SL_ENTRY_OPENED)
@@ -506,7 +506,7 @@ static void report_keepers_without_access_entry(const struct sl_entry_writer *wr
         return;
     sl_access_copies_note_lacking(writer->home, writer->vault,
                                   writer->session_writer->session.session, lacking);
-    if (writer->stored != 0)
+    if (writer->stored != 0 && writer->access_kind != SL_ENTRY_REVOKED)
         sl_access_copies_warn(writer->sl, writer->vault, writer->access_kind, lacking);
 }
 

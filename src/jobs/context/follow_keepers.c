@@ -19,7 +19,7 @@ sl_rc sl_keepers_adopt_changes(struct sl *sl, struct sl_production *prod, struct
     const size_t old_count = prod->vault->keeper_count;
 
     *changed = false;
-    SL_TRY(sl_cancelled_keepers_update(sl, prod, j, NULL, changed, err));
+    SL_TRY(sl_cancelled_keepers_update(sl, prod, j, changed, err));
     if (*changed)
         return SL_OK;
     SL_TRY(sl_added_keepers_adopt(sl, prod, j, policy, err));

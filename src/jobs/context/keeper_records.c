@@ -24,21 +24,10 @@ static bool is_keeper_change(const struct sl_journal_entry *e)
            (e->trust == SL_TRUST_YES || e->trust == SL_TRUST_REVOKED);
 }
 
-static bool is_trusted(const struct sl_journal *j, const struct sl_journal_entry *e,
-                       const struct sl_planned_revocation *planned)
-{
-    if (planned == NULL || e->trust != SL_TRUST_YES)
-        return e->trust == SL_TRUST_YES;
-    const struct sl_journal_session s = sl_journal_session_at(j, e->session);
-    return !sl_key_set_contains(planned->keys, s.summary.author) ||
-           e->number < planned->trusted_entries[e->session];
-}
-
-bool sl_keeper_records_any_untrusted(const struct sl_journal *j,
-                                     const struct sl_planned_revocation *planned)
+bool sl_keeper_records_any_untrusted(const struct sl_journal *j)
 {
     for (size_t i = 0; i < j->control.count; i++)
-        if (is_keeper_change(&j->control.at[i]) && !is_trusted(j, &j->control.at[i], planned))
+        if (is_keeper_change(&j->control.at[i]) && j->control.at[i].trust != SL_TRUST_YES)
             return true;
     return false;
 }
@@ -74,8 +63,8 @@ static sl_rc append_entry(struct sl_keeper_records *r, const struct sl_journal_e
     return rc;
 }
 
-sl_rc sl_keeper_records_read(struct sl_journal *j, const struct sl_planned_revocation *planned,
-                             struct sl_keeper_records *ret, struct sl_err *err)
+sl_rc sl_keeper_records_read(struct sl_journal *j, struct sl_keeper_records *ret,
+                             struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *buffer = NULL; /* An addition contains credentials. */
     bool has_setup = false, lacks_trusted = false;
@@ -86,7 +75,7 @@ sl_rc sl_keeper_records_read(struct sl_journal *j, const struct sl_planned_revoc
         if (!e->is_setup && !is_keeper_change(e))
             continue;
         struct sl_buf body = sl_buf_fixed(sl_secret_fill(buffer), SL_STORED_ENTRY_BYTES);
-        const bool trusted = is_trusted(j, e, planned);
+        const bool trusted = e->trust == SL_TRUST_YES;
         if (sl_journal_read_journal_body(j, e, &body, NULL) != SL_OK) {
             lacks_trusted |= trusted;
             continue;

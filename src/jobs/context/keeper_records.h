@@ -4,13 +4,7 @@
  */
 #pragma once
 
-#include "journal/key_work.h"
-
-/* A revocation that is about to be written. */
-struct sl_planned_revocation {
-    const struct sl_key_set *keys;
-    const uint64_t *trusted_entries; /* for each session of the journal */
-};
+#include "journal/load.h"
 
 struct sl_keeper_record {
     struct sl_keeper_info info;
@@ -25,12 +19,11 @@ struct sl_keeper_records {
 };
 void sl_keeper_records_clear(struct sl_keeper_records *r);
 
-/* Returns whether any addition or move is undecided or rejected. `planned` may be NULL. */
-bool sl_keeper_records_any_untrusted(const struct sl_journal *j,
-                                     const struct sl_planned_revocation *planned);
+/* Returns whether any addition or move is undecided or rejected. */
+bool sl_keeper_records_any_untrusted(const struct sl_journal *j);
 /* The caller clears *ret, even after a failure. */
-sl_rc sl_keeper_records_read(struct sl_journal *j, const struct sl_planned_revocation *planned,
-                             struct sl_keeper_records *ret, struct sl_err *err);
+sl_rc sl_keeper_records_read(struct sl_journal *j, struct sl_keeper_records *ret,
+                             struct sl_err *err);
 
 /* Returns a trusted, or untrusted, record that adds this id with this shard number, or NULL. */
 const struct sl_keeper_record *sl_keeper_records_find_addition(const struct sl_keeper_records *r,

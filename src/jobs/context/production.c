@@ -4,6 +4,7 @@
  * from it, and warns about untrusted or missing entries.
  */
 #include "context/production.h"
+#include "context/access_copies.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -390,11 +391,11 @@ static void warn_of_journal_anomalies(struct sl *sl, const struct sl_journal *j)
         sl_warn(
             sl,
             SL_TAG("journal-untrusted", .count = SL_NUMBER(count_untrusted_without_revocation(j))),
-            N_("%ju journal entry is untrusted: its key is revoked, or not authorised to write it\n"
-               "  to see whether it needs an answer: safelight kit believe",
-               "%ju journal entries are untrusted: their keys are revoked, or not authorised to "
+            N_("%ju journal entry is untrusted: its key is blocked, or not authorised to write it\n"
+               "  to see whether it needs an answer: safelight confirm",
+               "%ju journal entries are untrusted: their keys are blocked, or not authorised to "
                "write them\n"
-               "  to see whether any need an answer: safelight kit believe",
+               "  to see whether any need an answer: safelight confirm",
                j->untrusted),
             (uintmax_t)j->untrusted);
     if (j->convicted > 0)
@@ -543,11 +544,13 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
     if (policy != SL_TIMEOUT_SKIP_SLOW && sl_forward_spooled_entries(sl, prod, j)) {
         sl_journal_free(SL_TAKE(j));
         SL_TRY(load_journal_with_fallbacks(sl, prod, options, &searched, &j, err));
-        SL_TRY(sl_cancelled_keepers_update(sl, prod, j, NULL, NULL, err));
+        SL_TRY(sl_cancelled_keepers_update(sl, prod, j, NULL, err));
         sl_later_lockers_update_readiness(prod, j);
     }
     SL_TRY(sl_rollback_reconcile(j, prod->home, &prod->reporter, err));
     sl_lost_news_note_reading(prod, j);
+    /* The load may have just brought a revocation to a disk that was away. */
+    (void)sl_access_copies_update_revocations(prod->home, j);
     warn_of_journal_anomalies(sl, j);
     if (!prod->expects_missing_entries)
         warn_of_unstored_entries(sl, j);

@@ -18,7 +18,7 @@ static void describe_revoked_reader(const struct sl_journal *j, const char *lock
     (void)sl_journal_role_of(j, key, alias);
     (void)sl_fail_as(ret, SL_E_REFUSED,
                      SL_TAG("revoked-key-reads", .name = sl_printable(alias).text),
-                     _("the revoked key of '%s' can read locker '%s', including new footage\n"
+                     _("the blocked key of '%s' can read locker '%s', including new footage\n"
                        "  the administrator replaces the locker with: safelight seized %s"),
                      sl_printable(alias).text, locker, sl_shell_quoted(alias).text);
 }
@@ -38,8 +38,8 @@ void sl_recipient_format_paused_reader(const struct sl_production_state *s, int 
     (void)sl_fail_as(ret, SL_E_REFUSED,
                      SL_TAG("paused-key-reads", .name = sl_printable(alias).text),
                      _("the key of '%s' may be stolen, and may be able to read locker '%s': its "
-                       "revocation is undecided\n"
-                       "  the administrator decides with: safelight kit believe"),
+                       "revocation is unconfirmed\n"
+                       "  the administrator answers with: safelight confirm"),
                      sl_printable(alias).text, l->alias);
 }
 
@@ -62,7 +62,7 @@ static sl_rc warn_of_readers(struct sl *sl, const struct sl_production_state *s,
     }
     if (suspect != NULL && sl_journal_role_of(s->known, suspect, alias) != 0)
         sl_warn(sl, SL_TAG("revoked-key-reads", .name = sl_printable(alias).text),
-                _("the revoked key of '%s' may have unlocked locker '%s', and could then read new "
+                _("the blocked key of '%s' may have unlocked locker '%s', and could then read new "
                   "footage\n"
                   "  if that key may be stolen, run: safelight seized %s\n"
                   "  then make new kits and pages"),
@@ -84,9 +84,8 @@ sl_rc sl_recipient_check_locker_not_paused(const struct sl_production_state *s,
     return sl_fail_as(
         err, SL_E_REFUSED, SL_TAG("locker-paused", .locker = name, .code = "locker-paused"),
         _("the key of locker '%s' may be stolen: a replacement by the former administrator '%s' is "
-          "undecided\n"
-          "  the administrator decides with: safelight kit believe\n"
-          "  or makes a new locker: safelight locker new --instead-of %s"),
+          "unconfirmed\n"
+          "  the administrator makes a new locker: safelight locker new --instead-of %s"),
         name, sl_printable(pause->fields->author.alias).text, sl_shell_quoted(name).text);
 }
 
@@ -196,11 +195,12 @@ sl_rc sl_recipient_check_not_revoked(struct sl *sl, const struct sl_production_s
     const struct sl_journal_entry *pause = sl_decision_find_pause(s->known, key);
 
     if (pause != NULL)
-        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("contact-paused", .code = "key-paused"),
-                          _("the key in this contact file may be stolen, so nothing is encrypted "
-                            "to it: its revocation by the former administrator '%s' is undecided\n"
-                            "  the administrator decides with: safelight kit believe"),
-                          sl_printable(pause->fields->author.alias).text);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("contact-paused", .code = "key-paused"),
+            _("the key in this contact file may be stolen, so nothing is encrypted "
+              "to it: its revocation by the former administrator '%s' is unconfirmed\n"
+              "  the administrator answers with: safelight confirm"),
+            sl_printable(pause->fields->author.alias).text);
     if (s->known == NULL || !sl_journal_is_key_revoked(s->known, key)) {
         sl_production_warn_unreachable(sl, s);
         return s->known != NULL ? sl_journal_io_status(s->known, err) : SL_OK;

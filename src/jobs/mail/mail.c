@@ -149,7 +149,7 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
         SL_TRY(job->confirm(job->who, &report, err));
     SL_TRY(sl_mail_copy_update(&prod, &file, j->missing, err));
     sl_remembered_save_control_entries(j, prod.home, &prod.reporter);
-    SL_TRY(sl_cancelled_keepers_update(sl, &prod, j, NULL, NULL, err));
+    SL_TRY(sl_cancelled_keepers_update(sl, &prod, j, NULL, err));
     /* A reachable keeper is preferred to the imported copy of the journal. Recording these entries
      * as seen lets later commands notice a keeper that lacks them. */
     return sl_rollback_reconcile(j, prod.home, &prod.reporter, err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight kit believe`: the administrator says whether the owner of a revoked or unknown key did
- * some work (ARREST-2). A Yes lists its sessions as trusted, except for testimony entries: those
+ * `safelight confirm`: the administrator accepts or rejects work of a revoked or unknown key
+ * (ARREST-2). A Yes lists its sessions as trusted, except for testimony entries: those
  * get a decision, which can never give consent.
  */
 #include <stdio.h>
@@ -10,6 +10,7 @@
 
 #include "base/hex.h"
 #include "base/message.h"
+#include "context/cancelled_keepers.h"
 #include "members/decision_writer.h"
 #include "members/revoke.h"
 #include "members/work_list.h"
@@ -23,8 +24,10 @@ struct decision_run {
     struct sl_key_work work;
     struct sl_decision_writer writer;
     struct sl_revocation_body *body;
-    bool writes; /* false while the answers are only checked */
+    bool is_reply; /* one reply covers many rolls, so an incomplete one is only left out */
+    bool writes;   /* false while the answers are only checked */
     uint64_t sessions;
+    struct sl_err left_out;
 };
 
 static void decision_run_clear(struct decision_run *run)
@@ -48,7 +51,7 @@ static sl_rc check_id(const char *id, struct sl_err *err)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    _("'%s' is not the id of a roll or other work: give %u or more characters, as "
-                     "safelight kit believe shows them"),
+                     "safelight confirm --verbose shows them"),
                    sl_printable(id).text, SL_DECISION_ID_DIGITS);
 }
 
@@ -99,7 +102,7 @@ static sl_rc select_entries(const struct decision_run *run, const size_t *found,
             return sl_fail_as(
                 err, SL_E_MISSING, SL_TAG("work-not-found"),
                 _("no reachable keeper has a roll with the id '%s', or other such work\n"
-                  "  see: safelight kit believe"),
+                  "  see: safelight confirm"),
                 id);
         const struct sl_journal_entry e = sl_journal_entry_at(run->j, found[i] - 1);
         const bool has_yes = e.trust == SL_TRUST_YES || e.decision == SL_ACCEPTED;
@@ -205,8 +208,15 @@ static sl_rc add_trusted_sessions(struct decision_run *run, struct sl_err *err)
 static sl_rc trust_roll(struct decision_run *run, const struct sl_journal_entry *last_part,
                         struct sl_err *err)
 {
-    SL_TRY(sl_journal_list_sessions_to_trust(run->j, last_part, run->body, err));
-    return add_trusted_sessions(run, err);
+    struct sl_err cause = { 0 };
+    const sl_rc rc = sl_journal_list_sessions_to_trust(run->j, last_part, run->body, &cause);
+
+    if (rc == SL_OK)
+        return add_trusted_sessions(run, err);
+    if (!run->is_reply || rc == SL_E_SYSTEM)
+        return sl_fail_from(err, rc, &cause);
+    run->left_out = cause;
+    return SL_OK;
 }
 
 /* The trust ends before the next act, which the administrator was not shown. */
@@ -257,6 +267,9 @@ static sl_rc accept_item(struct decision_run *run, const struct sl_key_work_item
             last_other = act;
     if (last_other != NULL)
         SL_TRY(trust_session(run, &last_other->entry, err));
+    /* A successor is asked again, and gives one answer for each session (ASK-3). */
+    if (run->writes && item->kind <= SL_WORK_INVITATION)
+        SL_TRY(sl_decision_writer_send(&run->writer, err));
     if (last_other == item->last)
         return SL_OK;
     SL_TRY(trust_attached_files(run, item->last, err));
@@ -273,11 +286,13 @@ static sl_rc answer_items(struct decision_run *run, struct sl_err *err)
 }
 
 static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, sl_kind_set kinds,
-                    struct sl_work_decided *ret, struct sl_err *err)
+                    bool is_reply, struct sl_work_decided *ret, struct sl_err *err)
 {
-    AUTO_DECISION_RUN run = {
-        .sl = sl, .job = job, .kinds = kinds, .body = calloc(1, sizeof *run.body)
-    };
+    AUTO_DECISION_RUN run = { .sl = sl,
+                              .job = job,
+                              .kinds = kinds,
+                              .is_reply = is_reply,
+                              .body = calloc(1, sizeof *run.body) };
     const bool all_unknown = job->decision == SL_DECISION_REJECT_UNKNOWN;
 
     *ret = (struct sl_work_decided){ 0 };
@@ -302,17 +317,55 @@ static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, sl_kind_set
     if (job->dry_run)
         return SL_OK;
 
+    for (size_t i = 0; job->decision == SL_DECISION_ACCEPT && i < run.work.act_count; i++)
+        SL_TRY(sl_cancelled_keepers_reopen(sl, &run.prod, run.j, &run.work.acts[i].entry, err));
     run.writer = (struct sl_decision_writer){ .sl = sl, .prod = &run.prod, .journal = run.j };
     run.writes = true;
     SL_TRY(all_unknown ? sl_decision_writer_add(&run.writer, job->decision, NULL, NULL, err)
                        : answer_items(&run, err));
-    return sl_decision_writer_send(&run.writer, err);
+    SL_TRY(sl_decision_writer_send(&run.writer, err));
+    return run.left_out.rc == SL_OK ? SL_OK : sl_fail_from(err, run.left_out.rc, &run.left_out);
 }
 
 sl_rc sl_work_decide_items(struct sl *sl, const struct sl_work_decide *job,
                            struct sl_work_decided *ret, struct sl_err *err)
 {
-    return decide(sl, job, ~(sl_kind_set)0, ret, err);
+    return decide(sl, job, ~(sl_kind_set)0, false, ret, err);
+}
+
+static sl_rc record_answer(struct sl *sl, const struct sl_home_at *at,
+                           const struct sl_work_list *list, enum sl_work_answer answer,
+                           struct sl_err *err)
+{
+    const char **ids = calloc(list->count + 1, sizeof *ids);
+    struct sl_work_decide job = {
+        .at = *at,
+        .decision = answer == SL_WORK_YES ? SL_DECISION_ACCEPT : SL_DECISION_REJECT,
+        .ids = ids,
+    };
+    struct sl_work_decided done = { 0 };
+
+    SL_TRY(sl_check_alloc(ids, err));
+    for (size_t i = 0; i < list->count; i++)
+        if (list->items[i].answer == answer && list->items[i].suggested != answer)
+            ids[job.id_count++] = list->items[i].id;
+    const sl_rc rc = job.id_count > 0 ? decide(sl, &job, ~(sl_kind_set)0, true, &done, err) : SL_OK;
+    sl_work_list_clear(&done.work);
+    free(ids);
+    return rc;
+}
+
+/* Each Yes comes first, because it may open the only disks that can take a No. */
+sl_rc sl_work_record_replies(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *list,
+                             struct sl_err *err)
+{
+    struct sl_err cause = { 0 };
+
+    sl_work_list_apply_replies(list);
+    const sl_rc rc = record_answer(sl, at, list, SL_WORK_YES, &cause);
+    if (rc != SL_E_CANCELLED)
+        SL_TRY(record_answer(sl, at, list, SL_WORK_NO, err));
+    return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
 /* ---- the calls for one item ---- */
@@ -326,7 +379,7 @@ static sl_rc decide_one(struct sl *sl, const struct sl_home_at *at, const char *
     };
     struct sl_work_decided done;
 
-    const sl_rc rc = decide(sl, &job, kinds, &done, err);
+    const sl_rc rc = decide(sl, &job, kinds, false, &done, err);
     *ret = (struct sl_kit_decided){ .work.sessions = done.sessions };
     if (done.work.count > 0) {
         memcpy(ret->work.author, done.work.items->who, sizeof ret->work.author);

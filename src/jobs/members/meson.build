@@ -16,6 +16,8 @@ sources = files(
   'old_kits.c',
   'passphrase.c',
   'person_list.c',
+  'question_lines.c',
+  'questions.c',
   'recovered_keepers.c',
   'recovery_phrase.c',
   'recovery_record.c',

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Revokes keys. The revocation lists the work with a Yes, and decisions then reject the work with a
- * No (ARREST-3). If the command stops between the two, that work is undecided.
+ * No (ARREST-2). If the command stops between the two, that work is undecided.
  */
 #include "members/revoke.h"
 
@@ -10,13 +10,14 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/cancelled_keepers.h"
+#include "context/access_copies.h"
 #include "context/duplicate_names.h"
 #include "home/lost_keepers.h"
 #include "journal/answered.h"
 #include "journal/disk_sets.h"
 #include "journal/roles.h"
 #include "members/decision_writer.h"
+#include "members/questions.h"
 #include "members/work_list.h"
 
 struct revocation {
@@ -131,6 +132,68 @@ static sl_rc add_rejections(struct revocation *r, struct sl_err *err)
     return SL_OK;
 }
 
+static bool has_testimony(const struct sl_journal *j, size_t session)
+{
+    struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
+    struct sl_journal_entry e;
+
+    while (sl_journal_walk_next(&w, &e))
+        if (e.kind == SL_ENTRY_TESTIMONY)
+            return true;
+    return false;
+}
+
+/* The sessions count as those of a revoked kit (DEED-33), so they give no access. A reviewer
+ * confirms the key's testimony (ASK-5). */
+static sl_rc keep_rolls_of_key(struct revocation *r, const uint8_t *key, struct sl_err *err)
+{
+    memcpy(r->body->key, key, sizeof r->body->key);
+    for (size_t i = 0; i < r->j->session_count; i++) {
+        const struct sl_journal_session s = sl_journal_session_at(r->j, i);
+        if (!s.trusted || s.revoked || memcmp(s.summary.author, key, SL_SIGN_PUBLIC_BYTES) != 0 ||
+            has_testimony(r->j, i) || (!s.resumes && !sl_disk_sets_session_has_roll(r->j, i)))
+            continue;
+        if (r->body->count == SL_REVOKED_SESSIONS_MAX)
+            SL_TRY(sl_decision_writer_add_sessions(&r->writer, SL_ENTRY_TRUSTED, r->body, err));
+        SL_TRY(sl_journal_add_session_to_trust(
+            r->j, i, sl_journal_count_entries_before_gap(r->j, i), r->body, err));
+    }
+    return r->body->count > 0
+               ? sl_decision_writer_add_sessions(&r->writer, SL_ENTRY_TRUSTED, r->body, err)
+               : SL_OK;
+}
+
+static sl_rc keep_rolls_of_unconfirmed_keys(struct revocation *r, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(key_work) acts = { 0 };
+
+    for (size_t i = 0; i < r->work.count; i++)
+        if (r->answers.items[i].answer == SL_WORK_UNSURE)
+            SL_TRY(sl_key_work_add_effective_acts(r->j, &r->work.items[i], &acts, err));
+    for (size_t i = 0; i < acts.act_count; i++) {
+        const struct sl_author_body *added = sl_journal_author_added_by(r->j, &acts.acts[i].entry);
+        if (added != NULL && sl_key_work_changes_access(r->j, &acts.acts[i]))
+            SL_TRY(keep_rolls_of_key(r, added->key, err));
+    }
+    return sl_decision_writer_send(&r->writer, err);
+}
+
+static sl_rc get_answers(struct revocation *r, const struct sl_revoke_args *args,
+                         struct sl_err *err)
+{
+    enum sl_role role = 0;
+
+    _Static_assert(SL_ADMINS_MAX <= sizeof r->answers.owners / sizeof *r->answers.owners, "owners");
+    SL_TRY(sl_key_work_list_trusted(r->j, &args->keys, &r->work, err));
+    SL_TRY(sl_work_list_describe(r->j, &r->work, &r->answers, err));
+    for (size_t i = 0; i < args->keys.count; i++)
+        role =
+            sl_journal_role_of(r->j, args->keys.at[i], r->answers.owners[r->answers.owner_count++]);
+    if (role == SL_ROLE_ADMIN)
+        SL_TRY(sl_questions_add(r->j, &r->work, &r->answers, err));
+    return args->question->ask(args->question->who, &r->answers, err);
+}
+
 sl_rc sl_revoke_keys(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                      const struct sl_revoke_args *args, struct sl_revoke_result *ret,
                      struct sl_err *err)
@@ -143,29 +206,35 @@ sl_rc sl_revoke_keys(struct sl *sl, struct sl_production *prod, struct sl_journa
     *ret = (struct sl_revoke_result){ 0 };
     if (r.trusted_entries == NULL || r.body == NULL)
         return sl_fail_memory(err);
-    if (args->question != NULL) {
-        SL_TRY(sl_key_work_list_trusted(j, &args->keys, &r.work, err));
-        SL_TRY(sl_work_list_describe(j, &r.work, &r.answers, err));
-        SL_TRY(args->question->ask(args->question->who, &r.answers, err));
-    }
+    if (args->question != NULL)
+        SL_TRY(get_answers(&r, args, err));
     apply_answers(&r, &args->keys, ret);
     ret->closed = args->may_close && ret->undecided == 0;
     if (args->dry_run)
         return sl_journal_io_status(j, err);
 
-    /* A keeper that this revocation cancels must not receive it. */
-    const struct sl_planned_revocation planned = { &args->keys, r.trusted_entries };
-    SL_TRY(sl_cancelled_keepers_update(sl, prod, j, &planned, NULL, err));
     for (size_t i = 0; i < args->keys.count; i++)
         SL_TRY(add_revocation(&r, args->keys.at[i], err));
-    /* The decisions get a session of their own, so that a successor can cancel them alone. */
+    /* The decisions get sessions of their own, so that a successor can cancel them alone. */
     SL_TRY(sl_decision_writer_send(&r.writer, err));
+    SL_TRY(keep_rolls_of_unconfirmed_keys(&r, err));
     for (size_t i = 0; ret->closed && i < args->keys.count; i++)
         SL_TRY(
             sl_decision_writer_add(&r.writer, SL_DECISION_REJECT_KEY, args->keys.at[i], NULL, err));
     if (!ret->closed)
         SL_TRY(add_rejections(&r, err));
     return sl_decision_writer_send(&r.writer, err);
+}
+
+void sl_revoke_finish(struct sl *sl, struct sl_production *prod, struct sl_journal **j)
+{
+    struct sl_err cause = { 0 };
+
+    sl_journal_free(SL_TAKE(*j));
+    if (sl_production_load_journal(sl, prod, false, j, &cause) == SL_OK)
+        sl_access_copies_warn_of_revocations(sl, prod->home, *j);
+    else
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
 }
 
 /* ---- keepers that were not read ---- */
@@ -194,8 +263,8 @@ static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *
                     SL_TAG("keeper-away-at-revocation", .keeper = j->keepers[i].info->alias,
                            .name = name),
                     _("keeper '%s' is unreachable: anything from '%s' that only this keeper has "
-                      "will be undecided\n"
-                      "  when it is back, see what it holds: safelight kit believe"),
+                      "will be unconfirmed\n"
+                      "  when it is back, run: safelight confirm"),
                     j->keepers[i].info->alias, name);
 }
 
@@ -226,8 +295,8 @@ sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_jou
     if (revoked && !job->again)
         return sl_fail_as(
             err, SL_E_REFUSED, SL_TAG("already-revoked", .name = sl_printable(alias).text),
-            _("'%s' is already revoked\n"
-              "  to decide on its remaining work, see: safelight kit believe\n"
+            _("'%s' is already blocked\n"
+              "  to answer any open questions: safelight confirm\n"
               "  to trust everything written until now, even by a thief, add --again"),
             name);
     if (!revoked && job->again)

@@ -30,6 +30,10 @@ struct sl_revoke_result {
 sl_rc sl_revoke_keys(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                      const struct sl_revoke_args *args, struct sl_revoke_result *ret,
                      struct sl_err *err);
+/* Call this after the revocation was written, also by sl_revoke_by_name(). It loads *j again, which
+ * cancels the keepers that have lost their trust, and warns if too few keepers have the revocation
+ * (ASK-4). If that load fails, it warns and *j is NULL: the next command does both. */
+void sl_revoke_finish(struct sl *sl, struct sl_production *prod, struct sl_journal **j);
 
 /* Names the keepers that may hold work which this journal lacks, and returns their number. */
 unsigned sl_revoke_list_silent_keepers(const struct sl_journal *j,

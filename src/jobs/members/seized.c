@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/access_copies.h"
 #include "context/later_lockers.h"
 #include "home/lost_keepers.h"
 #include "journal/later_lockers.h"
@@ -107,7 +108,7 @@ static sl_rc revoke_seized_key(struct seizure *s, struct sl_err *err)
         return SL_OK;
     SL_TRY(sl_revoke_by_name(s->sl, &s->prod, s->journal, &job, s->key, &revoked, err));
     result->revoked = !job.dry_run;
-    if (job.dry_run || s->exposed.count == 0)
+    if (job.dry_run)
         return SL_OK;
     /* Reload the journal, because the next steps must see the revocation. */
     sl_journal_free(SL_TAKE(s->journal));
@@ -203,7 +204,7 @@ static void warn_of_undecided_kits(const struct seizure *s)
         const struct sl_printable_name name = sl_printable(added->alias);
         sl_warn(
             s->sl, SL_TAG("undecided-kits-exposed", .name = name.text),
-            _("undecided kits, such as '%s', may still encrypt for the seized key\n"
+            _("unconfirmed kits, such as '%s', may still encrypt for the seized key\n"
               "  if your crew uses one, give them a new kit: safelight kit LOCKER... --out FILE"),
             name.text);
         return;
@@ -272,5 +273,6 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
     SL_TRY(replace_exposed_lockers(&s, true, err));
     SL_TRY(replace_exposed_lockers(&s, false, err));
     warn_of_undecided_kits(&s);
+    sl_access_copies_warn_of_revocations(sl, s.prod.home, s.journal);
     return fail_if_replacement_pending(&s, err);
 }

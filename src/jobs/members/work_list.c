@@ -14,17 +14,30 @@
 #include "base/utf8.h"
 #include "context/production.h"
 #include "format/control_bodies.h"
+#include "format/field_writer.h"
 #include "format/review.h"
 #include "journal/later_lockers.h"
 #include "journal/roles.h"
+#include "members/questions.h"
 #include "members/revoke.h"
 
 void sl_work_list_clear(struct sl_work_list *list)
 {
     for (size_t i = 0; i < list->count; i++)
         free(list->items[i].acts);
+    for (size_t i = 0; i < list->question_count; i++)
+        free(list->questions[i].lines);
     free(list->items);
+    free(list->questions);
     *list = (struct sl_work_list){ 0 };
+}
+
+void sl_work_line_format(struct sl_work_act *line, const struct sl_tag *tag, const char *fmt,
+                         va_list args)
+{
+    (void)vsnprintf(line->text, sizeof line->text, fmt, args);
+    line->text[sl_utf8_trim_partial_char(line->text).len] = '\0';
+    line->meaning = sl_meaning_of(tag);
 }
 
 /* A line that repeats the previous one is left out: some acts take several entries. */
@@ -35,10 +48,8 @@ static void add_line(struct sl_work_item *item, const struct sl_tag *tag, const 
     va_list args;
 
     va_start(args, fmt);
-    (void)vsnprintf(line->text, sizeof line->text, fmt, args);
+    sl_work_line_format(line, tag, fmt, args);
     va_end(args);
-    line->text[sl_utf8_trim_partial_char(line->text).len] = '\0';
-    line->meaning = sl_meaning_of(tag);
     if (item->act_count == 0 || strcmp(line[-1].text, line->text) != 0)
         item->act_count++;
 }
@@ -79,19 +90,31 @@ static void describe_invitation(const struct sl_journal *j, const struct sl_key_
                  name.text);
 }
 
+/* An addition contains credentials, so the entry is read into guarded memory. */
+sl_rc sl_work_read_keeper(struct sl_journal *j, const struct sl_key_act *act,
+                          struct sl_keeper_info *ret, struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    struct sl_keeper_body body = { 0 };
+
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &buffer, err));
+    struct sl_buf journal_body = sl_buf_fixed(sl_secret_fill(buffer), SL_STORED_ENTRY_BYTES);
+    SL_TRY(sl_journal_read_journal_body(j, &act->entry, &journal_body, err));
+    SL_TRY((act->entry.kind == SL_ENTRY_MOVED ? sl_keeper_moved_body_read : sl_keeper_body_read)(
+        sl_buf_view(&journal_body), &body, err));
+    *ret = body.keeper;
+    return SL_OK;
+}
+
 static sl_rc describe_keeper(struct sl_journal *j, const struct sl_key_act *act,
                              struct sl_work_item *item, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
-    struct sl_keeper_body body = { 0 };
-    const bool moves = act->entry.kind == SL_ENTRY_MOVED;
+    struct sl_keeper_info keeper;
 
-    SL_TRY(sl_journal_read_journal_body(j, &act->entry, &journal_body, err));
-    SL_TRY((moves ? sl_keeper_moved_body_read : sl_keeper_body_read)(sl_buf_view(&journal_body),
-                                                                     &body, err));
-    const struct sl_printable_name name = sl_printable(body.keeper.alias);
-    const struct sl_printable_name address = sl_printable(body.keeper.url);
-    if (moves)
+    SL_TRY(sl_work_read_keeper(j, act, &keeper, err));
+    const struct sl_printable_name name = sl_printable(keeper.alias);
+    const struct sl_printable_name address = sl_printable(keeper.url);
+    if (act->entry.kind == SL_ENTRY_MOVED)
         add_line(item, SL_TAG("change-moves-keeper", .keeper = name.text, .address = address.text),
                  _("changes the location of the keeper '%s' to %s"), name.text, address.text);
     else
@@ -254,15 +277,6 @@ static sl_rc describe_acts(struct sl_journal *j, const struct sl_key_work_item *
     return SL_OK;
 }
 
-/* The vote that replaces a stolen administrator's key cites all that the thief did until then. A
- * wrong Yes to a keeper can never be corrected, so that vote is not enough for one. */
-static bool starts_unsure(const struct sl_key_work_item *item)
-{
-    if (item->kind == SL_WORK_KEEPER)
-        return !item->citations.in_daily_work;
-    return item->seen_since == INT64_MAX && item->kind != SL_WORK_ROLL;
-}
-
 sl_rc sl_work_list_describe(struct sl_journal *j, const struct sl_key_work *work,
                             struct sl_work_list *ret, struct sl_err *err)
 {
@@ -280,7 +294,7 @@ sl_rc sl_work_list_describe(struct sl_journal *j, const struct sl_key_work *work
         item->claimed = from->acts->entry.claimed_time;
         item->unseen = from->seen_since == INT64_MAX;
         item->answer = from->last->entry.trust == SL_TRUST_YES ? SL_WORK_YES : SL_WORK_UNSURE;
-        item->suggested = starts_unsure(from) ? SL_WORK_UNSURE : item->answer;
+        item->suggested = from->last->entry.decision == SL_REJECTED ? SL_WORK_NO : item->answer;
         SL_TRY(describe_acts(j, from, item, err));
     }
     return sl_journal_io_status(j, err);
@@ -292,7 +306,8 @@ sl_rc sl_work_list_describe_undecided(struct sl_journal *j, struct sl_work_list 
     SL_AUTO_CLEAR(key_work) work = { 0 };
 
     SL_TRY(sl_key_work_list_undecided(j, &work, err));
-    return sl_work_list_describe(j, &work, ret, err);
+    SL_TRY(sl_work_list_describe(j, &work, ret, err));
+    return sl_questions_add(j, &work, ret, err);
 }
 
 static sl_rc load_and_list(struct sl *sl, const struct sl_home_at *at, bool rejected,
@@ -312,7 +327,8 @@ static sl_rc load_and_list(struct sl *sl, const struct sl_home_at *at, bool reje
         reader->silent_count = sl_revoke_list_silent_keepers(j, reader->silent);
     }
     SL_TRY((rejected ? sl_key_work_list_rejected : sl_key_work_list_undecided)(j, &work, err));
-    return sl_work_list_describe(j, &work, ret, err);
+    SL_TRY(sl_work_list_describe(j, &work, ret, err));
+    return sl_questions_add(j, &work, ret, err);
 }
 
 sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,

@@ -428,9 +428,9 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
         sl_misplaced_files_warn(sl, j);
     if (job->roll == NULL && j->revoked_count > 0)
         sl_warn(sl, SL_TAG("untrusted-rolls-skipped", .count = SL_NUMBER(j->revoked_count)),
-                N_("%zu roll was written with a revoked key and is not checked\n"
+                N_("%zu roll was written with a blocked key and is not checked\n"
                    "  for details: safelight status",
-                   "%zu rolls were written with a revoked key and are not checked\n"
+                   "%zu rolls were written with a blocked key and are not checked\n"
                    "  for details: safelight status",
                    j->revoked_count),
                 j->revoked_count);

@@ -21,7 +21,7 @@ static sl_rc describe_keepers(struct sl *sl, struct sl_production *prod, struct 
                                          &prod->reporter, &j, &cause);
     bool changed = false;
     if (rc == SL_OK)
-        SL_TRY(sl_cancelled_keepers_update(sl, prod, j, NULL, &changed, err));
+        SL_TRY(sl_cancelled_keepers_update(sl, prod, j, &changed, err));
     if (changed) {
         sl_journal_free(SL_TAKE(j));
         rc = sl_journal_load_with_home(prod->home, prod->vault, false, SL_TIMEOUT_INTERACTIVE,

@@ -436,6 +436,7 @@ static void report_access_gaps(struct sl *sl, const struct sl_production *prod,
     /* A grant can be given again, so it is no reason to bring full disks out of hiding. */
     sl_access_copies_warn(sl, prod->vault, SL_ENTRY_GRANT,
                           gaps.grant & ~sl_set_state_resting_disks(prod->vault));
+    sl_access_copies_warn_of_revocations(sl, prod->home, rolls->journal);
 }
 
 /* Returns NULL if this key cannot know what is abroad. */

@@ -25,12 +25,13 @@ void sl_doubts_add_if_paused(struct sl_doubts *doubts, const struct sl_journal *
 
     if (sl_decision_find_pause(j, key) == NULL || sl_journal_role_of(j, key, alias) == 0)
         return;
-    (void)sl_fail_as(sl_doubts_add(doubts), SL_E_REFUSED, SL_TAG("sender-paused", .name = alias),
-                     _("the key of '%s' is paused: a former administrator's key revoked it, so it "
-                       "may be stolen\n"
-                       "  call somebody who has seen its owner, never an arrested person's phone\n"
-                       "  if they are free and their key was never taken, add --vouch"),
-                     alias);
+    (void)sl_fail_as(
+        sl_doubts_add(doubts), SL_E_REFUSED, SL_TAG("sender-paused", .name = alias),
+        _("the key of '%s' is unconfirmed: a former administrator's key blocked it, so it "
+          "may be stolen\n"
+          "  call somebody who has seen its owner, never an arrested person's phone\n"
+          "  if they are free and their key was never taken, add --vouch"),
+        alias);
 }
 
 void sl_doubts_add_if_unconfirmed(struct sl_doubts *doubts, unsigned decision, const char *author)

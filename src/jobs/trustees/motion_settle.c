@@ -151,5 +151,6 @@ sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
     ret->undone = (unsigned)done.rejected;
     ret->makers = (unsigned)takeover.revoke.keys.count;
     ret->closed = done.closed;
+    sl_revoke_finish(sl, &takeover.prod, &takeover.journal);
     return SL_OK;
 }

@@ -174,7 +174,7 @@ void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
         (void)snprintf(holdings, sizeof holdings, _("holds %s"),
                        sl_amount_format_objects(l->shards, l->slips).text);
     sl_cli_print(o, "  %-16s %-7s %s\n", sl_cli_escape(l->alias).text, l->kind,
-                 l->cancelled ? _("cancelled, and not counted")
+                 l->cancelled ? _("not confirmed, and not counted")
                  : l->lost    ? _("permanently lost")
                  : l->away    ? absent
                  : l->listed  ? holdings

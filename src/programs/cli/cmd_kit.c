@@ -7,7 +7,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
-#include "cli/kit_believe.h"
+#include "cli/cmd_confirm.h"
 #include "cli/work_question.h"
 
 const char *sl_cmd_kit_help(void)
@@ -20,20 +20,14 @@ const char *sl_cmd_kit_help(void)
              "example: safelight kit camera --out cam.kit\n"
              "\n"
              "usage: safelight kit LOCKER... --out FILE [--name NAME]\n"
-             "       safelight kit revoke NAME [--undo N] [--answer ID=ANSWER]... [--dry-run]\n"
-             "       safelight kit revoke NAME --again\n"
-             "       safelight kit believe [ID...] [--reject | --reject-all] [--dry-run]\n"
-             "       safelight kit believe --reject-unknown | --rejected\n"
+             "       safelight kit revoke NAME [--again] [--dry-run]\n"
              "       safelight kit list\n"
              "\n"
              "A kit is refused until a quorum of trustees have accepted: nobody might be able\n"
              "to decrypt its footage. A kit does not know keepers that are added later.\n"
              "\n"
              "A revoked kit still says \"safe to format\", so give the crew a new kit first.\n"
-             "revoke shows the kit's work, and at a terminal asks whether the crew did it.\n"
-             "\n"
-             "believe lists the undecided work of revoked and unknown keys. With IDs, it\n"
-             "records that the key's owner did that work. This is final, so ask first.\n"
+             "Its earlier rolls are kept. `kit believe` is another name for `confirm`.\n"
              "\n"
              "      --out FILE                  where to write the kit; must not exist\n"
              "      --name NAME                 its name in the journal (default: FILE's name)\n"
@@ -41,15 +35,10 @@ const char *sl_cmd_kit_help(void)
              "                                  risk\n"
              "      --again                     trust everything that the kit has written\n"
              "                                  since it was revoked, no matter who used it\n"
-             "      --undo N                    revoke: answer no to the first N items\n"
-             "      --answer ID=ANSWER          revoke: yes, no or unsure (see: seized)\n"
-             "      --answer-file FILE          the same, with one ID=ANSWER on each line\n"
-             "      --dry-run                   revoke, believe: show the work; change nothing\n"
-             "      --reject                    the key's owner did not do this work\n"
-             "      --reject-all                reject all undecided work of its key, now and\n"
-             "                                  later\n"
-             "      --reject-unknown            the same for all unknown keys\n"
-             "      --rejected                  list the rejected work, to change a no\n"
+             "      --undo N                    revoke, in a script: see safelight seized\n"
+             "      --answer ID=ANSWER          the same\n"
+             "      --answer-file FILE          the same\n"
+             "      --dry-run                   revoke: change nothing\n"
              "      --new-passphrase-file FILE  the kit's passphrase: the single line of FILE\n"
              "      --new-passphrase-fd N       ... the next line of file descriptor N\n"
              "      --new-passphrase-command C  ... the single line that C prints\n"
@@ -58,7 +47,8 @@ const char *sl_cmd_kit_help(void)
 
 struct kit_args {
     struct sl_kit_make job;
-    bool again, reject, reject_all, reject_unknown, rejected, dry_run;
+    bool again;
+    struct sl_cli_confirm_args confirm;
     struct sl_cli_work_options work;
 };
 
@@ -92,38 +82,14 @@ static sl_rc revoke_kit(struct sl_cli *c, const char *name, const struct kit_arg
                                       .writer =
                                           sl_cli_json_begin_subcommand(&c->out, "kit", "revoke"),
                                       .options = args->work,
-                                      .dry_run = args->dry_run };
+                                      .dry_run = args->confirm.dry_run };
     const struct sl_key_revoke job = { .name = name, .kit = true, .again = args->again };
     struct sl_member_revoked r = { 0 };
 
     SL_TRY(sl_cli_work_revoke_key(&q, job, &r, err));
-    if (args->dry_run)
-        return SL_OK;
-    sl_cli_print_wrapped(
-        &c->out,
-        _("kit '%s' is revoked: anything that it writes from now on is listed, but marked as "
-          "untrusted\n"
-          "  earlier data that remains trusted (times the kit was used: %llu, parts of rolls: "
-          "%llu)\n"
-          "  it will still call cards safe to format, but they are not: give the crew a new kit\n"),
-        sl_cli_escape(name).text, (unsigned long long)r.sessions, (unsigned long long)r.parts);
+    if (!args->confirm.dry_run)
+        sl_cli_work_print_blocked(&c->out, name, true);
     return SL_OK;
-}
-
-static sl_rc run_trust_decision(struct sl_cli *c, const struct kit_args *args, struct sl_err *err)
-{
-    const enum sl_decision decision = args->reject_unknown ? SL_DECISION_REJECT_UNKNOWN
-                                      : args->reject_all   ? SL_DECISION_REJECT_KEY
-                                      : args->reject       ? SL_DECISION_REJECT
-                                                           : SL_DECISION_ACCEPT;
-
-    if (args->reject + args->reject_all + args->reject_unknown > 1)
-        return sl_fail(err, SL_E_USAGE,
-                       _("give only one of --reject, --reject-all and --reject-unknown"));
-    if (args->rejected)
-        return sl_cli_kit_believe_list(c, true, err);
-    return sl_cli_kit_believe(c, decision, args->job.lockers + 1, args->job.locker_count - 1,
-                              args->dry_run, err);
 }
 
 static sl_rc list_kits(struct sl_cli *c, struct sl_err *err)
@@ -141,11 +107,7 @@ static sl_rc parse_kit_options(struct sl_cli *c, struct kit_args *args, struct s
         { "name", .text = &job->alias },
         { "before-acceptance", .flag = &job->before_acceptance },
         { "again", .flag = &args->again },
-        { "reject", .flag = &args->reject },
-        { "reject-all", .flag = &args->reject_all },
-        { "reject-unknown", .flag = &args->reject_unknown },
-        { "rejected", .flag = &args->rejected },
-        { "dry-run", .flag = &args->dry_run },
+        SL_CLI_CONFIRM_OPTIONS(&args->confirm),
         SL_CLI_WORK_OPTIONS(&args->work),
         SL_CLI_NEW_PASSPHRASE_OPTIONS(job),
         { 0 },
@@ -183,20 +145,15 @@ sl_rc sl_cmd_kit(struct sl_cli *c, struct sl_err *err)
     /* A locker may also be named "revoke", "believe" or "list". The argument is a subcommand only
      * if --out is absent. */
     const bool is_trust_decision = strcmp(first, "believe") == 0 && job->out == NULL;
-    if (!is_trust_decision && (args.reject || args.reject_all || args.reject_unknown))
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("--reject, --reject-all and --reject-unknown can only be used with: kit believe"));
+    const struct sl_cli_confirm_args *confirm = &args.confirm;
+    if (!is_trust_decision && (confirm->reject || confirm->reject_all || confirm->reject_unknown ||
+                               confirm->rejected || confirm->reply.count > 0))
+        return sl_fail(err, SL_E_USAGE, _("this option can only be used with: safelight confirm"));
     const bool revokes = strcmp(first, "revoke") == 0 && job->out == NULL;
     const char *usage = job->out != NULL ? "--out" : first;
     SL_TRY(sl_cli_work_check_options(&args.work, revokes, usage, err));
-    SL_TRY(sl_cli_check_option_allowed(args.dry_run, revokes || is_trust_decision, "--dry-run",
+    SL_TRY(sl_cli_check_option_allowed(confirm->dry_run, revokes || is_trust_decision, "--dry-run",
                                        usage, err));
-    if (args.rejected && (!is_trust_decision || job->locker_count > 1 || args.reject ||
-                          args.reject_all || args.reject_unknown))
-        return sl_fail(err, SL_E_USAGE,
-                       _("--rejected only lists work, and takes no ID or answer: safelight kit "
-                         "believe --rejected"));
     if (revokes) {
         if (job->locker_count != 2)
             return sl_fail(err, SL_E_USAGE, _("kit revoke needs one NAME: the name of the kit"));
@@ -205,7 +162,7 @@ sl_rc sl_cmd_kit(struct sl_cli *c, struct sl_err *err)
     if (args.again)
         return sl_fail(err, SL_E_USAGE, _("--again can only be used with: kit revoke NAME"));
     if (is_trust_decision)
-        return run_trust_decision(c, &args, err);
+        return sl_cli_confirm_run(c, confirm, job->lockers + 1, job->locker_count - 1, err);
     if (strcmp(first, "list") == 0 && job->locker_count == 1 && job->out == NULL)
         return list_kits(c, err);
     if (job->out == NULL)

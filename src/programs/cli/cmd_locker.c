@@ -61,12 +61,13 @@ static void print_locker_state(struct sl_cli_out *o, const struct sl_locker_line
                              sl_cli_escape(locker->confirm_with).text,
                              sl_shell_quoted(locker->alias).text);
     if (locker->paused)
-        sl_cli_print(o, "%s",
-                     _("    paused: a replacement is undecided; see `safelight kit believe`\n"));
+        sl_cli_print(
+            o, "%s",
+            _("    an unconfirmed replacement exists; see `safelight locker new --instead-of`\n"));
     else if (locker->untrusted)
         sl_cli_print(
             o, "%s",
-            _("    untrusted: the new administrator cancelled the creation of this locker\n"));
+            _("    blocked: the new administrator cancelled the creation of this locker\n"));
 }
 
 static sl_rc show_listed_locker(void *ctx, const struct sl_locker_line *locker, struct sl_err *err)

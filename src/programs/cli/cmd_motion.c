@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/cmd_confirm.h"
 #include "cli/message_json.h"
 #include "cli/work_question.h"
 
@@ -18,7 +19,7 @@ const char *sl_cmd_motion_help(void)
              "usage: safelight motion\n"
              "       safelight motion show ID [--out FILE]\n"
              "       safelight motion maker [ALIAS=]CONTACT [--dry-run]\n"
-             "       safelight motion settle [--undo N] [--answer ID=ANSWER]... [--dry-run]\n"
+             "       safelight motion settle [--dry-run]\n"
              "       safelight motion trustees CONTACT... --quorum T [--dealers A,B]\n"
              "                                 [--dry-run]\n"
              "\n"
@@ -37,10 +38,9 @@ const char *sl_cmd_motion_help(void)
              "(CONTACT). An administrator adds people, kits and keepers, but cannot unlock\n"
              "lockers.\n"
              "\n"
-             "settle is run once by the new administrator. It lists the previous\n"
-             "administrator's work, starting with changes of access, and asks whether\n"
-             "they did it. The old key is permanently revoked, and only work with a yes stays\n"
-             "trusted. Without a terminal, give --undo or --answer; other answers are yes.\n"
+             "settle is run once by the new administrator, and blocks the old key for ever.\n"
+             "It asks about the keepers, people and kits that this key added or blocked. If\n"
+             "you do not know, press Enter, and answer later with `safelight confirm`.\n"
              "\n"
              "trustees replaces all of the trustees, for example when one is lost or arrested.\n"
              "Every new trustee, including any who stay on, makes a contact file in a new key\n"
@@ -57,7 +57,10 @@ const char *sl_cmd_motion_help(void)
              "      --dealers A,B\n"
              "                   trustees: the old trustees who pass their shares on, as many\n"
              "                   as the current quorum (default: the most recently active)\n"
-             "      --undo N     settle: answer no to the first N items; 0 cancels none\n"
+             "      --reply ID=REPLY\n"
+             "                   settle, in a script: yes or no to the question with this ID;\n"
+             "                   the others get Enter, as all do with --reply none\n"
+             "      --undo N     settle, in a script: no to the first N items, yes to the rest\n"
              "      --answer ID=ANSWER\n"
              "                   settle: yes, no or unsure (see `safelight help seized`)\n"
              "      --answer-file FILE\n"
@@ -326,88 +329,110 @@ static sl_rc write_runs_json(struct sl_json_writer *writer, const struct sl_work
     return SL_OK;
 }
 
+struct takeover {
+    struct sl_cli_work_question question;
+    unsigned name_count;
+    char names[32][SL_ALIAS_MAX + 1]; /* of the previous administrators */
+};
+
 /* "runs" is the list up to its last change, so --undo counts the same items in both. */
 static sl_rc ask_about_previous_admin(void *who, struct sl_work_list *list, struct sl_err *err)
 {
-    struct sl_cli_work_question *q = who;
+    struct takeover *t = who;
+    struct sl_cli_work_question *q = &t->question;
     size_t runs = list->count;
 
+    _Static_assert(sizeof t->names == sizeof list->owners, "one name for each owner");
+    memcpy(t->names, list->owners, sizeof t->names);
+    t->name_count = list->owner_count;
     while (runs > 0 && list->items[runs - 1].kind > SL_WORK_DECISION)
         runs--;
     SL_TRY(write_runs_json(q->writer, list->items, runs, err));
     q->needs_answers = runs > 0;
-    return sl_cli_work_ask(q, list, err);
+    const sl_rc rc = sl_cli_work_ask(q, list, err);
+    sl_cli_replies_json(q->writer, list);
+    return rc;
 }
 
-/* Says whether the old key can still raise questions (ARREST-5). */
-static void print_whether_closed(struct sl_cli *c, const struct sl_order_settled *result)
+static void write_takeover_json(const struct takeover *t, const struct sl_order_settled *result)
 {
+    struct sl_json_writer *writer = t->question.writer;
+
+    if (!t->question.asked)
+        sl_cli_replies_json(writer, &(struct sl_work_list){ 0 });
+    sl_json_begin_array(writer, "replaced");
+    for (unsigned i = 0; i < t->name_count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "alias", "alias64", t->names[i]);
+        sl_json_end(writer);
+    }
+    sl_json_end(writer);
+    sl_json_put_u64(writer, "ended", result->makers);
+    sl_json_put_u64(writer, "undone", result->undone);
+    sl_json_put_bool(writer, "closed", result->closed);
+    sl_json_put_u64(writer, "undecided", result->undecided);
+    sl_json_put_u64(writer, "missing", result->missing);
+    sl_cli_work_silent_keepers_json(writer, result->silent, result->silent_count);
+}
+
+static void print_takeover(const struct takeover *t, const struct sl_order_settled *result)
+{
+    struct sl_cli *c = t->question.c;
     char command[SL_CLI_COMMAND_BYTES];
 
-    if (result->closed) {
-        sl_cli_print_wrapped(&c->out, "%s",
-                             _("every keeper was read, so the old key is closed: anything that it "
-                               "writes later is rejected\n"));
-        return;
-    }
+    sl_cli_print(&c->out, "%s", _("You are the administrator.\n"));
+    for (unsigned i = 0; i < t->name_count; i++)
+        sl_cli_print_wrapped(&c->out, _("The key of '%s' is blocked.\n"),
+                             sl_cli_escape(t->names[i]).text);
+    sl_cli_replies_print_result(t->question.replies);
     sl_cli_work_print_silent_keepers(&c->out, false, result->silent, result->silent_count);
     if (result->missing > 0)
-        sl_cli_print(&c->out, _("journal entries that could not be read: %ju\n"),
-                     (uintmax_t)result->missing);
-    if (result->undecided > 0)
-        sl_cli_print(&c->out, _("items without an answer: %ju\n"), (uintmax_t)result->undecided);
-    sl_cli_print_wrapped(
-        &c->out, "%s",
-        _("the old key is not closed, because some of its work may be unread or undecided, such as "
-          "its response to an earlier arrest. Ask the trustees who was arrested. Whenever another "
-          "keeper is connected, see what needs an answer:\n"));
-    sl_cli_format_suggested_command(c, "kit believe", "", command);
-    sl_cli_print(&c->out, "  %s\n", command);
+        sl_cli_print_wrapped(&c->out, "%s",
+                             _("Part of the journal is missing. Ask the others which keys were "
+                               "blocked.\n"));
+    for (unsigned i = 0; i < t->name_count; i++) {
+        sl_cli_format_suggested_command(c, "seized ", sl_shell_quoted(t->names[i]).text, command);
+        sl_cli_print(&c->out, _("Next, if that key was taken: %s\n"), command);
+    }
 }
 
 static sl_rc revoke_previous_admin(struct sl_cli *c, const struct sl_cli_work_options *options,
-                                   bool dry_run, struct sl_err *err)
+                                   const struct sl_cli_reply_options *reply, bool dry_run,
+                                   struct sl_err *err)
 {
-    struct sl_cli_work_question q = { .c = c,
-                                      .writer = sl_cli_json_begin(&c->out, c->command),
-                                      .options = *options,
-                                      .dry_run = dry_run };
-    const struct sl_work_question question = { ask_about_previous_admin, &q };
+    SL_AUTO_CLEAR(cli_replies) replies = { .c = c };
+    struct takeover t = { .question = { .c = c,
+                                        .writer = sl_cli_json_begin(&c->out, c->command),
+                                        .options = *options,
+                                        .reply = *reply,
+                                        .replies = &replies,
+                                        .dry_run = dry_run } };
+    const struct sl_work_question question = { ask_about_previous_admin, &t };
     const struct sl_order_settle job = { .at = c->at, .dry_run = dry_run, .question = &question };
     struct sl_order_settled result = { 0 };
 
-    const sl_rc rc = sl_order_settle(c->sl, &job, &result, err);
-    if (!q.asked)
-        SL_TRY(write_runs_json(q.writer, NULL, 0, err));
+    sl_rc rc = sl_order_settle(c->sl, &job, &result, err);
+    if (!t.question.asked)
+        SL_TRY(write_runs_json(t.question.writer, NULL, 0, err));
     SL_TRY(rc);
-    sl_cli_work_report_answers(&q);
-    sl_json_put_u64(q.writer, "ended", result.makers);
-    sl_json_put_u64(q.writer, "undone", result.undone);
-    sl_json_put_bool(q.writer, "closed", result.closed);
-    sl_json_put_u64(q.writer, "undecided", result.undecided);
-    sl_json_put_u64(q.writer, "missing", result.missing);
-    sl_cli_work_silent_keepers_json(q.writer, result.silent, result.silent_count);
+    sl_cli_work_report_answers(&t.question);
+    write_takeover_json(&t, &result);
     if (dry_run) {
         sl_cli_work_print_silent_keepers(&c->out, false, result.silent, result.silent_count);
         sl_cli_print(&c->out, "%s", _("nothing was revoked, because you used --dry-run\n"));
         return SL_OK;
     }
     if (result.makers == 0) {
-        sl_cli_print(&c->out, "%s", _("the previous administrators' keys are already revoked\n"));
+        sl_cli_print(&c->out, "%s",
+                     _("You are already the administrator. To answer any open questions: safelight "
+                       "confirm\n"));
         return SL_OK;
     }
-    sl_cli_print_wrapped(
-        &c->out, "%s",
-        _("you are now the administrator: the previous administrator's key is revoked\n"));
-    print_whether_closed(c, &result);
-    sl_cli_print_wrapped(
-        &c->out, "%s",
-        _("if the previous administrator's key folder was seized, replace the lockers\n"
-          "that it could read:\n"
-          "  safelight seized NAME\n"
-          "you cannot make kits for a locker that they created after setup; replace it:\n"
-          "  safelight locker new --instead-of LOCKER\n"));
-    return SL_OK;
+    /* What the predecessor rejected has only now become a question again (ASK-3). */
+    if (t.question.asked_at_terminal)
+        rc = sl_cli_confirm_ask_new_questions(&replies, err);
+    print_takeover(&t, &result);
+    return rc;
 }
 
 sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
@@ -415,10 +440,12 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
     struct sl_order_trustees trustees_job = { 0 };
     const char *const *operands = NULL, *out = NULL;
     struct sl_cli_work_options work = { 0 };
+    struct sl_cli_reply_options reply = { 0 };
     size_t count = 0;
     bool dry_run = false;
     const struct sl_cli_option options[] = { { "dry-run", .flag = &dry_run },
                                              SL_CLI_WORK_OPTIONS(&work),
+                                             SL_CLI_REPLY_OPTION(&reply),
                                              { "quorum", .number = &trustees_job.quorum,
                                                .max = 16 },
                                              { "dealers", .text = &trustees_job.dealers },
@@ -429,9 +456,13 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
     if (sl_cli_get_one_or_more_args(c, "[show ID | maker CONTACT | settle | trustees CONTACT...]",
                                     &operands, &count, NULL) != SL_OK) {
         SL_TRY(sl_cli_work_check_options(&work, false, c->command, err));
+        SL_TRY(sl_cli_check_option_allowed(reply.count > 0, false, "--reply", c->command, err));
         return list_motions(c, err);
     }
-    SL_TRY(sl_cli_work_check_options(&work, strcmp(operands[0], "settle") == 0, operands[0], err));
+    const bool settles = strcmp(operands[0], "settle") == 0;
+    SL_TRY(sl_cli_work_check_options(&work, settles, operands[0], err));
+    SL_TRY(sl_cli_check_option_allowed(reply.count > 0, settles, "--reply", operands[0], err));
+    SL_TRY(sl_cli_replies_check_options(&reply, err));
     bool replaces_trustees = strcmp(operands[0], "trustees") == 0;
     SL_TRY(sl_cli_check_option_allowed(trustees_job.quorum > 0, replaces_trustees, "--quorum",
                                        operands[0], err));
@@ -441,8 +472,8 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
                                        operands[0], err));
     if (strcmp(operands[0], "show") == 0 && count == 2 && !dry_run)
         return export_motion(c, operands[1], out, err);
-    if (strcmp(operands[0], "settle") == 0 && count == 1)
-        return revoke_previous_admin(c, &work, dry_run, err);
+    if (settles && count == 1)
+        return revoke_previous_admin(c, &work, &reply, dry_run, err);
     if (strcmp(operands[0], "maker") == 0 && count == 2)
         return propose_new_admin(c, operands[1], dry_run, err);
     trustees_job.at = c->at;

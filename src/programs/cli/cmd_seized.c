@@ -17,16 +17,14 @@ const char *sl_cmd_seized_help(void)
     return _("protect future cards after a key folder or kit was seized\n"
              "\n"
              "usage: safelight seized NAME [--locker LOCKER]... [--only LOCKER]... [--dry-run]\n"
-             "                        [--undo N] [--answer ID=ANSWER]...\n"
              "\n"
              "For the administrator. Revokes the key of the person NAME, replaces every locker\n"
              "that the person could read, and lists what you must do next. The crews get new\n"
              "kits, and type the same commands as before. Cards that were already offloaded\n"
              "stay readable for whoever has the seized key folder.\n"
              "\n"
-             "It first shows the key's work, which may be a thief's, and asks: did NAME do\n"
-             "this? Only work with a yes stays trusted. Without a terminal, or with --undo or\n"
-             "--answer, it does not ask, and every answer that you do not give is yes.\n"
+             "It asks nothing. The key's footage and testimony are kept, but consent that it\n"
+             "recorded no longer counts: another reviewer must ask the witness again.\n"
              "\n"
              "With trustees, or if a keeper does not answer, the journal cannot show all that\n"
              "the person could read. Every locker is then replaced.\n"
@@ -41,7 +39,8 @@ const char *sl_cmd_seized_help(void)
              "                       had a copy of its key\n"
              "      --only LOCKER    replace only this locker: you are sure that the person\n"
              "                       could read no other\n"
-             "      --undo N         answer no to the first N items of the key's work\n"
+             "      --undo N         in a script: do not keep the first N items of the key's\n"
+             "                       work, as --dry-run --verbose lists them\n"
              "      --answer ID=ANSWER\n"
              "                       answer yes, no or unsure for this item; the ID `unseen`\n"
              "                       means all work that nobody else had seen, except rolls\n"
@@ -85,18 +84,12 @@ static void print_revocation(struct sl_cli_out *o, const struct sl_seized_done *
               "A quorum of the old shares still unlocks every locker, even a new one. "
               "Ask the other former trustees to destroy every copy of their shares.\n"),
             name.text);
+    else if (result->again)
+        sl_cli_print(o, _("'%s' is already blocked.\n"), name.text);
+    else if (result->revoked)
+        sl_cli_work_print_blocked(o, result->alias, result->role == SL_SEIZED_KIT);
     else
-        sl_cli_print(o,
-                     result->again     ? _("'%s' was already revoked.\n")
-                     : result->revoked ? _("'%s' is revoked.\n")
-                                       : _("'%s' would be revoked.\n"),
-                     name.text);
-    if (result->role == SL_SEIZED_KIT)
-        sl_cli_print_wrapped(
-            o, "%s",
-            _("The seized kit cannot read footage. Give a new kit to any crew that has "
-              "a copy of it: that crew still sees \"safe to format\", but its new "
-              "rolls are marked as untrusted.\n"));
+        sl_cli_print(o, _("'%s' would be blocked.\n"), name.text);
 }
 
 static void print_exposed_locker(struct sl_cli_out *o, const struct sl_seized_locker *l)

@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/health_line.h"
+#include "cli/replies.h"
 #include "cli/status_keepers.h"
 #include "cli/status_parcels.h"
 #include "cli/work_output.h"
@@ -294,23 +295,16 @@ static sl_rc print_rolls(struct sl_cli_out *o, struct status_view view, struct s
     return SL_OK;
 }
 
-/* An undecided roll has its command in the list of undecided work, and a rejected one has it
- * here. */
 static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view view,
                                          struct sl_err *err)
 {
     const struct sl_status *s = view.status;
-    char command[SL_CLI_COMMAND_BYTES] = "safelight kit believe ";
     struct sl_cli_out *o = &c->out;
 
-    /* Only the administrator gets the options that select this key folder. Other members pass the
-     * command on to the administrator, whose key folder is elsewhere. */
-    if (s->maker)
-        sl_cli_format_suggested_command(c, "kit believe ", "", command);
     if (s->revoked_count > 0)
         sl_cli_print_wrapped(
             o, "%s",
-            _("rolls written with a revoked key, by its owner or by someone who seized it\n"
+            _("rolls that appeared after their key was blocked, from its owner or from a thief\n"
               "  the owner may have been told that the card is safe to format: ask the crew\n"));
     for (size_t i = 0; i < s->revoked_count; i++) {
         if (i == UNTRUSTED_ROLLS_PRINTED && !o->verbose) {
@@ -334,10 +328,9 @@ static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view vi
                      sl_cli_escape(r.is.author[0] != '\0' ? r.is.author : _("unknown key")).text,
                      sl_cli_format_local_time(r.claimed).text);
         if (r.rejected)
-            sl_cli_print(o, "%s", _("    rejected by the administrator\n"));
-        if (r.rejected && r.entry[0] != '\0')
-            sl_cli_print(o, _("    only if the crew confirms it after all:\n      %s%.32s\n"),
-                         command, r.entry);
+            sl_cli_print(
+                o, "%s",
+                _("    blocked; if it is the crew's after all: safelight confirm --rejected\n"));
         if (r.entry[0] == '\0')
             sl_cli_print(o, "%s",
                          _("    no reachable keeper has the beginning of this roll, so it cannot "
@@ -559,11 +552,9 @@ static sl_rc show_undecided_work(struct sl_cli *c, struct sl_json_writer *writer
     SL_AUTO_CLEAR(work_list) list = { 0 };
 
     SL_TRY(sl_status_undecided_work(view.rolls, &list, err));
-    sl_cli_work_print_undecided(&(struct sl_cli_work_view){ .c = c,
-                                                            .list = &list,
-                                                            .style = SL_CLI_WORK_ONE_COMMAND,
-                                                            .administrator = view.status->maker });
+    SL_TRY(sl_cli_replies_print_subjects(c, &list, view.status->maker, err));
     sl_cli_work_json(writer, "undecided_work", &list, false);
+    sl_cli_replies_json(writer, &list);
     return SL_OK;
 }
 

@@ -26,6 +26,7 @@ static const struct sl_cli_command COMMANDS[] = {
     { "invite", SL_CLI_PEOPLE, HANDLERS(invite) },
     { "kit", SL_CLI_PEOPLE, HANDLERS(kit) },
     { "seized", SL_CLI_PEOPLE, HANDLERS(seized) },
+    { "confirm", SL_CLI_PEOPLE, HANDLERS(confirm) },
     { "home", SL_CLI_PEOPLE, HANDLERS(home) },
     { "web", SL_CLI_ON_SET, HANDLERS(web) },
     { "app", SL_CLI_ON_SET, HANDLERS(app) },

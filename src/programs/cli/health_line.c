@@ -37,13 +37,9 @@ static void describe_weak_health(struct text_buffer line, const struct sl_health
                                  const struct sl_health_detail *detail, const char *roll)
 {
     if (detail->entry[0] != '\0')
-        append_text(line,
-                    _("health: weak: roll %s was written with a revoked or unknown key, and the "
-                      "administrator has not decided about it"),
-                    roll);
+        append_text(line, _("health: weak: roll %s is unconfirmed"), roll);
     else if (health->next == SL_STEP_DECIDE)
-        append_text(line, "%s",
-                    _("health: weak: some work of a revoked or unknown key is undecided"));
+        append_text(line, "%s", _("health: weak: some keepers, people or kits are unconfirmed"));
     else if (detail->has_copies_elsewhere)
         append_text(line, "%s",
                     _("health: weak only if the unplugged disks are gone: when they were last "
@@ -152,9 +148,7 @@ static void describe_health(struct text_buffer line, const struct sl_health *hea
         append_text(line, _("; rolls given up as lost, and not counted: %llu"),
                     (unsigned long long)health->given_up);
     if (detail->undecided > 0 && detail->entry[0] == '\0')
-        append_text(line,
-                    _("; untrusted rolls that wait for the administrator's 'kit believe': %llu"),
-                    (unsigned long long)detail->undecided);
+        append_text(line, _("; unconfirmed rolls: %llu"), (unsigned long long)detail->undecided);
     if (detail->parcels_exhausted)
         append_text(
             line, "%s",
@@ -198,10 +192,8 @@ static void format_next_step_command(const struct sl_cli *c, const struct sl_hea
     else if (health->next == SL_STEP_FILL)
         sl_cli_format_suggested_command(c, "keeper fill ", sl_shell_quoted(health->keeper).text,
                                         ret);
-    else if (health->next == SL_STEP_DECIDE && can_only_reject(health, detail))
-        sl_cli_format_suggested_command(c, "kit believe --reject ", detail->entry, ret);
     else if (health->next == SL_STEP_DECIDE)
-        sl_cli_format_suggested_command(c, "kit believe", "", ret);
+        sl_cli_format_suggested_command(c, "confirm", "", ret);
     else if (health->next == SL_STEP_ADD_KEEPER && health->keeper[0] != '\0')
         sl_cli_format_suggested_command(c, "keeper add NAME=PLACE --replaces ",
                                         sl_shell_quoted(health->keeper).text, ret);
@@ -241,9 +233,9 @@ static void advise_on_undecided_work(struct text_buffer line, const struct sl_he
 {
     append_text(line,
                 !can_only_reject(health, detail)
-                    ? _(". Next, see whom to ask, and how the administrator answers: %s")
+                    ? _(". Next, the administrator answers: %s")
                     : _("; no keeper has its beginning. Next: offload the card again if it is "
-                        "yours. The administrator then runs: %s"),
+                        "yours. The administrator then answers no: %s"),
                 command);
 }
 

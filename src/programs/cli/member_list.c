@@ -21,7 +21,7 @@ static const char *const ROLE_NAMES[] = { "maker", "trustee", "member", "kit" };
 static const char *describe_role(const struct sl_person_line *member)
 {
     if (member->revoked)
-        return _("REVOKED: anything that this key writes now is untrusted");
+        return _("BLOCKED: anything that this key writes now is not trusted");
     switch (member->role) {
     case SL_PERSON_MAKER:
         return strcmp(member->alias, _("maker")) == 0
@@ -68,10 +68,9 @@ static void print_member(struct sl_cli_out *o, const struct sl_person_line *memb
 {
     sl_cli_print(o, "%s: %s\n", sl_cli_escape(member->alias).text, describe_role(member));
     if (member->paused)
-        sl_cli_print_wrapped(
-            o, "%s",
-            _("  PAUSED: a previous administrator's key revoked this key, and that is undecided\n"
-              "  see: safelight kit believe\n"));
+        sl_cli_print_wrapped(o, "%s",
+                             _("  unconfirmed: a previous administrator may have blocked this key\n"
+                               "  see: safelight confirm\n"));
     /* Everybody compares the administrator's code when they accept an invitation. */
     if (member->role == SL_PERSON_MAKER)
         sl_cli_print_verification_code(o, _("verification code (administrator):"), member->words);

@@ -341,12 +341,7 @@ static void print_revocation(struct sl_cli *c, const char *name, const struct sl
 {
     char command[SL_CLI_COMMAND_BYTES];
 
-    sl_cli_print_wrapped(
-        &c->out,
-        _("'%s' is revoked: anything that their key writes from now on is listed, but marked as "
-          "untrusted\n"
-          "  earlier data that remains trusted (runs of Safelight: %llu, parts of rolls: %llu)\n"),
-        sl_cli_escape(name).text, (unsigned long long)r->sessions, (unsigned long long)r->parts);
+    sl_cli_work_print_blocked(&c->out, name, false);
     sl_cli_print_wrapped(
         &c->out, "%s",
         _("Revoking removes no access. The revoked person can still read the same lockers,\n"

@@ -45,7 +45,7 @@ static const char *describe_keeper(const struct sl_status *s, const struct sl_st
                                         : _("elsewhere");
     if ((disks->copies.keepers.blank >> i & 1) != 0)
         return _("perhaps erased, and not counted");
-    return s->lines[i].cancelled            ? _("cancelled, and not counted")
+    return s->lines[i].cancelled            ? _("not confirmed, and not counted")
            : k->lost                        ? _("permanently lost")
            : k->away                        ? _("unreachable")
            : k->lied_shards + k->lied_slips ? _("lied (returned altered data)")
@@ -85,8 +85,8 @@ void sl_status_keepers_explain_cancelled(struct sl_cli_out *o, const struct sl_k
             o, "%s",
             _("    a thief may have added it: a disk is only read, a server is not contacted\n"
               "    kits that have it must be replaced\n"
-              "    if it is yours, the administrator adds it again: safelight keeper add\n"
-              "    or answers Yes: safelight kit believe (after a No, add --rejected)\n"));
+              "    if it is yours, the administrator runs: safelight confirm\n"
+              "    (after a no, add --rejected)\n"));
 }
 
 static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_line *l)

@@ -28,8 +28,8 @@ static void print_exposed_locker(struct sl_cli *c, const struct sl_locker_exposu
 {
     sl_cli_print_wrapped(&c->out,
                          l->certain
-                             ? _("  locker '%s': the revoked key of '%s' can read it\n")
-                             : _("  locker '%s': the revoked key of '%s' may have unlocked it "
+                             ? _("  locker '%s': the blocked key of '%s' can read it\n")
+                             : _("  locker '%s': the blocked key of '%s' may have unlocked it "
                                  "with a request in a file\n"),
                          sl_cli_escape(l->locker).text, sl_cli_escape(l->reader).text);
     sl_cli_print(&c->out, _("    to replace it, the administrator runs: safelight seized %s\n"),

@@ -10,26 +10,20 @@
 
 enum sl_cli_work_style {
     SL_CLI_WORK_PLAIN,
-    SL_CLI_WORK_ANSWERS,       /* before a revocation */
-    SL_CLI_WORK_ONE_COMMAND,   /* for `status` */
-    SL_CLI_WORK_BOTH_COMMANDS, /* for Yes and for No */
+    SL_CLI_WORK_ANSWERS, /* before a revocation */
+    SL_CLI_WORK_IDS,
 };
 struct sl_cli_work_view {
     struct sl_cli *c;
     const struct sl_work_list *list;
     enum sl_cli_work_style style;
-    bool is_question;   /* the text goes to standard error */
-    bool complete;      /* no item or act is left out, as with --verbose */
-    bool administrator; /* commands name this key folder; others pass them on */
+    bool is_question; /* the text goes to standard error */
+    bool complete;    /* no item or act is left out, as with --verbose */
 };
 
 /* Prints the first items of each kind, so that a flood of one kind hides no other. If it leaves
  * anything out, it ends with `how_to_see_all`. */
 void sl_cli_work_print_items(const struct sl_cli_work_view *view, const char *how_to_see_all);
-/* Prints the question, whom to call, and the effect of each answer. The list must not be empty. */
-void sl_cli_work_print_question(const struct sl_cli_work_view *view);
-/* Prints a heading, the items and the question; or nothing if the list is empty. */
-void sl_cli_work_print_undecided(const struct sl_cli_work_view *view);
 void sl_cli_work_print_silent_keepers(struct sl_cli_out *o, bool is_question,
                                       const char (*names)[65], unsigned count);
 struct sl_cli_safe_text sl_cli_work_name_author(const struct sl_work_item *item);

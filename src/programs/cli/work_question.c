@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Gets the answers about a key's work from --undo and --answer, or from the person at the terminal.
+ * Gets a script's answers about a key's work from --undo and --answer. A person answers only the
+ * questions of replies.h.
  */
 #include "cli/work_question.h"
 
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
@@ -188,190 +188,80 @@ static sl_rc apply_options(const struct sl_os *os, const struct sl_cli_work_opti
     return apply_answers(&answers, false, list, err);
 }
 
-/* ---- answers from the terminal ---- */
+/* ---- the answers and their result ---- */
 
-/* Returns the text after the answer, or NULL if `typed` does not begin with one. */
-static const char *read_typed_answer(const char *typed, enum sl_work_answer *ret)
-{
-    const struct {
-        const char *text;
-        enum sl_work_answer answer;
-    } spellings[] = { { "yes", SL_WORK_YES },         { _("yes"), SL_WORK_YES },
-                      { "no", SL_WORK_NO },           { _("no"), SL_WORK_NO },
-                      { "not sure", SL_WORK_UNSURE }, { _("not sure"), SL_WORK_UNSURE },
-                      { "unsure", SL_WORK_UNSURE } };
-
-    for (size_t i = 0; i < sizeof spellings / sizeof *spellings; i++) {
-        const size_t len = strlen(spellings[i].text);
-        if (strncasecmp(typed, spellings[i].text, len) == 0 &&
-            (typed[len] == ' ' || typed[len] == '\0')) {
-            *ret = spellings[i].answer;
-            return typed + len;
-        }
-    }
-    return NULL;
-}
-
-/* Parses "3", "3-5" or "all". */
-static bool parse_range(char *text, unsigned count, unsigned *first, unsigned *last)
-{
-    char *dash = strchr(text, '-');
-
-    *first = 1;
-    *last = count;
-    if (strcasecmp(text, "all") == 0)
-        return true;
-    if (dash != NULL)
-        *dash = '\0';
-    return sl_cli_parse_number_list(text, 1, count, first, 1) == 1 &&
-           sl_cli_parse_number_list(dash != NULL ? dash + 1 : text, *first, count, last, 1) == 1;
-}
-
-/* Returns whether a line such as "no 1 3-5" is valid. People type "yes" out of habit, so an answer
- * without numbers never covers several items. */
-static bool read_typed_line(const char *typed, struct sl_work_list *list, bool applies)
-{
-    enum sl_work_answer answer = SL_WORK_UNSURE;
-    const char *rest = read_typed_answer(typed, &answer);
-    char range[SL_CLI_ANSWER_BYTES];
-    unsigned first = 0, last = 0;
-
-    if (rest == NULL)
-        return false;
-    if (rest[0] == '\0' && list->count == 1)
-        rest = "1";
-    do {
-        rest += strspn(rest, " ,");
-        (void)snprintf(range, sizeof range, "%.*s", (int)strcspn(rest, " ,"), rest);
-        rest += strlen(range);
-        if (!parse_range(range, (unsigned)list->count, &first, &last))
-            return false;
-        for (unsigned number = first; applies && number <= last; number++)
-            list->items[number - 1].answer = answer;
-    } while (rest[0] != '\0');
-    return true;
-}
-
-static sl_rc validate_typed_line(void *ctx, const char *typed, struct sl_err *err)
-{
-    struct sl_work_list *list = ctx;
-
-    if (typed[0] == '\0' || strcasecmp(typed, "list") == 0 ||
-        (strlen(typed) < SL_CLI_ANSWER_BYTES - 1 && read_typed_line(typed, list, false)))
-        return SL_OK;
-    return sl_fail(err, SL_E_USAGE,
-                   _("no answer was changed: type yes, no or not sure, and then numbers from 1 to "
-                     "%zu, or all"),
-                   list->count);
-}
-
-static void count_answers(struct sl_cli_work_question *q, const struct sl_work_list *list)
-{
-    memset(q->totals, 0, sizeof q->totals);
-    for (size_t i = 0; i < list->count; i++)
-        q->totals[list->items[i].answer]++;
-}
-
-static sl_rc ask_at_terminal(struct sl_cli_work_question *q, struct sl_work_list *list,
-                             struct sl_err *err)
-{
-    struct sl_cli_work_view view = {
-        .c = q->c, .list = list, .style = SL_CLI_WORK_ANSWERS, .is_question = true
-    };
-    const char *how_to_see_all = _("to see everything, type: list");
-    char typed[SL_CLI_ANSWER_BYTES];
-    struct sl_cli_out *o = &q->c->out;
-
-    sl_cli_print_wrapped_stderr(o, "%s", _("The key is not revoked yet. It did this work:\n"));
-    sl_cli_work_print_items(&view, how_to_see_all);
-    sl_cli_work_print_question(&view);
-    sl_cli_print_wrapped_stderr(
-        o, "%s",
-        _("\nCheck each suggested yes: it does not show that the owner still had the key.\n"
-          "Do not wait for a call: answer not sure, and decide later. To change answers, type "
-          "for example \"yes 1\", \"no 2 4-6\" or \"not sure all\".\n"));
-    for (;;) {
-        count_answers(q, list);
-        sl_cli_print_wrapped_stderr(o, _("Answers now: yes %zu, no %zu, not sure %zu.\n"),
-                                    q->totals[SL_WORK_YES], q->totals[SL_WORK_NO],
-                                    q->totals[SL_WORK_UNSURE]);
-        SL_TRY(sl_cli_ask(q->c, _("Change an answer, or press Enter to revoke the key"), NULL,
-                          validate_typed_line, list, typed, err));
-        if (typed[0] == '\0')
-            return SL_OK;
-        view.complete = !read_typed_line(typed, list, true);
-        sl_cli_work_print_items(&view, how_to_see_all);
-    }
-}
-
-/* ---- the question and its result ---- */
-
-static void print_answers(const struct sl_cli_work_question *q, const struct sl_work_list *list,
-                          bool revokes)
+static void print_answers(const struct sl_cli_work_question *q, const struct sl_work_list *list)
 {
     const struct sl_cli_work_view view = { .c = q->c, .list = list, .style = SL_CLI_WORK_ANSWERS };
-    struct sl_cli_out *o = &q->c->out;
 
-    sl_cli_print(o, "%s", _("The key did this work:\n"));
-    sl_cli_work_print_items(&view, revokes ? _("to see every entry: safelight entry list")
-                                           : _("to see everything, use --dry-run with --verbose"));
-    if (revokes)
+    if (list->count == 0)
         return;
-    sl_cli_work_print_question(&view);
-    sl_cli_print_wrapped(
-        o, "%s",
-        _("  At a terminal, the command asks. In a script, --undo N answers no to the first N, "
-          "--answer ID=no or ID=unsure answers for one item, and every other answer is yes.\n\n"));
+    sl_cli_print(&q->c->out, "%s", _("The key did this work:\n"));
+    sl_cli_work_print_items(&view, _("to see everything, use --dry-run with --verbose"));
 }
 
 sl_rc sl_cli_work_ask(void *who, struct sl_work_list *list, struct sl_err *err)
 {
     struct sl_cli_work_question *q = who;
-    const bool is_interactive = !has_options(&q->options) && sl_cli_can_ask(&q->c->out);
-    const bool lacks_answers =
-        q->needs_answers && !q->dry_run && !is_interactive && !has_options(&q->options);
+    struct sl_cli_out *o = &q->c->out;
+    const bool is_script = has_options(&q->options), is_terminal = sl_cli_can_ask(o);
+    const bool has_replies = q->reply.count > 0 || (is_terminal && !is_script && !q->dry_run);
+    const bool lacks_answers = q->needs_answers && !q->dry_run && !has_replies && !is_script;
+    size_t count = 0;
 
     q->asked = true;
-    sl_cli_erase_progress(&q->c->out);
-    SL_TRY(apply_options(q->c->out.os, &q->options, list, err));
-    for (size_t i = 0; is_interactive && i < list->count; i++)
-        list->items[i].answer = list->items[i].suggested;
-    if (list->count > 0 && is_interactive && !q->dry_run)
-        SL_TRY(ask_at_terminal(q, list, err));
-    else if (list->count > 0)
-        print_answers(q, list, !q->dry_run && !lacks_answers);
-    count_answers(q, list);
+    q->asked_at_terminal = has_replies && q->reply.count == 0;
+    sl_cli_erase_progress(o);
+    if (is_script && q->reply.count > 0)
+        return sl_fail(err, SL_E_USAGE, _("--reply cannot be used with --undo or --answer"));
+    SL_TRY(apply_options(o->os, &q->options, list, err));
+    if (has_replies && q->replies != NULL)
+        SL_TRY(sl_cli_replies_get(q->replies, &q->reply, list, &count, err));
+    if (is_script || lacks_answers || (q->dry_run && (!is_terminal || o->verbose)))
+        print_answers(q, list);
+    else if (q->dry_run)
+        sl_cli_replies_print_questions(q->c, list);
+    for (size_t i = 0; is_script && i < list->count; i++)
+        q->totals[list->items[i].answer]++;
     sl_cli_work_json(q->writer, "work", list, true);
     if (lacks_answers)
         return sl_fail(err, SL_E_USAGE,
                        _("--undo N is missing: how many of the previous administrator's changes to "
-                         "cancel, from the top of the list (0: none)"));
+                         "cancel, from the top of the list (0: none)\n"
+                         "  or run this at a terminal, which asks about them"));
     return SL_OK;
 }
 
 void sl_cli_work_report_answers(const struct sl_cli_work_question *q)
 {
-    const size_t without_yes = q->totals[SL_WORK_NO] + q->totals[SL_WORK_UNSURE];
-    char command[SL_CLI_COMMAND_BYTES];
     struct sl_cli_out *o = &q->c->out;
 
     if (!q->asked)
         sl_cli_work_json(q->writer, "work", &(struct sl_work_list){ 0 }, true);
     /* This is no error, because an interrupted command is repeated with the same arguments. */
-    if (!q->asked && has_options(&q->options))
+    if (!q->asked && (has_options(&q->options) || q->reply.count > 0))
         sl_cli_warn(o, SL_TAG("answers-not-used"), "%s",
-                    _("--undo and --answer were not used, because no key is left to revoke: "
-                      "earlier answers remain, and a yes is final\n"
-                      "  to see the work that still needs an answer: safelight kit believe"));
-    if (q->dry_run || q->totals[SL_WORK_YES] + without_yes == 0)
-        return;
-    sl_cli_print_wrapped(o,
-                         _("Answers about the key's work: yes %zu, no %zu, not sure %zu. Only work "
-                           "with a yes stays trusted.\n"),
-                         q->totals[SL_WORK_YES], q->totals[SL_WORK_NO], q->totals[SL_WORK_UNSURE]);
-    sl_cli_format_suggested_command(q->c, "kit believe", "", command);
-    if (without_yes > 0)
-        sl_cli_print(o, _("To see whether any work still needs an answer:\n  %s\n"), command);
+                    _("your answers were not used, because no key is left to revoke: earlier "
+                      "answers remain, and a yes is final\n"
+                      "  to see the open questions: safelight confirm"));
+    if (!q->dry_run && q->totals[SL_WORK_NO] + q->totals[SL_WORK_UNSURE] > 0)
+        sl_cli_print_wrapped(o,
+                             _("Answers about the key's work: yes %zu, no %zu, not sure %zu. Only "
+                               "work with a yes stays trusted.\n"),
+                             q->totals[SL_WORK_YES], q->totals[SL_WORK_NO],
+                             q->totals[SL_WORK_UNSURE]);
+}
+
+void sl_cli_work_print_blocked(struct sl_cli_out *o, const char *name, bool is_kit)
+{
+    sl_cli_print_wrapped(
+        o,
+        is_kit ? _("The kit '%s' is blocked. Its footage and testimony are kept.\n"
+                   "It cannot read footage. It still says \"safe to format\", but its new rolls "
+                   "are unconfirmed: give a new kit to any crew that has it.\n")
+               : _("The key of '%s' is blocked. Its footage and testimony are kept.\n"
+                   "Consent that it recorded no longer counts: another reviewer must ask again.\n"),
+        sl_cli_escape(name).text);
 }
 
 sl_rc sl_cli_work_revoke_key(struct sl_cli_work_question *q, struct sl_key_revoke job,
@@ -383,7 +273,7 @@ sl_rc sl_cli_work_revoke_key(struct sl_cli_work_question *q, struct sl_key_revok
         return sl_fail(
             err, SL_E_USAGE,
             _("--again trusts all of the key's work, so it cannot be used with --undo or --answer\n"
-              "  to answer for single items, see: safelight kit believe"));
+              "  to answer for single items, see: safelight confirm --verbose"));
     job.at = q->c->at;
     job.dry_run = q->dry_run;
     job.question = &question;

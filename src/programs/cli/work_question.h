@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The question that `seized`, `person revoke`, `kit revoke` and `motion settle` ask before they
- * revoke a key (ARREST-3).
+ * How `seized`, `person revoke`, `kit revoke` and `motion settle` get the answers about a key's
+ * work before they revoke it (ARREST-3, ASK-2).
  */
 #pragma once
 
+#include "cli/replies.h"
 #include "cli/work_output.h"
 
 struct sl_cli_work_options {
@@ -26,15 +27,18 @@ struct sl_cli_work_question {
     struct sl_cli *c;
     struct sl_json_writer *writer; /* receives "work" */
     struct sl_cli_work_options options;
+    struct sl_cli_reply_options reply;
+    struct sl_cli_replies *replies; /* NULL: a person is asked nothing */
     bool dry_run;
     bool needs_answers; /* without a terminal, an option is required */
-    bool asked;
-    size_t totals[3]; /* the items with each enum sl_work_answer */
+    bool asked, asked_at_terminal;
+    size_t totals[3]; /* a script's items with each enum sl_work_answer */
 };
 /* The `ask` of a struct sl_work_question, whose `who` is the struct above. */
 sl_rc sl_cli_work_ask(void *who, struct sl_work_list *list, struct sl_err *err);
 /* Call this after the revocation or its dry run. It says what became of the answers. */
 void sl_cli_work_report_answers(const struct sl_cli_work_question *q);
+void sl_cli_work_print_blocked(struct sl_cli_out *o, const char *name, bool is_kit);
 /* Runs `person revoke` or `kit revoke`, up to the report of its result. */
 sl_rc sl_cli_work_revoke_key(struct sl_cli_work_question *q, struct sl_key_revoke job,
                              struct sl_member_revoked *ret, struct sl_err *err);

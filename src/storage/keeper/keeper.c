@@ -53,7 +53,7 @@ sl_rc sl_keeper_kind_of(const char *url, const struct sl_keeper_kind **ret, stru
 sl_rc sl_keeper_fail_cancelled(sl_rc rc, struct sl_err *err)
 {
     return sl_fail_as(err, rc, SL_TAG("cancelled-keeper-unused"),
-                      _("the keeper is cancelled: a thief may have added it"));
+                      _("the keeper is not confirmed: a thief may have added it"));
 }
 
 sl_rc sl_keeper_open(const struct sl_keeper_config *config, struct sl_keeper **ret,

@@ -203,9 +203,7 @@ bool sl_decision_is_key_closed(const struct sl_journal *j, const uint8_t key[SL_
     return false;
 }
 
-/* An ended key must not hinder the trustees, the present administrator, or the people and kits that
- * this administrator added (P3). */
-static bool can_be_paused(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+bool sl_decision_can_pause(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     char alias[SL_ALIAS_MAX + 1];
     const enum sl_role role = sl_journal_role_of(j, key, alias);
@@ -233,7 +231,7 @@ const struct sl_journal_entry *sl_decision_find_pause(const struct sl_journal *j
             sl_journal_same_key(e->fields->subject_key, key) && sl_entry_has_lower_hash(e, found))
             found = e;
     }
-    return found != NULL && can_be_paused(j, key) ? found : NULL;
+    return found != NULL && sl_decision_can_pause(j, key) ? found : NULL;
 }
 
 /* ---- rolls ---- */

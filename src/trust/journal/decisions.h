@@ -21,6 +21,10 @@ bool sl_decision_is_cancellable_change(const struct sl_journal *j,
                                        const struct sl_journal_entry *e);
 /* Returns whether a decision rejects all of this key's work that has no Yes (ARREST-5). */
 bool sl_decision_is_key_closed(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+/* Returns whether an undecided revocation would pause this key. An ended key must not hinder the
+ * trustees, the present administrator, or the people and kits that this administrator added
+ * (P3). */
+bool sl_decision_can_pause(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 /* Returns an undecided revocation that pauses this key (ARREST-4), or NULL. `j` may be NULL. */
 const struct sl_journal_entry *sl_decision_find_pause(const struct sl_journal *j,
                                                       const uint8_t key[SL_SIGN_PUBLIC_BYTES]);

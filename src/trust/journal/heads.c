@@ -305,26 +305,21 @@ sl_rc sl_journal_count_citations(const struct sl_journal *j, struct sl_table *re
                                  struct sl_err *err)
 {
     const struct journal_tables *t = j->tables;
-    const sl_kind_set in_votes =
-        SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(MOTION) | SL_KIND(VOTE) | SL_KIND(BUNDLE);
 
     assert(!t->heads_freed);
-    *ret = sl_table_new(j->pager, sizeof(struct sl_citations));
+    *ret = sl_table_new(j->pager, sizeof(uint32_t));
     /* The extra row takes the citations of sessions that the journal lacks. */
     SL_TRY(sl_table_grow_to_row_count(ret, j->session_count + 1, err));
     for (size_t i = 0; i < t->heads_lists.count; i++) {
         const struct heads_list l = heads_list_at(t, i);
         if (!is_heads_list_trusted(j, &l))
             continue;
-        const bool is_daily_work = (in_votes >> l.kind & 1) == 0 &&
-                                   sl_journal_session_at(j, l.session).role != SL_ROLE_ADMIN;
         for (size_t k = 0; k < l.count; k++) {
             const size_t session = sl_journal_session_by_key(j, get_head_of_list(t, &l, k).session);
-            struct sl_citations row;
-            sl_table_get(ret, session, &row);
-            row.count++;
-            row.in_daily_work |= is_daily_work;
-            sl_table_set(ret, session, &row);
+            uint32_t count = 0;
+            sl_table_get(ret, session, &count);
+            count++;
+            sl_table_set(ret, session, &count);
         }
     }
     return sl_journal_io_status(j, err);

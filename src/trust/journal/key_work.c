@@ -129,8 +129,8 @@ static int compare_items(const void *a, const void *b)
         return x->group < y->group ? -1 : 1;
     if (x->seen_since != y->seen_since)
         return x->seen_since > y->seen_since ? -1 : 1;
-    if (x->citations.count != y->citations.count)
-        return x->citations.count < y->citations.count ? -1 : 1;
+    if (x->citations != y->citations)
+        return x->citations < y->citations ? -1 : 1;
     if (x->acts->entry.claimed_time != y->acts->entry.claimed_time)
         return x->acts->entry.claimed_time > y->acts->entry.claimed_time ? -1 : 1;
     return memcmp(x->last->fields.hash, y->last->fields.hash, SL_SHA256_BYTES);
@@ -275,4 +275,37 @@ sl_rc sl_key_work_list_trusted(struct sl_journal *j, const struct sl_key_set *ke
     }
     qsort(ret->items, ret->count, sizeof *ret->items, compare_items);
     return sl_journal_io_status(j, err);
+}
+
+bool sl_key_work_accepts_admins_work(const struct sl_journal *j, const struct sl_key_act *act)
+{
+    char alias[SL_ALIAS_MAX + 1];
+
+    return act->entry.kind == SL_ENTRY_TRUSTED &&
+           sl_authority_was_ever_admin(j, act->fields.subject_key, alias);
+}
+
+static sl_rc add_accepted_acts(struct sl_journal *j, const struct sl_key_act *yes,
+                               struct sl_key_work *work, struct sl_err *err)
+{
+    for (size_t i = 0; i < j->tables->range_count; i++) {
+        const struct trusted_range *r = &j->tables->ranges[i];
+        if (r->position.session != yes->entry.session || r->position.number != yes->entry.number)
+            continue;
+        const size_t first = sl_journal_first_session_by_key(j, r->head.session);
+        for (size_t at = first < j->session_count ? first + 1 : 0; at > 0;
+             at = sl_journal_session_at(j, at - 1).next_same_key)
+            SL_TRY(add_session_acts(j, at - 1, r->head.number - 1, can_lose_trust, work, err));
+    }
+    return sl_journal_io_status(j, err);
+}
+
+sl_rc sl_key_work_add_effective_acts(struct sl_journal *j, const struct sl_key_work_item *item,
+                                     struct sl_key_work *work, struct sl_err *err)
+{
+    for (const struct sl_key_act *act = item->acts; act <= item->last; act++)
+        SL_TRY(act->entry.trust == SL_TRUST_YES && sl_key_work_accepts_admins_work(j, act)
+                   ? add_accepted_acts(j, act, work, err)
+                   : add_act(j, &act->entry, act->roll, work, err));
+    return SL_OK;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Divides the work of keys into the items about which the administrator is asked (ARREST-1 to
- * ARREST-3). An item is a roll, or the acts of one session. Entries that protect and endanger
+ * Divides the work of keys into the items that the administrator can accept or reject
+ * (ARREST-1). An item is a roll, or the acts of one session. Entries that protect and endanger
  * nobody, such as check-ins, are not acts.
  */
 #pragma once
@@ -29,9 +29,9 @@ struct sl_key_act {
 struct sl_key_work_item {
     const struct sl_key_act *acts, *last; /* the hash of the last act is the item's ID */
     enum sl_work_kind kind;
-    int64_t seen_since;            /* see roles.h; 0 after a revocation */
-    struct sl_citations citations; /* zero after a revocation */
-    unsigned group;                /* the list is sorted by this first */
+    int64_t seen_since; /* see roles.h; 0 after a revocation */
+    uint32_t citations; /* zero after a revocation */
+    unsigned group;     /* the list is sorted by this first */
 };
 
 struct sl_key_work {
@@ -60,6 +60,13 @@ sl_rc sl_key_work_list_trusted(struct sl_journal *j, const struct sl_key_set *ke
 sl_rc sl_key_work_list_by_entries(struct sl_journal *j, const struct sl_table *entries,
                                   struct sl_key_work *ret, struct sl_err *err);
 
+/* Returns whether the act is a Yes to work of a former administrator, which may give access. */
+bool sl_key_work_accepts_admins_work(const struct sl_journal *j, const struct sl_key_act *act);
+/* Appends the item's acts to work->acts, and makes no items. In place of a trusted Yes of that
+ * kind, it appends the acts that the Yes covers, so that the same question is asked again. */
+sl_rc sl_key_work_add_effective_acts(struct sl_journal *j, const struct sl_key_work_item *item,
+                                     struct sl_key_work *work, struct sl_err *err);
+
 /* Returns whether the entry would be an act, or a part of a roll, if its key were in doubt. */
 bool sl_key_work_is_act(const struct sl_journal *j, const struct sl_journal_entry *e);
 
@@ -72,6 +79,22 @@ struct sl_flooding_reviewer {
  * flood limit. */
 sl_rc sl_key_work_find_flooding_reviewer(const struct sl_journal *j,
                                          struct sl_flooding_reviewer *ret, struct sl_err *err);
+
+/* ---- which work raises a question (key_work_access.c) ---- */
+
+/* Returns whether the act adds or moves a keeper, or adds or revokes a key, to any effect. */
+bool sl_key_work_changes_access(const struct sl_journal *j, const struct sl_key_act *act);
+/* Returns whether an undecided item is a roll, or has such an act (ASK-1). */
+bool sl_key_work_needs_answer(const struct sl_journal *j, const struct sl_key_work_item *item);
+
+struct sl_key_invitation {
+    const struct sl_author_body *author; /* NULL: no entry adds the key */
+    bool undecided;                      /* the key is unknown until that entry gets a Yes */
+    bool has_namesake;                   /* another key, which is not revoked, has its name */
+};
+/* Also finds an entry that is not trusted, whose name may be a thief's choice. */
+struct sl_key_invitation sl_key_work_find_invitation(const struct sl_journal *j,
+                                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 
 /* ---- for key_work.c (key_work_testimony.c) ---- */
 

@@ -30,6 +30,7 @@ sources = files(
   'handovers.c',
   'hash_index.c',
   'key_work.c',
+  'key_work_access.c',
   'key_work_testimony.c',
   'heads.c',
   'intern.c',

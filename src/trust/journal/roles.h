@@ -41,11 +41,8 @@ size_t sl_journal_entry_index(const struct sl_journal *j, size_t session, uint64
 sl_rc sl_journal_first_seen_times(const struct sl_journal *j, const uint8_t *suspect,
                                   struct sl_table *ret, struct sl_err *err);
 int64_t sl_journal_first_seen_time_of(const struct sl_table *first_seen_times, size_t session);
-struct sl_citations {   /* of one session, in trusted lists of heads */
-    uint32_t count;     /* a newer session has fewer, whatever time it claims */
-    bool in_daily_work; /* a member or trustee cited it outside a motion or vote */
-};
-/* Makes a table of them, by session index. The requirements are the same as above. */
+/* Makes a table of uint32_t: how often trusted lists of heads cite each session. A newer session
+ * has fewer citations, whatever time it claims. The requirements are the same as above. */
 sl_rc sl_journal_count_citations(const struct sl_journal *j, struct sl_table *ret,
                                  struct sl_err *err);
 /* Returns the number of entries that a session has before its first missing one. */

@@ -242,8 +242,8 @@ sl_rc sl_untrusted_work_list_excess_names(const struct sl_journal *j, struct sl_
 void sl_untrusted_work_warn_not_copied(const struct sl_reporter *reporter)
 {
     sl_reporter_warn(reporter, SL_TAG("undecided-not-copied"),
-                     _("some undecided work of a revoked or unknown key was not copied: it is too "
+                     _("some unconfirmed work was not copied: it is too "
                        "large, or too few keepers returned it\n"
-                       "  the administrator decides about it with: safelight kit believe\n"
+                       "  the administrator answers with: safelight confirm\n"
                        "  then run this command again"));
 }

@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Words the questions about keepers, keys and rolls. All names in them may be a thief's choice.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/hex.h"
+#include "base/utf8.h"
+#include "context/production_state.h"
+#include "journal/answered.h"
+#include "members/questions.h"
+#include "members/work_list.h"
+
+#define ROLL_NAMES_MAX 5u
+#define KEY_DIGITS     16u
+
+SL_PRINTF(4, 5)
+static sl_rc add_line(struct sl_access_question *q, struct sl_err *err, const struct sl_tag *tag,
+                      const char *fmt, ...)
+{
+    struct sl_work_act *lines = realloc(q->lines, (q->line_count + 1) * sizeof *lines);
+    va_list args;
+
+    SL_TRY(sl_check_alloc(lines, err));
+    q->lines = lines;
+    va_start(args, fmt);
+    sl_work_line_format(&lines[q->line_count++], tag, fmt, args);
+    va_end(args);
+    return SL_OK;
+}
+
+static void append_name(char *list, size_t size, const char *name)
+{
+    const size_t used = strlen(list);
+
+    (void)snprintf(list + used, size - used, "%s%s", used > 0 ? ", " : "", name);
+    list[sl_utf8_trim_partial_char(list).len] = '\0';
+}
+
+/* ---- keepers ---- */
+
+static bool is_connected(const struct sl_journal *j, const struct sl_keeper_info *k)
+{
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if (sl_id_equal(&j->keepers[i].info->id, &k->id))
+            return sl_journal_keeper_answered(&j->keepers[i]);
+    return false;
+}
+
+/* Keepers of one kind follow the same heading. */
+static bool is_last_heading(const struct sl_access_question *q, const struct sl_tag *heading)
+{
+    size_t n = q->line_count;
+
+    while (n > 0 && strncmp(q->lines[n - 1].meaning.kinds[0], "ask-keeper", 10) == 0)
+        n--;
+    return n > 0 && sl_meaning_has_kind(&q->lines[n - 1].meaning, heading->kind);
+}
+
+static sl_rc add_heading(struct sl_access_question *q, const struct sl_tag *tag, const char *text,
+                         struct sl_err *err)
+{
+    return is_last_heading(q, tag) ? SL_OK : add_line(q, err, tag, "%s", text);
+}
+
+static sl_rc ask_about_keeper(struct sl_journal *j, const struct sl_key_act *act,
+                              struct sl_access_question *q, struct sl_err *err)
+{
+    const bool moves = act->entry.kind == SL_ENTRY_MOVED;
+    struct sl_keeper_info k;
+
+    SL_TRY(sl_work_read_keeper(j, act, &k, err));
+    const struct sl_printable_name name = sl_printable(k.alias), address = sl_printable(k.url);
+    const bool is_server = sl_keeper_is_server_url(k.url);
+    if (q->line_count == 0)
+        q->about = SL_ACCESS_KEEPER;
+    append_name(q->name, sizeof q->name, name.text);
+    if (moves)
+        SL_TRY(add_heading(q, SL_TAG("ask-move"), _("Did your people move this keeper?"), err));
+    else if (is_server)
+        SL_TRY(add_heading(q, SL_TAG("ask-server"), _("Is this server yours?"), err));
+    else
+        SL_TRY(add_heading(q, SL_TAG("ask-disks"), _("Are these disks yours?"), err));
+    if (!moves && !is_server && is_connected(j, &k))
+        return add_line(
+            q, err, SL_TAG("ask-keeper-connected", .keeper = name.text, .address = address.text),
+            _("  '%s' at %s (plugged in now)"), name.text, address.text);
+    return add_line(q, err, SL_TAG("ask-keeper", .keeper = name.text, .address = address.text),
+                    _("  '%s' at %s"), name.text, address.text);
+}
+
+/* ---- keys ---- */
+
+static sl_rc add_key_question(const struct sl_journal *j, const struct sl_key_act *act,
+                              enum sl_access_subject about, const char *name,
+                              struct sl_access_question *q, struct sl_err *err)
+{
+    const struct sl_printable_name by =
+        sl_printable(sl_journal_session_at(j, act->entry.session).author);
+
+    if (about == SL_ACCESS_REVOCATION)
+        return add_line(q, err, SL_TAG("ask-revocation", .name = name),
+                        _("'%s' was blocked. Is that key still in safe hands, and needed?"), name);
+    if (about == SL_ACCESS_KIT)
+        return add_line(q, err, SL_TAG("ask-kit", .name = name),
+                        _("Does your crew have the kit '%s'?"), name);
+    return add_line(q, err, SL_TAG("ask-person", .name = name, .others = by.text),
+                    _("Did '%s' invite '%s' before the arrest?"), by.text, name);
+}
+
+static sl_rc ask_about_key(const struct sl_journal *j, const struct sl_key_act *act,
+                           struct sl_access_question *q, struct sl_err *err)
+{
+    const struct sl_author_body *added = sl_journal_author_added_by(j, &act->entry);
+    const uint8_t *key = added != NULL ? added->key : act->fields.subject_key;
+    const struct sl_key_invitation known = sl_key_work_find_invitation(j, key);
+    const struct sl_author_body *author = added != NULL ? added : known.author;
+    const enum sl_access_subject about = added == NULL                    ? SL_ACCESS_REVOCATION
+                                         : added->role == SL_ROLE_CAPTURE ? SL_ACCESS_KIT
+                                                                          : SL_ACCESS_PERSON;
+    char digits[sizeof q->key];
+
+    sl_hex_encode((struct sl_view){ key, SL_SIGN_PUBLIC_BYTES }, digits);
+    if (q->line_count == 0) {
+        q->about = about;
+        memcpy(q->key, digits, sizeof q->key);
+    }
+    digits[KEY_DIGITS] = '\0';
+    const struct sl_printable_name name = sl_printable(author != NULL ? author->alias : digits);
+    append_name(q->name, sizeof q->name, name.text);
+    SL_TRY(add_key_question(j, act, about, name.text, q, err));
+    if (!known.has_namesake)
+        return SL_OK;
+    return add_line(q, err, SL_TAG("ask-same-name", .name = digits),
+                    _("  Another key has the same name. This one begins with %s: compare that with "
+                      "the owner's key."),
+                    digits);
+}
+
+sl_rc sl_question_ask_about_act(struct sl_journal *j, const struct sl_key_act *act,
+                                struct sl_access_question *q, struct sl_err *err)
+{
+    return act->kind == SL_WORK_KEEPER ? ask_about_keeper(j, act, q, err)
+                                       : ask_about_key(j, act, q, err);
+}
+
+/* ---- rolls ---- */
+
+sl_rc sl_question_ask_about_rolls(const struct sl_journal *j, const struct sl_key_work *work,
+                                  struct sl_work_list *list, size_t question, struct sl_err *err)
+{
+    struct sl_access_question *q = &list->questions[question];
+    const struct sl_keeper_names keepers =
+        sl_production_list_keeper_names(j->vault, work->items[q->first_item].last->entry.held_by);
+    char names[120] = "";
+    uintmax_t count = 0;
+
+    for (size_t i = q->first_item; i < list->count; i++) {
+        if (list->items[i].question != question + 1 || ++count > ROLL_NAMES_MAX ||
+            work->items[i].last->roll == SIZE_MAX)
+            continue;
+        const struct sl_roll roll = sl_journal_roll_at(j, work->items[i].last->roll);
+        append_name(names, sizeof names,
+                    sl_printable(roll.locker < 0 ? roll.number : roll.name).text);
+    }
+    if (q->name[0] != '\0')
+        SL_TRY(add_line(q, err, SL_TAG("ask-rolls", .name = q->name, .keepers = keepers.text),
+                        _("More rolls came from '%s'. Did %s stay out of the thief's reach?"),
+                        q->name, keepers.text));
+    else
+        SL_TRY(add_line(
+            q, err, SL_TAG("ask-rolls-unknown", .keepers = keepers.text),
+            _("More rolls came from an unknown key. Did %s stay out of the thief's reach?"),
+            keepers.text));
+    return add_line(q, err, SL_TAG("ask-roll-names", .roll = names, .count = SL_NUMBER(count)),
+                    _("  Rolls: %s (%ju in all). Type yes also if your crew recognises them all."),
+                    names, count);
+}
