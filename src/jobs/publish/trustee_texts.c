@@ -189,7 +189,8 @@ static sl_rc present_text(struct sl *sl, const struct sl_production *prod,
     sl_rc rc = check_can_sign(prod, j, request, &cause);
     if (rc == SL_E_SYSTEM)
         return sl_fail_from(err, rc, &cause);
-    SL_SET_MESSAGE(line->why_not, SL_CAUSE(&cause), "%s", cause.text);
+    if (rc != SL_OK)
+        SL_SET_MESSAGE(line->why_not, SL_CAUSE(&cause), "%s", cause.text);
     line->hands_on = request->is_successor_file;
     if (rc == SL_OK)
         line->text = (const char *)request->text.text.at;

@@ -113,6 +113,7 @@ static sl_rc collect_roll_files(struct proxy_search *s, const struct sl_roll *ro
 
     s->listed_roll = roll->index;
     const sl_rc rc = sl_restore_list_files(&args, index_file, s, list_error);
+    list_error->rc = rc; /* A listing that succeeds may leave a harmless error there. */
     return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail_from(err, rc, list_error) : SL_OK;
 }
 

@@ -82,9 +82,9 @@ sl_rc sl_motion_describe(const struct sl_production *prod, struct sl_journal *j,
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
     unsigned number = sl_quorum_trustee_number(&quorum->block, own_key);
     ret->said_yes = number > 0 && (motion->votes[quorum - chain->quorums] >> number & 1) != 0;
-    if (!motion->passed)
-        (void)sl_motion_check_approvable(j, &motion->parsed, motion->has_trustee_support, &cause);
-    SL_SET_MESSAGE(ret->why_not, SL_CAUSE(&cause), "%s", cause.text);
+    if (!motion->passed && sl_motion_check_approvable(j, &motion->parsed,
+                                                      motion->has_trustee_support, &cause) != SL_OK)
+        SL_SET_MESSAGE(ret->why_not, SL_CAUSE(&cause), "%s", cause.text);
     return motion->parsed.replaces_trustees
                ? sl_motion_handover_describe(prod->vault, j, motion, ret, err)
                : SL_OK;
