@@ -64,6 +64,15 @@ that "the_phrase__is_tested" test_paper
 that "a_tested_phrase__counts" no_warning 0 as writer check
 that "a_home__is_restored_into_memory" from_paper paper back --keeper keepers/writer-a
 that "the_restored_home__gives_the_verdict" no_warning 0 as back check
+echo "We are safe." >letter.txt
+signs() { "$SAFELIGHT" --home "$work/$1" sign letter.txt --mine --out "$1.txt"; }
+that "the_restored_home__moves_to_a_stick" as back home abroad --out stick --new-no-passphrase
+that "the_stick__signs_as_the_original_does" \
+    eval 'signs homes/writer && signs stick && cmp homes/writer.1.sig stick.1.sig'
+that "the_stick__makes_a_spare" \
+    "$SAFELIGHT" --home stick home abroad --out spare --new-no-passphrase
+that "the_spare__says_that_it_cannot_sign" yields 3 "said('spare-cannot-sign')" \
+    "$SAFELIGHT" --home spare sign letter.txt --mine
 
 # --- the spool
 mv keepers/live-b keepers/away

@@ -8,6 +8,8 @@ import { type Sentences } from "../core/messages";
 export const PUBLISH_SENTENCES: Sentences = {
     "no-signers-file": () =>
         [_("The film's signers file was not found. Connect a keeper, and save that file under Publish.")],
+    "spare-cannot-sign": () =>
+        [_("A spare key cannot sign in your name. Use the original key, or your recovery phrase.")],
     "signing-key-missing": () =>
         [_("The key of these trustees has not arrived: %s. They accept their invitation, and you add their answer under People."), "others"],
     "signing-key-doubtful": () =>

@@ -18,6 +18,7 @@
 #include "context/private_path.h"
 #include "context/production.h"
 #include "context/recipients.h"
+#include "home/keys.h"
 #include "home/later_lockers.h"
 #include "home/locker_keys.h"
 #include "home/setup_hold.h"
@@ -69,6 +70,18 @@ static sl_rc copy_locker_states(struct sl_production *from, struct sl_home *home
             SL_TRY(sl_locker_keys_replace_with_lock_mark(home, v, i, err));
     }
     return sl_remembered_copy_to_home(from->home, home, v, &from->reporter, err);
+}
+
+/* A spare key folder gets no personal key file, so it signs no letter. The copy of a key folder in
+ * memory is no spare: it takes the original's place when the computer is switched off. */
+static sl_rc store_copy_of_keys(const struct sl_production *from, struct sl_home *home,
+                                const struct sl_vault *to, const char *name,
+                                const struct sl_secret *passphrase, struct sl_err *err)
+{
+    if (to->person != NULL && sl_home_has_identity(from->home) &&
+        sl_home_is_on_ram_disk(from->home, from->vault, "."))
+        SL_TRY(sl_home_identity_store(home, name, to->person, passphrase, from->low_memory, err));
+    return sl_home_store_new_vault(home, to, passphrase, from->low_memory, err);
 }
 
 sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_err *err)
@@ -132,7 +145,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
         sl_home_set_min_work_factor(home, work_factor);
     }
     SL_TRY(sl_setup_hold_set(home, to->alias, hold, err));
-    SL_TRY(sl_home_store_new_vault(home, to, passphrase, job->at.low_memory, err));
+    SL_TRY(store_copy_of_keys(&prod, home, to, alias, passphrase, err));
     sl_identity_warn_weak_home_kdf(sl, passphrase, home);
     /* Without this note, the original home would keep reporting that it is the only key. */
     if (!on_set && sl_copies_check_durable(sl, home, to))

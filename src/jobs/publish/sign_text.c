@@ -22,11 +22,26 @@
 
 /* ---- the personal signing key, which does not speak for a film ---- */
 
+static sl_rc note_production(void *found, const char *, struct sl_err *)
+{
+    *(bool *)found = true;
+    return SL_OK;
+}
+
 /* Opens the key folder, and loads its person. The caller owns both. */
 static sl_rc load_person(struct sl *sl, const struct sl_home_at *at, struct sl_home **home,
                          struct sl_identity *me, struct sl_err *err)
 {
+    bool is_spare = false;
+
     SL_TRY(sl_identity_open_home(sl, at, false, home, err));
+    if (!sl_home_has_identity(*home))
+        SL_TRY(sl_home_list_productions(*home, note_production, &is_spare, err));
+    if (is_spare)
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("spare-cannot-sign"),
+                          _("a spare or write-only key folder cannot sign in your name\n"
+                            "  the original can, and so can a key from your recovery phrase:\n"
+                            "  safelight person restore --home NEW-FOLDER --keeper PLACE"));
     return sl_home_identity_load(*home, &at->from, &me->passphrase, &me->person, err);
 }
 
