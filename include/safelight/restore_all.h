@@ -15,18 +15,19 @@ struct sl_restore_all {
     bool only_new;             /* skip the rolls that have `was_restored` */
     const char *const *except; /* skip these rolls: numbers or versions, separated by commas */
     size_t except_count;
+    bool revoked; /* also restore the unconfirmed rolls, after the trusted ones */
 };
 
 enum sl_roll_outcome {
     SL_ROLL_RESTORED,
     SL_ROLL_SKIPPED,   /* as the job asked */
     SL_ROLL_REPLACED,  /* a better roll of its card has all its files */
-    SL_ROLL_REJECTED,  /* by the administrator */
+    SL_ROLL_REJECTED,  /* blocked by the administrator */
     SL_ROLL_TESTIMONY, /* only an export checks its author's consent */
     /* With each of the following, the film is incomplete. */
     SL_ROLL_PENDING, /* a dry run found no obstacle, or the run ended before the roll did */
     SL_ROLL_LOCKED,
-    SL_ROLL_UNTRUSTED,
+    SL_ROLL_UNTRUSTED, /* unconfirmed */
     SL_ROLL_MISREAD,
     SL_ROLL_ELSEWHERE,   /* it needs keepers that are not connected */
     SL_ROLL_NOT_ARRIVED, /* the parcels have brought none of it */
@@ -64,8 +65,8 @@ struct sl_restored_all {
     size_t roll_count, late_count;
 };
 
-/* Continues after a roll that fails. Except in a dry run, it returns SL_OK only if the film is
- * complete. Clear *ret afterwards, even after a failure. */
+/* Continues after a roll that fails. It returns SL_OK only if the film is complete; a dry run, only
+ * if it leaves out no unconfirmed roll. Clear *ret afterwards, even after a failure. */
 sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
                            struct sl_restored_all *ret, struct sl_err *err);
 void sl_restored_all_clear(struct sl_restored_all *restored);

@@ -239,8 +239,6 @@ sl_rc sl_restore_advice_require_every_roll(struct sl *sl, const struct sl_produc
                                            const struct sl_selection *selection, sl_rc rc,
                                            struct sl_err *err)
 {
-    const size_t undecided = selection->undecided_left_out;
-
     if (!may_mean_unlisted_rolls(job, selection->journal))
         return rc;
     const struct sl_hidden_rolls hidden =
@@ -248,13 +246,7 @@ sl_rc sl_restore_advice_require_every_roll(struct sl *sl, const struct sl_produc
     if (rc == SL_OK && hidden.whole_set)
         return sl_hidden_rolls_fail(prod->vault, hidden, err);
     sl_hidden_rolls_warn(sl, prod->vault, hidden);
-    if (rc != SL_OK || undecided == 0)
-        return rc;
-    return sl_fail_as(err, SL_E_RETRY,
-                      SL_TAG("untrusted-rolls-skipped", .count = SL_NUMBER(undecided)),
-                      _("rolls that are left out until the administrator decides on them: %zu\n"
-                        "  the administrator runs: safelight kit believe"),
-                      undecided);
+    return rc;
 }
 
 /* A spot check would seldom find the same gap again, so `status` relies on this record. A received

@@ -20,6 +20,7 @@
 #include "select/restore_warnings.h"
 #include "select/restored_rolls.h"
 #include "select/selection.h"
+#include "select/untrusted_rolls.h"
 
 struct film_restore {
     struct sl *sl;
@@ -42,8 +43,10 @@ static sl_rc select_readable_rolls(struct film_restore *run, struct sl_err *err)
 {
     const struct sl_journal *j = run->selection->journal;
 
-    for (size_t i = 0; i < j->roll_count; i++) {
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
+        if (roll.locker < 0 || (roll.revoked && !run->job->revoked))
+            continue;
         SL_TRY(sl_selection_add_roll(run->selection, &roll, err));
         run->totals.all_bytes += is_worth_trying(&run->result->rolls[i]) ? roll.bytes : 0;
     }
@@ -82,9 +85,9 @@ static enum sl_roll_outcome explain_missing_data(const struct film_restore *run,
 }
 
 /* Fails only if the other rolls would fail too. */
-static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_err *err)
+static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_roll_report *report,
+                              struct sl_err *err)
 {
-    struct sl_roll_report *report = &run->result->rolls[index];
     struct sl_restored *total = &run->result->total;
     uint64_t missing_before[SL_KEEPERS_MAX];
     struct sl_selection_item item;
@@ -96,6 +99,7 @@ static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_
     item.args.totals = &run->totals;
     for (size_t k = 0; k < SL_KEEPERS_MAX; k++)
         missing_before[k] = total->keepers[k].lacks_shards;
+    sl_revoked_roll_warn(run->sl, run->selection->journal, &item.roll);
     sl_revoked_roll_warn_of_namesake(run->sl, run->selection->journal, &item.roll);
     const sl_rc rc = sl_restore_roll(&item.args, total, &cause);
     sl_restore_advice_record_gaps(run->prod, &item.roll, missing_before, total);
@@ -121,18 +125,28 @@ static sl_rc restore_surveyed_rolls(struct film_restore *run, struct sl_err *err
 {
     SL_TRY(select_readable_rolls(run, err));
     for (size_t i = 0; i < run->selection->rolls.count; i++) {
-        struct sl_roll_report *report = &run->result->rolls[i];
+        struct sl_roll_report *report =
+            &run->result->rolls[sl_selection_roll_at(run->selection, i).roll];
         if (!is_worth_trying(report))
             continue;
         if (run->totals.is_disk_full)
             report->outcome = SL_ROLL_NO_SPACE;
         else
-            SL_TRY(restore_one_roll(run, i, err));
+            SL_TRY(restore_one_roll(run, i, report, err));
     }
     sl_restore_warn_of_faulty_keepers(run->sl, run->prod->vault, &run->result->total,
                                       (const uint64_t[SL_KEEPERS_MAX]){ 0 },
                                       sl_restore_advice_disks_not_to_name(run->selection->journal));
     return SL_OK;
+}
+
+static size_t count_unconfirmed_rolls(const struct sl_restored_all *result)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < result->roll_count; i++)
+        count += result->rolls[i].outcome == SL_ROLL_UNTRUSTED;
+    return count;
 }
 
 static sl_rc fail_if_film_incomplete(const struct sl_restored_all *result, struct sl_err *err)
@@ -149,6 +163,8 @@ static sl_rc fail_if_film_incomplete(const struct sl_restored_all *result, struc
         else if (outcome >= SL_ROLL_NO_SPACE && rc != SL_E_BROKEN)
             rc = SL_E_SYSTEM;
     }
+    if (count > 0 && count == count_unconfirmed_rolls(result))
+        return sl_left_out_fail_if_unconfirmed(count, err);
     if (count > 0)
         return sl_fail_as(err, rc, SL_TAG("rolls-not-restored"),
                           _("rolls that are not restored completely: %zu"), count);
@@ -219,7 +235,7 @@ sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
     ret->unread |= hidden.keepers;
     if (job->dry_run) {
         sl_hidden_rolls_warn(sl, prod.vault, hidden);
-        return SL_OK;
+        return sl_left_out_fail_if_unconfirmed(count_unconfirmed_rolls(ret), err);
     }
     struct film_restore run = {
         .sl = sl, .prod = &prod, .job = job, .selection = &selection, .result = ret

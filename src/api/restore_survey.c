@@ -97,7 +97,7 @@ static sl_rc assess_readable_roll(const struct roll_survey *s, const struct sl_r
     struct sl_misread misread;
 
     SL_TRY(sl_misread_assess(s->sl, s->prod, s->journal, roll, &misread, err));
-    if (!roll->complete)
+    if (!roll->complete && !roll->revoked)
         SL_TRY(sl_complete_roll_find_for_partial_roll(s->sl, s->prod, s->journal, roll, &complete,
                                                       err));
     if (misread.is_misread)
@@ -126,9 +126,9 @@ static sl_rc assess_roll(const struct roll_survey *s, const struct sl_roll *roll
 
     if (roll->revoked)
         SL_TRY(sl_decision_on_roll(s->journal, roll, &decision, err));
-    if (is_excepted(s->job, report))
+    if (is_excepted(s->job, report) || (roll->revoked && s->job->only_new && report->was_restored))
         report->outcome = SL_ROLL_SKIPPED;
-    else if (roll->revoked)
+    else if (decision.rejected || (roll->revoked && !s->job->revoked))
         report->outcome = decision.rejected ? SL_ROLL_REJECTED : SL_ROLL_UNTRUSTED;
     else if (roll->locker < 0 && roll->part_count == 0) /* Its first part would have its name. */
         report->outcome = s->result->from_parcels ? SL_ROLL_NOT_ARRIVED : SL_ROLL_DAMAGED;

@@ -187,6 +187,46 @@ def the_path_ends_at_a_safe_card_after_each_of_two_raids(top):
         back_up(page, film.new_card("A006"), "A006", [film.top / "elm", film.top / "fir"])
 
 
+def a_key_from_the_phrase_signs_on_its_stick(top):
+    film = Film(top)
+    with AppUser() as page:
+        enter_with_phrase(page, film, "c")
+        move_key(page, film.empty("KEY"))
+        page.at("what-was-taken")
+        page.place("publish")
+        page.click("own-letter")
+        page.answer("letter", text="We are safe.")
+        page.at("letter-confirm")
+
+
+def doubtful_rolls_are_labelled_and_can_be_saved(top):
+    """The kit wrote two rolls called A001 before its revocation (ASK-8), and A005 after (ASK-7)."""
+    film = Film(top)
+    offload = "offload", "--home=laptop", "--kit=set.kit", "--to=camera"
+    film.native(*offload, "--roll=A001", film.new_card("FAKE"), codes=(0, 7))
+    film.native("kit", "revoke", "set")
+    film.native(*offload, "--roll=A005", film.new_card("A005"), codes=(0, 7))
+    with AppUser() as page:
+        page.open_film(film.top / "home", [film.top / disk for disk in "abc"])
+        page.place("footage")
+        page.has("[data-listed]")
+        page.reads("unconfirmed", "[data-does=roll-A005]")
+        page.click("[data-does='roll-A001~1']")
+        page.reads("Watch both", "#chosen")
+        page.click("save")
+        page.drop_folders(one := film.empty("one"))
+        page.has("[data-save=saved]")
+        assert list(one.rglob("C0001.MP4"))
+        page.click("read")
+        page.click("save-film")
+        page.drop_folders(out := film.empty("out"))
+        page.has("[data-outcome=untrusted]")
+        assert not list(out.rglob("A005"))
+        page.click("save-unconfirmed")
+        page.has(".film-result[data-save=saved]")
+        assert files_in(next(out.rglob("A005"))) == files_in(film.top / "A005")
+
+
 def an_arrested_editor_reads_no_future_card(top):
     """One disk is too few for a new locker. The key has seen the rolls that are now missing."""
     film = Film(top)
@@ -301,6 +341,7 @@ def main():
             the_film_is_saved_ten_clicks_after_start,
             the_path_ends_at_a_safe_card_after_each_of_two_raids,
             an_arrested_editor_reads_no_future_card, a_revocation_shows_names_and_leaves_no_warning,
+            a_key_from_the_phrase_signs_on_its_stick, doubtful_rolls_are_labelled_and_can_be_saved,
             a_stolen_key_without_trustees_needs_a_new_film,
             the_rolls_of_an_older_set_are_named_by_their_fate,
             a_kit_and_an_editor_learn_who_can_act, *rules,

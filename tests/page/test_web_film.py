@@ -352,8 +352,8 @@ def a_locker_is_asked_for(laptop: Laptop) -> None:
     window.click("again")
     window.has(tile("A001C001_260120DB.MP4"))
     window.click("roll-A002")
-    window.reads("This roll was written with a revoked kit.")
-    window.look("revoked")
+    window.reads("This roll is unconfirmed.")
+    window.look("unconfirmed")
 
 
 def an_empty_film_and_the_pages_for_others(laptop: Laptop) -> None:

@@ -67,7 +67,7 @@ that "a_kits_roll__comes_back_from_a_later_locker" restores camera-2/NEW
 that "a_members_roll__comes_back" restores camera/MEMBER
 that "the_roll_of_a_key_folder_on_set__comes_back" restores camera/HOME
 that "a_testimony__has_its_author" says witness abroad --json record list
-that "an_unknown_authors_roll__is_listed" says "author is unknown" abroad ls camera # BUNDLE-8
+that "an_unknown_authors_roll__is_listed" says '"revoked":true' abroad --json ls camera # BUNDLE-8
 exits 3 "it__is_not_restored_unasked" restores camera/OLD
 that "it__is_restored_on_request" restores camera/OLD --revoked
 by_script() {
@@ -87,7 +87,8 @@ that "repair__stores_the_enclosed_entries" repaired
 revoked() {
     only b && as admin kit revoke new && as abroad ls && as abroad home forget &&
         as abroad home abroad --out third --new-no-passphrase && only c &&
-        says "with a revoked key" abroad ls camera-2 && says "with a revoked key" third ls camera-2
+        says '"revoked":true' abroad --json ls camera-2 &&
+        says '"revoked":true' third --json ls camera-2
 }
 that "a_revocation__is_remembered_without_its_keeper" revoked
 

@@ -208,7 +208,7 @@ assert sorted(rolls) == sorted(sys.argv[1:]), rolls
 END
 }
 that "ls__marks_what_it_writes_afterwards" marked H001 T001
-that "ls__says_so_in_words" says "untrusted: written with a revoked key" as ed ls camera
+that "ls__says_so_in_words" says "  unconfirmed" as ed ls camera
 exits 3 "restore__does_not_bring_it" as ed restore camera/H001 "$work/no"
 that "restore__says_how_to" says "restore camera/H001 DEST --revoked" as ed restore \
     camera/H001 "$work/no"

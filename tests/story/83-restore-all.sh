@@ -63,7 +63,7 @@ mv far disks
 that "a_kit__is_revoked" as admin kit revoke cam
 clip B001/C0001.MXF 1
 store thief B001 --kit cam.kit >/dev/null
-that "  and_its_roll_is_named" fails 6 "B001: untrusted" as admin restore --all --new second
+that "  and_its_roll_is_named" fails 6 "B001: unconfirmed" as admin restore --all --new second
 that "  but_not_restored" test ! -e second/B001
 
 mkdir disks/c disks/d shelf

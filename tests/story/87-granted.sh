@@ -82,8 +82,7 @@ that "person_list__is_for_people_too" says "REVOKED" as maker person list
 that "kit_list__says_what_was_made" has_what cam kit "('kit', False, 2, None, [])"
 exits 5 "person_revoke__once_is_enough" as maker person revoke fay
 exits 7 "a_revoked_home__calls_no_card_safe" as fay offload card --to sound --roll F001
-that "ls__marks_the_roll_of_a_person_too" says "untrusted: written with a revoked key" \
-    as fay ls sound
+that "ls__marks_the_roll_of_a_person_too" says '"trust":"unconfirmed"' as fay --json ls sound
 believes_one() {
     as maker status >.status && ! grep -q "revoked kit" .status &&
         id=$(sed -n 's/.* kit believe //p' .status) &&

@@ -10,7 +10,9 @@ export interface ListedRoll {
     type: string;
     readable: boolean;
     whole: boolean;
-    revoked: boolean;
+    trust: "trusted" | "unconfirmed" | "blocked";
+    /** It is trusted, although its author's key is now blocked. */
+    kept: boolean;
     misread?: boolean;
     good_roll?: string;
     number: string;

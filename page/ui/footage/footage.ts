@@ -118,7 +118,7 @@ function libraryHead(library: Library) {
         value: library.query, maxlength: 200, autocomplete: "off", spellcheck: "false",
         oninput: () => narrowTo(library, "", typed("search")) }),
     host.dropListings && button("refresh", _("Refresh"), library.reload, "link"),
-    rolls.some((roll) => roll.readable) && [
+    rolls.some((roll) => roll.readable || roll.trust === "unconfirmed") && [
         button("save-film", filmSave(key) ? _("Continue saving") : _("Save the whole film"),
             () => library.aside(() => saveWholeFilm(key))),
         button("save-for-editing", [icon("save"), _("Save for editing")],

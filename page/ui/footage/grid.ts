@@ -108,15 +108,18 @@ function clipTile(library: Library, clip: Clip, clock: Intl.DateTimeFormat) {
 }
 
 function rollFlag(roll: Roll) {
-    if (roll.revoked || roll.misread)
-        return pill(roll.revoked ? _("revoked") : _("misread"), "alert", "bad");
+    if (roll.trust === "unconfirmed")
+        return pill(_("unconfirmed"), "alert", "warn");
+    if (roll.trust === "blocked" || roll.misread)
+        return pill(roll.trust === "blocked" ? _("blocked") : _("misread"), "alert", "bad");
     if (isStillComing(roll.number))
         return pill(_("Parcels are missing"), "clock", "warn");
     if (needsDisks(roll))
         return pill(_("On other disks"), "disk");
     if (roll.failure || !roll.readable)
         return pill(_("Cannot be read"), "alert", "warn");
-    return !roll.whole && pill(_("Incomplete"), "clock", "warn");
+    return roll.whole ? roll.kept && pill(_("Earlier key"), "key")
+        : pill(_("Incomplete"), "clock", "warn");
 }
 
 function rollHeading(library: Library, roll: Roll) {

@@ -197,10 +197,15 @@ function clipPanel(library: Library, playing: Playing) {
 function rollProblem(library: Library, roll: Roll) {
     const number = roll.name.includes("~") ? "" : "~1";
     const copy = { ...roll, path: roll.path + number, name: roll.name + number };
-    if (roll.revoked)
-        return notice("revoked", _("This roll was written with a revoked kit."),
+    if (roll.trust === "unconfirmed")
+        return notice("unconfirmed", _("This roll is unconfirmed."),
             big(_("Ask the crew whether this roll is theirs. They must not format its card.")),
-            button("decide", _("See the undecided work"), () => startTask(showUndecidedWork)));
+            actions(button("save-unconfirmed", _("Save this copy anyway"),
+                () => library.aside(() => saveRoll(roll, library.key))),
+            button("decide", _("See the undecided work"), () => startTask(showUndecidedWork))));
+    if (roll.trust === "blocked")
+        return notice("blocked", _("This roll is blocked."),
+            big(_("The administrator did not accept it.")));
     if (roll.misread)
         return notice("misread", _("This copy differs from its card."),
             big(roll.good_roll ? say(_("Use the roll %s."), roll.good_roll)
@@ -214,6 +219,10 @@ function rollProblem(library: Library, roll: Roll) {
         roll.failure && (whyNotArrived() || problemOf(roll.failure)), retryButtons(library));
 }
 
+function isNamesake(one: Roll, other: Roll) {
+    return one.readable && one.path.split("~")[0] === other.path.split("~")[0];
+}
+
 function rollPanel(library: Library, roll: Roll) {
     return [make("div", { id: "player" }, rollProblem(library, roll) || (host.footage.isPrivate
         ? make("div player-notice idle", {}, tile("play", "act"),
@@ -223,6 +232,9 @@ function rollPanel(library: Library, roll: Roll) {
     make("div chosen-text", {}, make("h2 title", {}, named(roll.name)),
         !roll.whole && warning(_("Not all of this roll has arrived yet.")),
         soft(say(_("Number %s, from %s"), roll.number, personName(roll.author || "?"))),
+        roll.kept && soft(_("This roll is trusted, and kept. The key that wrote it is now blocked.")),
+        roll.kept && library.rolls.some((other) => other !== roll && isNamesake(other, roll)) &&
+            warning(_("Another roll has this name, and a thief may have written one. Watch both.")),
         factList([_("Backed up"), dateAndTime(roll.claimed)], [_("Size"), amount(roll.bytes)]),
         roll.readable && actions(button("save", [icon("save"), _("Save the roll")],
             () => library.aside(() => saveRoll(roll, library.key)))))];

@@ -119,7 +119,9 @@ export class FootageReader {
     private async idOf(path: string): Promise<number> {
         if (path === "")
             return TOP_FOLDER;
-        const entry = (await this.entriesOf(folderOf(path))).get(path.split("/").pop() ?? "");
+        // The tree lists the roll A001~1 as A001 (ASK-8).
+        const name = path.replace(/^([^/]+\/[^/]+)~1$/, "$1").split("/").pop() ?? "";
+        const entry = (await this.entriesOf(folderOf(path))).get(name);
         if (entry === undefined)
             throw new ReadFailure({ exit: 3 });
         return entry.id;

@@ -9,7 +9,7 @@ import { back, choice, fileButton } from "../core/controls";
 import { host } from "../core/host";
 import { begin, type Begun, run, UPLOAD_BYTES } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { details, problemOf, trouble } from "../core/messages";
+import { details, failedWith, problemOf, trouble } from "../core/messages";
 import { big, heading, warning, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { poll } from "../core/poll";
@@ -20,12 +20,12 @@ import { type Restored } from "./answers";
 import { type StoredFile } from "./reader";
 import { type Clip, type Roll } from "./rolls";
 import { saveNewRolls } from "./save_all";
-import { cutReport, lacksOnlyClips } from "./save_results";
+import { cutReport, lacksOnlyClips, UNCONFIRMED, unconfirmedOffer } from "./save_results";
 
 export interface SaveRequest {
     job: "restore" | "restore-proxies" | "restore-cut" | "restore-film";
     /** The job's fields, without the disk. */
-    fields: { what?: string, name?: string, upload?: Blob };
+    fields: { what?: string, name?: string, upload?: Blob, revoked?: string };
     title: () => string;
     bytes: number;
     /** Only if it is a single file. */
@@ -100,7 +100,9 @@ async function saveToChosenDisk(request: SaveRequest, key: Key) {
 }
 
 export function saveRoll(roll: Roll, key: Key) {
-    return saveToChosenDisk({ job: "restore", fields: { what: roll.path, name: bytesOf(roll.name) },
+    const revoked = roll.trust === "unconfirmed" ? "yes" : undefined;
+    return saveToChosenDisk({ job: "restore",
+        fields: { what: roll.path, name: bytesOf(roll.name), revoked },
         title: () => roll.name, bytes: roll.bytes }, key);
 }
 
@@ -112,22 +114,26 @@ export function saveClip(clip: Clip, key: Key) {
 }
 
 /** Any roll can contain a camera's proxy clips, so only a dry run knows their size. */
-async function saveProxies(key: Key) {
+async function saveProxies(key: Key, revoked?: string): Promise<unknown> {
     moment();
-    const answer = await run("try-proxies", {}, key);
-    if (answer.exit === 3)
-        return question<Back>("no-proxies", (done) => [heading(_("This film has no proxy clips")),
-            lockedLockers(key),
+    const answer = await run("try-proxies", { revoked }, key);
+    if (answer.exit === 3 || (!answer.bytes && failedWith(answer, UNCONFIRMED))) {
+        const next = await question<"yes" | Back>("no-proxies", (done) => [
+            heading(answer.exit === 3 ? _("This film has no proxy clips")
+                : _("No roll can be saved now")),
+            lockedLockers(key), unconfirmedOffer(answer, () => done("yes")),
             big(_("To save originals, click “Save the roll” beside a roll.")), back(done)]);
+        return next !== BACK && saveProxies(key, next);
+    }
     if (!answer.bytes)
         return trouble(() => _("It was not saved"), answer);
-    return saveToChosenDisk({ job: "restore-proxies", fields: {}, title: () => _("the proxy clips"),
-        bytes: answer.bytes }, key);
+    return saveToChosenDisk({ job: "restore-proxies", fields: { revoked },
+        title: () => _("the proxy clips"), bytes: answer.bytes }, key);
 }
 
 /** @param answer of a dry run that found nothing to save */
 function whyNoCut(answer: Restored) {
-    if (answer.media?.length)
+    if (answer.media?.length || failedWith(answer, UNCONFIRMED))
         return [wrong(_("None of the clips of this cut can be saved.")), cutReport(answer),
             answer.exit !== 0 && !lacksOnlyClips(answer) && problemOf(answer)];
     if (![0, 2, 3].includes(answer.exit))
@@ -137,20 +143,24 @@ function whyNoCut(answer: Restored) {
 }
 
 async function saveCut(key: Key) {
-    let problem: Restored | undefined;
+    let problem: Restored | undefined, last: File | undefined;
     for (;;) {
-        const file = await question<File | Back>("cut", (done) => [
+        const next = await question<File | "unconfirmed" | Back>("cut", (done) => [
             heading(_("Choose the file of your cut")),
             big(_("In your editing program, export the cut as XML or EDL. Then choose it here.")),
-            problem && [whyNoCut(problem), lockedLockers(key)],
+            problem && [whyNoCut(problem), lockedLockers(key),
+                unconfirmedOffer(problem, () => done("unconfirmed"))],
             fileButton("cut", _("The XML or EDL file"), ([chosen]) => done(chosen)), back(done)]);
-        if (file === BACK)
+        const file = next === "unconfirmed" ? last : next;
+        if (file === BACK || file === undefined)
             return undefined;
+        last = file;
         moment();
         // A copy: the editing program may write the file again before a save is resumed.
         const bytes = file.size <= UPLOAD_BYTES &&
             await within(file.arrayBuffer().catch(() => undefined));
-        const fields = { upload: new Blob([bytes || ""]) };
+        const fields = { upload: new Blob([bytes || ""]),
+            revoked: next === "unconfirmed" ? "yes" : undefined };
         const answer: Restored = bytes ? await run("try-cut", fields, key) : { exit: 2 };
         if (answer.files)
             return saveToChosenDisk({ job: "restore-cut", fields, bytes: answer.bytes ?? 0,

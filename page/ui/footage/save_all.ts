@@ -8,7 +8,7 @@ import { _ } from "../../common/language";
 import { actions, back, button } from "../core/controls";
 import { editingDisks, holdsKey } from "../core/disks";
 import { host } from "../core/host";
-import { begin, resultOf, run, runsOf } from "../core/jobs";
+import { begin, type JobFields, resultOf, run, runsOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { problemOf } from "../core/messages";
 import { heading, soft } from "../core/parts";
@@ -25,6 +25,11 @@ import { areListedRollsSaved, filmResultView, type NextRound, rollsWith } from "
 import { KEEPER_AWAY, moreKeepersButton, saveWarnings } from "./save_results";
 
 const VERSIONS_PER_FIELD = 200; // A job's field is short.
+
+/** A field of every round, once the user has asked for the unconfirmed rolls. */
+interface Wish {
+    revoked?: string;
+}
 
 /** The runs whose result has been on the screen, and needs no further round. */
 const readResults = sessionState(() => new Set<number>());
@@ -54,8 +59,8 @@ function askDestination(key: Key, rolls: () => FilmRoll[], option?: () => HTMLEl
 }
 
 /** The run before it stays until this one has begun, because only that knows what is saved. */
-async function startRound(key: Key, disk: Disk, saved: FilmRoll[]) {
-    const fields: Record<string, string> = { disk: disk.path };
+async function startRound(key: Key, disk: Disk, saved: FilmRoll[], wish: Wish) {
+    const fields: JobFields = { ...wish, disk: disk.path };
     for (let i = 0; i * VERSIONS_PER_FIELD < saved.length; i++)
         fields["each" + i] = saved.slice(i * VERSIONS_PER_FIELD, (i + 1) * VERSIONS_PER_FIELD)
             .map((roll) => roll.version).join();
@@ -65,10 +70,10 @@ async function startRound(key: Key, disk: Disk, saved: FilmRoll[]) {
 }
 
 /** Returns once there is something to save. */
-async function surveyFilm(key: Key): Promise<SavedFilm | Back> {
+async function surveyFilm(key: Key, wish: Wish): Promise<SavedFilm | Back> {
     for (;;) {
         moment();
-        const film = await run("try-film", {}, key);
+        const film = await run("try-film", { ...wish }, key);
         noteArrivals(key, film);
         if (canBeSaved(film).length > 0)
             return film;
@@ -80,14 +85,16 @@ async function surveyFilm(key: Key): Promise<SavedFilm | Back> {
                     back(done))]);
         if (next === BACK)
             return BACK;
+        if (next === "unconfirmed")
+            Object.assign(wish, { revoked: "yes" });
         if (next === "keepers")
             await host.chooseKeepers(true);
     }
 }
 
 /** An earlier save may be on a disk that was seized or erased, so the user has the last word. */
-async function startFirstRound(key: Key, onlyNew: boolean) {
-    const film = await surveyFilm(key);
+async function startFirstRound(key: Key, onlyNew: boolean, wish: Wish) {
+    const film = await surveyFilm(key, wish);
     if (film === BACK)
         return;
     const earlier = (film.rolls ?? []).filter((roll) => roll.restored_earlier);
@@ -103,7 +110,7 @@ async function startFirstRound(key: Key, onlyNew: boolean) {
             make("span", {},
                 say(_("Leave out the rolls that I saved earlier (%s in all)"), earlier.length))));
     if (disk !== BACK)
-        await startRound(key, disk, skips ? earlier : []);
+        await startRound(key, disk, skips ? earlier : [], wish);
 }
 
 /** A disk that has failed or was pulled may have lost files, so its rolls are verified again. */
@@ -124,8 +131,9 @@ function followSave(started: Run) {
 }
 
 async function saveRolls(key: Key, onlyNew: boolean) {
+    const wish: Wish = {};
     if (!filmSave(key))
-        await startFirstRound(key, onlyNew);
+        await startFirstRound(key, onlyNew, wish);
     let saved: FilmRoll[] = [];
     for (let started = filmSave(key); started; started = filmSave(key)) {
         const one = await followSave(started);
@@ -143,16 +151,19 @@ async function saveRolls(key: Key, onlyNew: boolean) {
             await acknowledgeRun(one);
             return;
         }
+        if (next === "unconfirmed")
+            Object.assign(wish, { revoked: "yes" });
         if (next === "keepers" && await host.chooseKeepers(true) === BACK)
             continue;
         if (!film.rolls && saved.length === 0) { // Only the key folder knows the earlier rounds.
-            await startFirstRound(key, onlyNew);
+            await startFirstRound(key, onlyNew, wish);
             continue;
         }
         const disk = (next !== "other-disk" && sameDestination(one)) ||
-            await askDestination(key, () => [...canBeSaved(film), ...rollsWith(film, "elsewhere")]);
+            await askDestination(key, () => [...canBeSaved(film), ...rollsWith(film, "elsewhere"),
+                ...wish.revoked ? rollsWith(film, "untrusted") : []]);
         if (disk !== BACK)
-            await startRound(key, disk, saved);
+            await startRound(key, disk, saved, wish);
     }
 }
 

@@ -22,9 +22,9 @@ import { showUndecidedWork } from "../people/undecided_work";
 import { goHome, goTo } from "../shell/places";
 import { type FilmRoll, type Outcome, type SavedFilm } from "./answers";
 import { askToUnlock } from "./locked_locker";
-import { KEEPER_AWAY, MORE_ROLLS, moreRollsNote, saveWarnings } from "./save_results";
+import { KEEPER_AWAY, MORE_ROLLS, moreRollsNote, saveWarnings, UNCONFIRMED } from "./save_results";
 
-export type NextRound = "same-disk" | "other-disk" | "keepers" | Back;
+export type NextRound = "same-disk" | "other-disk" | "keepers" | "unconfirmed" | Back;
 
 export function rollsWith(film: SavedFilm, ...outcomes: Outcome[]) {
     return (film.rolls ?? []).filter((roll) => outcomes.includes(roll.outcome));
@@ -50,8 +50,8 @@ function whyLeftOut(film: SavedFilm, roll: FilmRoll): Content {
         "not-written": _("Some files could not be written. Check the disk, or save to another one."),
         "elsewhere": disksToPlugIn(roll),
         "locked": _("Locked for your key."),
-        "untrusted": _("Written with a revoked or unknown key. The administrator must accept it first."),
-        "rejected": _("Rejected by the administrator."),
+        "untrusted": _("Unconfirmed: your crew or a thief wrote it."),
+        "rejected": [_("This roll is blocked."), " ", _("The administrator did not accept it.")],
         "misread": [_("This copy differs from its card."), " ",
             _("Ask the crew to back up the card again, with another card reader.")],
         "not-arrived": _("Its parcels have not come yet."),
@@ -127,8 +127,11 @@ function roundButtons(film: SavedFilm, done: (next: NextRound) => void) {
             : !lacksDisks(film) ? BACK : choosesKeepers ? "keepers" : "same-disk";
     const offer = (does: string, text: string, next: NextRound) =>
         button(does, text, () => done(next), next === best ? "main" : "");
-    const mayHaveMore = film.exit !== 0 || film.dry_run || Boolean(film.unread_keepers?.length);
+    const mayHaveMore = (film.exit !== 0 && !failedWith(film, UNCONFIRMED)) || film.dry_run ||
+        Boolean(film.unread_keepers?.length);
     return actions(
+        has("untrusted") &&
+            offer("save-unconfirmed", _("Save the unconfirmed rolls too"), "unconfirmed"),
         !film.dry_run && (!film.rolls || has("no-space", "pending", "not-written")) &&
             offer("other-disk", _("Continue on another disk"), "other-disk"),
         mayHaveMore && choosesKeepers && !has("no-space") &&
@@ -143,6 +146,8 @@ function roundButtons(film: SavedFilm, done: (next: NextRound) => void) {
 function resultTitle(film: SavedFilm) {
     if (film.dry_run)
         return _("No roll can be saved now");
+    if (failedWith(film, UNCONFIRMED))
+        return _("The trusted rolls are saved");
     if (!areListedRollsSaved(film))
         return _("Not everything is saved yet");
     return film.from_parcels ? _("Every roll that has arrived is saved")
@@ -170,7 +175,7 @@ export function filmResultView(key: Key, film: SavedFilm, done: (next: NextRound
     one?: Run) {
     const leftOut = (film.rolls ?? []).filter((roll) => whyLeftOut(film, roll));
     const isExplained = areListedRollsSaved(film) ||
-        failedWith(film, "rolls-not-restored", "parcels-missing");
+        failedWith(film, "rolls-not-restored", "parcels-missing", UNCONFIRMED);
     return [pageHead(resultTitle(film)),
         make("div stack film-result",
             { "data-save": one && areListedRollsSaved(film) ? "saved" : "failed" },

@@ -22,7 +22,7 @@ import { arrivals, receiveButton, whyNotArrived } from "../parcels/arrivals";
 import { type AskedKeeper, type CutMedia, type Restored } from "./answers";
 import { type Library } from "./footage";
 import { plugInAdvice } from "./plug_in";
-import { forgetSave, lockedLockers, saveOf, startedSaves, startSave } from "./save";
+import { forgetSave, lockedLockers, type Save, saveOf, startedSaves, startSave } from "./save";
 
 const SAVING_JOBS = ["restore", "restore-proxies", "restore-cut", "seal"];
 const LISTED_IN_VIEW = 5;
@@ -31,6 +31,18 @@ const LACK_OF_DATA = ["cannot-rebuild", "not-in-parcels"];
 export const KEEPER_AWAY = ["keeper-unreachable"];
 /** The kind of the message which says that absent keepers may hold more rolls (AWAY-6). */
 export const MORE_ROLLS = "later-rolls-unlisted";
+
+/** The kind of the error which says that only unconfirmed rolls are left out (ASK-7). */
+export const UNCONFIRMED = "untrusted-rolls-skipped";
+
+/** Names the unconfirmed rolls. `save` would bring the blocked ones too, so it needs none. */
+export function unconfirmedOffer(answer: Answer, save?: () => unknown) {
+    const rolls = warningsOf(answer).filter((one) => hasKind(one, "roll-left-out"));
+    return rolls.length > 0 && [warningNotes({ warning_messages: rolls }),
+        save && !warnedOf(answer, "roll-blocked")
+            ? actions(button("save-unconfirmed", _("Save the unconfirmed rolls too"), save))
+            : soft(_("To save one, click on it in the footage."))];
+}
 
 /** This is no failure: the keepers may have been seized. */
 export function moreRollsNote(answer: Answer) {
@@ -134,7 +146,7 @@ export function keeperReport(answer?: Restored, path?: string) {
 export function tooFewKeepers(answer: Restored, path?: string) {
     if (failedWith(answer, ...SERVER_REFUSALS))
         return problemOf(answer);
-    if (failedWith(answer, "untrusted-rolls-skipped"))
+    if (failedWith(answer, UNCONFIRMED))
         return false;
     if (arrivals() && [4, 6].includes(answer.exit))
         return warnedOf(answer, "received-gone", "received-damaged") ? [] : whyNotArrived();
@@ -162,13 +174,19 @@ function whyNotSaved(one: Run, answer: Restored, path?: string) {
         : problemOf(answer));
 }
 
-function notSaved(one: Run, answer: Restored, aside: Library["aside"]) {
-    const save = saveOf(one.run), { failed_files: missing = 0 } = answer;
-    const resume = () => save && aside(async () => {
+function saveAgain(one: Run, save: Save, aside: Library["aside"], revoked?: string) {
+    const { request } = save;
+    const fields = { ...request.fields, revoked: revoked ?? request.fields.revoked };
+    return aside(async () => {
         moment();
         await within(forgetSave(one.run));
-        await startSave(save);
+        await startSave({ ...save, request: { ...request, fields } });
     });
+}
+
+function notSaved(one: Run, answer: Restored, aside: Library["aside"]) {
+    const save = saveOf(one.run), { failed_files: missing = 0 } = answer;
+    const resume = () => save && saveAgain(one, save, aside);
     const path = save?.request.fields.what;
     return [whyNotSaved(one, answer, path), keeperReport(answer, path),
         !one.stopped && cutReport(answer),
@@ -226,17 +244,22 @@ function saveProgress(one: Run) {
 export function savesView(aside: Library["aside"]) {
     return shownSaves().map((one) => {
         const answer = resultOf<"restore">(one), [running, failed, saved] = saveTitles(one);
-        const dismiss = () => forgetSave(one.run).then(poll);
+        const dismiss = () => forgetSave(one.run).then(poll), save = saveOf(one.run);
         const panel = (state: string, sign: Content, title: Content, content: Content) =>
             make("section card stack", { id: "run-" + one.run, "data-save": state },
                 make("div row", {}, sign, make("h2 grow", { "aria-live": "polite" }, title),
                     answer && button("read", _("OK"), dismiss)), content,
-                saveWarnings(one, ...answer?.keepers ? KEEPER_AWAY : []));
+                answer &&
+                    unconfirmedOffer(answer, save && (() => saveAgain(one, save, aside, "yes"))),
+                saveWarnings(one, "roll-left-out", ...answer?.keepers ? KEEPER_AWAY : []));
         if (answer === undefined)
             return panel("running", tile("save", "act"), running, saveProgress(one));
         if (answer.exit === 0 || failedWith(answer, MORE_ROLLS))
             return panel("saved", tile("check", "act"), saved,
                 [wasSaved(one, answer), answer.exit !== 0 && moreRollsNote(answer)]);
+        if (failedWith(answer, UNCONFIRMED))
+            return panel("unconfirmed", tile("alert", "warn"), _("The trusted rolls are saved"),
+                wasSaved(one, answer));
         return panel("failed", tile("alert", "warn"), failed,
             lacksOnlyClips(answer) ? wasSaved(one, answer) : notSaved(one, answer, aside));
     });

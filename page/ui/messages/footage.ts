@@ -36,14 +36,16 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("Roll %s differs from its card, so %s is used instead."), "roll", "name"],
     "roll-given-up": () =>
         [_("A roll was given up as lost. If you have its card, back it up again.")],
-    "roll-untrusted": () =>
-        [_("A roll was written with a revoked or unknown key. It is untrusted unless the administrator accepts it.")],
+    "roll-untrusted": () => [_("A roll is unconfirmed or blocked. A thief may have written it.")],
     "roll-left-out": () =>
-        [_("The roll %s is left out, because its key is revoked or unknown. The administrator decides about it."), "roll"],
+        [_("Roll %s is unconfirmed, and was left out. Your crew or a thief wrote it."), "roll"],
+    "roll-blocked": () => [_("Roll %s is blocked, and was left out."), "roll"],
     "roll-has-namesake": () =>
-        [_("The key that wrote %s was revoked later, and another roll has that name. A thief may have written one of them: watch both, and ask the crew."), "roll"],
+        [_("Several rolls are called %s, and a thief may have written one. Watch each of them."), "roll"],
+    "roll-name-shared": () =>
+        [_("Several rolls are called %s, and a thief may have written one. Watch each of them."), "roll"],
     "untrusted-rolls-skipped": () =>
-        [_("Rolls that were skipped, because their key is revoked or unknown: %s. The administrator decides about them."), "count"],
+        [_("Unconfirmed or blocked rolls that were left out: %s."), "count"],
     "footage-not-found": () => [_("This footage was not found at the connected keepers.")],
     "no-rolls": () => [_("No card has been backed up yet.")],
     "cut-unusable": () =>

@@ -59,7 +59,7 @@ function receivedRollRow(roll: ReceivedRoll) {
         partial: facts(_("Incomplete"),
             roll.arrived_packs < roll.packs && percent(roll.arrived_packs / roll.packs)),
         unfinished: _("Backup not finished"),
-        untrusted: _("Written with a revoked or unknown key"),
+        untrusted: _("Unconfirmed or blocked"),
         misread: _("The card was misread"),
     }[roll.state], isOrdinary ? "clock" : "alert", isOrdinary ? "" : "warn"));
 }

@@ -2,6 +2,8 @@
  *
  * `safelight ls`: lists lockers, rolls and their files.
  */
+#include <safelight/list.h>
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,6 +25,7 @@
 
 struct listing_state {
     const struct sl_production *prod;
+    const struct sl_journal *journal;
     const struct sl_roll *roll;
     struct sl_view path_in_roll;
     struct sl_misread misread; /* whether `roll` is misread */
@@ -31,18 +34,20 @@ struct listing_state {
      * names. */
     bool proxies;
     sl_list_each *callback;
+    sl_list_each_roll *roll_callback; /* or NULL */
     void *ctx;
 };
 
-/* Writes a path such as "camera/A001", and returns its length. */
+/* Writes a path such as "camera/A001" that `restore` accepts, and returns its length. */
 static int format_roll_path(const struct listing_state *listing, const struct sl_roll *roll,
                             char *ret, size_t capacity)
 {
     char proxy_name[SL_ALIAS_MAX + 32];
 
     sl_proxies_roll_name_for(roll->name, proxy_name);
-    return snprintf(ret, capacity, "%s/%s", listing->prod->vault->lockers[roll->locker].alias,
-                    listing->proxies ? proxy_name : roll->name);
+    return snprintf(ret, capacity, "%s/%s%s", listing->prod->vault->lockers[roll->locker].alias,
+                    listing->proxies ? proxy_name : roll->name,
+                    sl_revoked_roll_needs_number(listing->journal, roll) ? "~1" : "");
 }
 
 static sl_rc list_manifest_line(void *ctx, const struct sl_manifest_line *l, struct sl_err *err)
@@ -120,12 +125,15 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *listing, struct sl_j
                                  .plug_in = plug_in.names,
                                  .plug_in_count = plug_in.count,
                                  .plug_in_need = plug_in.need };
+    enum sl_roll_trust trust = SL_ROLL_TRUST_FULL;
     struct sl_err cause = { 0 };
 
+    SL_TRY(sl_revoked_roll_get_trust(j, roll, &trust, err));
     SL_TRY(sl_misread_assess(sl, listing->prod, j, roll, &listing->misread, err));
     line.misread = listing->misread.is_misread;
     line.good_roll = listing->misread.good_path;
-    SL_TRY(listing->callback(listing->ctx, &line, err));
+    SL_TRY(listing->roll_callback != NULL ? listing->roll_callback(listing->ctx, &line, trust, err)
+                                          : listing->callback(listing->ctx, &line, err));
     if (!listing->recursive)
         return SL_OK;
     listing->roll = roll;
@@ -213,6 +221,7 @@ static sl_rc list_by_name(struct sl *sl, struct listing_state *listing, struct s
 {
     const struct sl_find_term request = { .text = query, .roll = roll };
     struct name_search search = { .listing = { .prod = listing->prod,
+                                               .journal = j,
                                                .recursive = true,
                                                .proxies = listing->proxies,
                                                .callback = listing->callback,
@@ -224,8 +233,9 @@ static sl_rc list_by_name(struct sl *sl, struct listing_state *listing, struct s
         SL_TRY(list_matching_rolls(sl, listing, j, query, false, &search.count, err));
     if (search.count == 0) {
         SL_AUTO_CLEAR(left_out) left_out = { 0 };
-        SL_TRY(sl_left_out_add_matches(sl, listing->prod, j, &request, 1, &left_out, err));
-        SL_TRY(sl_left_out_warn(sl, j, &left_out, err));
+        bool met = false;
+        SL_TRY(sl_left_out_add_matches(sl, listing->prod, j, &request, 1, &left_out, &met, err));
+        sl_left_out_warn(sl, j, &left_out);
     }
     for (int i = 0; i < 2 && search.count == 0; i++) {
         search.wants_folders = i == 1;
@@ -276,7 +286,7 @@ static sl_rc list_query(struct sl *sl, struct listing_state *listing, struct sl_
         return sl_fail_from(err, rc, &cause);
     if (path.locker < 0)
         return list_all_lockers(sl, listing, j, err);
-    sl_revoked_roll_warn(sl, path.roll);
+    sl_revoked_roll_warn(sl, j, path.roll);
     if (path.roll == NULL)
         return list_rolls_of_locker(sl, listing, j, path.locker, false, err);
     SL_TRY(sl_misread_assess(sl, listing->prod, j, path.roll, &listing->misread, err));
@@ -301,29 +311,33 @@ static sl_rc list_proxy_clips(struct sl *sl, struct listing_state *listing, stru
     return rc;
 }
 
-static sl_rc list_queries(struct sl *sl, const struct sl_home_at *at, const char *const *queries,
-                          size_t count, const struct listing_state *options, struct sl_err *err)
+sl_rc sl_list_with_trust(struct sl *sl, const struct sl_list_job *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_err missing = { 0 };
 
-    SL_TRY(sl_production_open(sl, at, &prod, err));
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     const struct sl_hidden_rolls hidden =
         sl_hidden_rolls_find_at_keepers(&prod, j, SL_HIDING_SETS_IN_USE);
     if (hidden.whole_set)
         sl_hidden_rolls_warn(sl, prod.vault, hidden);
-    if (options->proxies)
+    if (job->proxies)
         SL_TRY(sl_proxies_reduce_journal(j, err));
-    for (size_t i = 0; i < count; i++) {
-        struct listing_state listing = *options;
+    for (size_t i = 0; i < job->count; i++) {
+        struct listing_state listing = { .prod = &prod,
+                                         .journal = j,
+                                         .recursive = job->recursive,
+                                         .proxies = job->proxies,
+                                         .callback = job->each,
+                                         .roll_callback = job->each_roll,
+                                         .ctx = job->who };
         struct sl_err cause = { 0 };
-        listing.prod = &prod;
         sl_rc rc =
-            (options->proxies ? list_proxy_clips : list_query)(sl, &listing, j, queries[i], &cause);
-        sl_later_lockers_warn_replaced(sl, j, queries[i], false);
+            (job->proxies ? list_proxy_clips : list_query)(sl, &listing, j, job->what[i], &cause);
+        sl_later_lockers_warn_replaced(sl, j, job->what[i], false);
         SL_TRY(sl_journal_io_status(j, err));
         if (rc != SL_OK && rc != SL_E_MISSING)
             return sl_fail_from(err, rc, &cause);
@@ -342,22 +356,29 @@ sl_rc sl_list_all(struct sl *sl, const struct sl_home_at *at, const char *const 
                   size_t count, bool recursive, sl_list_each *callback, void *ctx,
                   struct sl_err *err)
 {
-    const struct listing_state options = { .recursive = recursive,
-                                           .callback = callback,
-                                           .ctx = ctx };
+    const struct sl_list_job job = { .at = *at,
+                                     .what = queries,
+                                     .count = count,
+                                     .recursive = recursive,
+                                     .each = callback,
+                                     .who = ctx };
 
-    return list_queries(sl, at, queries, count, &options, err);
+    return sl_list_with_trust(sl, &job, err);
 }
 
 sl_rc sl_list_proxies(struct sl *sl, const struct sl_home_at *at, const char *const *query,
                       size_t count, bool recursive, sl_list_each *callback, void *ctx,
                       struct sl_err *err)
 {
-    const struct listing_state options = {
-        .recursive = recursive, .proxies = true, .callback = callback, .ctx = ctx
-    };
+    const struct sl_list_job job = { .at = *at,
+                                     .what = query,
+                                     .count = count,
+                                     .recursive = recursive,
+                                     .proxies = true,
+                                     .each = callback,
+                                     .who = ctx };
 
-    return list_queries(sl, at, query, count, &options, err);
+    return sl_list_with_trust(sl, &job, err);
 }
 
 sl_rc sl_list(struct sl *sl, const struct sl_home_at *at, const char *query, bool recursive,

@@ -9,8 +9,10 @@
 #include "context/production.h"
 #include "context/received.h"
 #include "home/scratch.h"
+#include "members/revoked_rolls.h"
 #include "restore/reader.h"
 #include "select/misread.h"
+#include "select/untrusted_rolls.h"
 
 /* minimum time between two warnings about failed reads */
 #define WARNING_INTERVAL_NS UINT64_C(10000000000)
@@ -24,6 +26,22 @@ struct sl_look {
     uint64_t last_warning_ns; /* accessed atomically */
 };
 
+/* The tree has only trusted rolls, and shows each under its bare name (ASK-7, ASK-8). */
+static sl_rc warn_of_doubtful_rolls(struct sl *sl, const struct sl_journal *j, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(left_out) left_out = { 0 };
+
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        if (roll.revoked && roll.locker >= 0)
+            SL_TRY(sl_left_out_add(&left_out, j, &roll, err));
+        else if (sl_revoked_roll_needs_number(j, &roll))
+            sl_revoked_roll_warn_of_namesake(sl, j, &roll);
+    }
+    sl_left_out_warn(sl, j, &left_out);
+    return SL_OK;
+}
+
 static sl_rc open_production_for_reading(struct sl *sl, const struct sl_look_job *job,
                                          struct sl_look *handle, struct sl_err *err)
 {
@@ -31,6 +49,7 @@ static sl_rc open_production_for_reading(struct sl *sl, const struct sl_look_job
     sl_received_allow_reading_copies(sl, &handle->prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &handle->prod, false, &handle->journal, err));
     SL_TRY(sl_misread_withhold_rolls(sl, &handle->prod, handle->journal, err));
+    SL_TRY(warn_of_doubtful_rolls(sl, handle->journal, err));
     const struct sl_reader_args args = {
         .os = sl_context_os(sl),
         .reporter = &handle->prod.reporter,

@@ -69,7 +69,7 @@ sl_rc sl_mhl_roll_get_chain_head(struct sl *sl, const struct sl_home_at *at, con
     if (path.roll == NULL || path.subpath.len > 0)
         return sl_fail(err, SL_E_USAGE, _("--roll needs a locker and a roll, such as camera/A001"));
     SL_TRY(sl_production_require_unlocked(&prod, path.locker, err));
-    sl_revoked_roll_warn(sl, path.roll);
+    sl_revoked_roll_warn(sl, j, path.roll);
     SL_TRY(find_mhl_chain_head(sl, &prod, j, path.roll, ret, err));
     if (ret->generations == 0)
         return sl_fail(err, SL_E_MISSING,

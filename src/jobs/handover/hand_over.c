@@ -16,6 +16,7 @@
 #include "restore/restore.h"
 #include "select/misread.h"
 #include "select/restore_warnings.h"
+#include "select/untrusted_rolls.h"
 #include "select/used_in.h"
 
 #define CHUNK_BYTES ((size_t)128 << 10)
@@ -182,7 +183,7 @@ static sl_rc fail_with_ls_hint(const struct sl_production *prod, const struct sl
 static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod,
                                        const struct sl_hand_over *job,
                                        struct sl_selection *selection, struct sl_cut_report *report,
-                                       struct sl_err *err)
+                                       size_t *unconfirmed, struct sl_err *err)
 {
     const struct sl_restore restore_job = {
         .at = job->at,
@@ -204,6 +205,7 @@ static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod
         return fail_with_ls_hint(prod, selection->journal, restore_job.words[0], &cause, err);
     if (rc != SL_OK)
         return sl_fail_from(err, rc, &cause);
+    *unconfirmed = selection->unconfirmed;
     SL_TRY(sl_selection_finish(sl, prod, selection, err));
     if (job->used_in_count == 0)
         return SL_OK;
@@ -239,7 +241,7 @@ static sl_rc encrypt_selection(struct sl_hand_over_output *output, const struct 
 
 static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_over *job,
                                            struct sl_handed_over *ret, struct sl_cut_report *report,
-                                           struct sl_err *err)
+                                           size_t *unconfirmed, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
@@ -284,8 +286,8 @@ static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_o
                                        sl_scratch_spill_in_home(&scratch, prod.home, prod.vault),
                                    .max_cached = prod.low_memory ? SL_PAGER_LOW_MEMORY_PAGES : 0 };
     SL_AUTO_CLEAR(selection) selection = sl_selection_empty(&pager);
-    SL_TRY(select_files_to_hand_over(sl, &prod, job, &selection, report, err));
-    /* The selection is empty if the production stores none of the cut's clips. */
+    SL_TRY(select_files_to_hand_over(sl, &prod, job, &selection, report, unconfirmed, err));
+    /* The selection is empty if no trusted roll has any of the clips. */
     if (selection.rolls.count == 0)
         return SL_OK;
     const struct sl_production_state state = sl_production_state_of(&prod, selection.journal);
@@ -302,9 +304,12 @@ static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_o
 sl_rc sl_hand_over_cut(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,
                        struct sl_cut_report *report, struct sl_err *err)
 {
+    size_t unconfirmed = 0;
+
     *report = (struct sl_cut_report){ 0 };
-    SL_TRY(sl_used_in_fail_if_video_missing(
-        report, encrypt_footage_for_recipient(sl, job, ret, report, err), err));
+    const sl_rc rc = encrypt_footage_for_recipient(sl, job, ret, report, &unconfirmed, err);
+    SL_TRY(sl_used_in_fail_if_video_missing(report, rc, err));
+    SL_TRY(sl_left_out_fail_if_unconfirmed(unconfirmed, err));
     return ret->written ? SL_OK
                         : sl_fail_as(err, SL_E_MISSING, SL_TAG("cut-unusable"),
                                      _("nothing was encrypted: the cut uses no stored file"));

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reports rolls that were written with a revoked key or an unknown one.
+ * Reports rolls that were written with a blocked key or an unknown one.
  * A capture machine cannot know that its kit was revoked: its crew sees "safe to format", and must
  * still be able to get the footage back.
  */
@@ -27,40 +27,88 @@ static void format_roll_id(const struct sl_roll *roll, char ret[SL_ENTRY_ID_TEXT
         format_entry_id(roll->last_part_hash, ret);
 }
 
+static struct sl_journal_session last_session_of(const struct sl_journal *j,
+                                                 const struct sl_roll *roll)
+{
+    return sl_journal_session_at(j, sl_journal_roll_part(j, roll, roll->part_count - 1).session);
+}
+
+static bool is_kept(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    return !roll->revoked && roll->part_count > 0 && last_session_of(j, roll).revoked;
+}
+
+sl_rc sl_revoked_roll_get_trust(const struct sl_journal *j, const struct sl_roll *roll,
+                                enum sl_roll_trust *ret, struct sl_err *err)
+{
+    struct sl_roll_decision decision;
+
+    if (!roll->revoked) {
+        *ret = is_kept(j, roll) ? SL_ROLL_TRUST_KEPT : SL_ROLL_TRUST_FULL;
+        return SL_OK;
+    }
+    SL_TRY(sl_decision_on_roll(j, roll, &decision, err));
+    *ret = decision.rejected ? SL_ROLL_TRUST_BLOCKED : SL_ROLL_TRUST_UNCONFIRMED;
+    return SL_OK;
+}
+
 sl_rc sl_revoked_roll_refuse(const struct sl_journal *j, const struct sl_roll *roll,
                              struct sl_err *err)
 {
-    char id[SL_ENTRY_ID_TEXT];
-    const char *locker = j->vault->lockers[roll->locker].alias;
+    enum sl_roll_trust trust = SL_ROLL_TRUST_UNCONFIRMED;
 
-    format_roll_id(roll, id);
-    if (id[0] == '\0')
+    if (roll->part_count == 0)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("too-few-reachable"),
-                          _("roll '%s' was written with a revoked key, and no reachable keeper has "
-                            "its beginning, so the roll cannot be marked as trusted"),
+                          _("roll '%s' is not trusted, and no reachable keeper has its beginning"),
                           roll->name);
-    return sl_fail_as(
-        err, SL_E_MISSING, SL_TAG("roll-untrusted", .roll = roll->name),
-        roll->author[0] == '\0'
-            ? _("roll '%s' was written with an unknown key: no reachable keeper has a "
-                "valid record of its kit or member\n"
-                "  to restore it anyway: safelight restore %s/%s DEST --revoked\n"
-                "  to trust it, the administrator runs: safelight kit believe %.*s")
-            : _("roll '%s' was written with a revoked key, by its owner or by a thief\n"
-                "  to restore it anyway: safelight restore %s/%s DEST --revoked\n"
-                "  to trust it, the administrator runs: safelight kit believe %.*s"),
-        roll->name, sl_shell_quoted(locker).text, sl_shell_quoted(roll->name).text,
-        (int)SL_DECISION_ID_DIGITS, id);
+    SL_TRY(sl_revoked_roll_get_trust(j, roll, &trust, err));
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("roll-untrusted", .roll = roll->name),
+                      trust == SL_ROLL_TRUST_BLOCKED
+                          ? _("roll '%s' is blocked: the administrator did not accept it\n"
+                              "  to restore it anyway: safelight restore %s/%s DEST --revoked")
+                          : _("roll '%s' is unconfirmed: your crew or a thief wrote it\n"
+                              "  to restore it anyway: safelight restore %s/%s DEST --revoked\n"
+                              "  to trust it, the administrator runs: safelight confirm"),
+                      roll->name, sl_shell_quoted(j->vault->lockers[roll->locker].alias).text,
+                      sl_shell_quoted(roll->name).text);
 }
 
-void sl_revoked_roll_warn(struct sl *sl, const struct sl_roll *roll)
+void sl_revoked_roll_warn(struct sl *sl, const struct sl_journal *j, const struct sl_roll *roll)
 {
-    if (roll != NULL && roll->revoked)
-        sl_warn(sl, SL_TAG("roll-untrusted", .roll = roll->name),
-                roll->author[0] == '\0'
-                    ? _("roll '%s' was written with an unknown key, by your crew or by a thief")
-                    : _("roll '%s' was written with a revoked key, by its owner or by a thief"),
-                roll->name);
+    enum sl_roll_trust trust = SL_ROLL_TRUST_UNCONFIRMED;
+
+    if (roll == NULL || !roll->revoked)
+        return;
+    (void)sl_revoked_roll_get_trust(j, roll, &trust,
+                                    NULL); /* Either warning is a reason for care. */
+    sl_warn(sl, SL_TAG("roll-untrusted", .roll = roll->name),
+            trust == SL_ROLL_TRUST_BLOCKED
+                ? _("roll '%s' is blocked: the administrator did not accept it")
+                : _("roll '%s' is unconfirmed: your crew or a thief wrote it"),
+            roll->name);
+}
+
+/* A thief can give a roll any date, and so take the bare name. Trusted rolls of one name are
+ * adjacent. An untrusted roll does not count, because a thief could then spoil every name. */
+bool sl_revoked_roll_needs_number(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    if (roll->index + 1 >= j->roll_count || strchr(roll->name, '~') != NULL)
+        return false;
+    const struct sl_roll next = sl_journal_roll_at(j, roll->index + 1);
+    return sl_journal_same_roll_name(roll, &next) && strcmp(roll->name, next.name) != 0 &&
+           is_kept(j, roll);
+}
+
+sl_rc sl_revoked_roll_refuse_bare_name(const struct sl_journal *j, const struct sl_roll *roll,
+                                       struct sl_err *err)
+{
+    if (!sl_revoked_roll_needs_number(j, roll))
+        return SL_OK;
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("roll-name-shared", .roll = roll->name),
+                      _("several rolls are called '%s', and a thief may have written one\n"
+                        "  name them as %s~1 and %s~2, and watch both"),
+                      roll->name, sl_shell_quoted(roll->name).text,
+                      sl_shell_quoted(roll->name).text);
 }
 
 static bool find_namesake(const struct sl_journal *j, const struct sl_roll *roll,
@@ -84,15 +132,15 @@ void sl_revoked_roll_warn_of_namesake(struct sl *sl, const struct sl_journal *j,
 
     if (roll->revoked || roll->part_count == 0)
         return;
-    const struct sl_journal_session s =
-        sl_journal_session_at(j, sl_journal_roll_part(j, roll, roll->part_count - 1).session);
+    const struct sl_journal_session s = last_session_of(j, roll);
     if ((s.revoked || sl_decision_find_pause(j, s.summary.author) != NULL) &&
         find_namesake(j, roll, &other))
-        sl_warn(sl, SL_TAG("roll-has-namesake", .roll = roll->name, .name = roll->author),
-                _("roll '%s' is by '%s', whose key was revoked later, and there is also '%s/%s'\n"
-                  "  a thief may have written one of them: watch both, and ask the crew"),
-                roll->name, sl_printable(roll->author).text, j->vault->lockers[other.locker].alias,
-                other.name);
+        sl_warn(
+            sl, SL_TAG("roll-has-namesake", .roll = roll->name, .name = roll->author),
+            _("roll '%s' is by '%s', whose key is no longer trusted, and there is also '%s/%s'\n"
+              "  a thief may have written one of them: watch both, and ask the crew"),
+            roll->name, sl_printable(roll->author).text, j->vault->lockers[other.locker].alias,
+            other.name);
 }
 
 void sl_revoked_roll_describe(struct sl_revoked_roll *ret, const struct sl_journal *j,

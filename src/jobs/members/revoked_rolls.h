@@ -1,21 +1,29 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Rolls that were written with a key after it was revoked. Readers can list them and restore them
- * explicitly, and are told how the administrator can trust one. See struct sl_revoked_roll.
+ * The rolls of blocked and unknown keys: which of them are trusted, and what a reader is told about
+ * them. See struct sl_revoked_roll.
  */
 #pragma once
 
+#include <safelight/list.h>
+
 #include "context/production.h"
 
+sl_rc sl_revoked_roll_get_trust(const struct sl_journal *j, const struct sl_roll *roll,
+                                enum sl_roll_trust *ret, struct sl_err *err);
 /* Returns SL_E_MISSING, with a message that says why an ordinary restore skips this roll and which
  * commands to use. */
 sl_rc sl_revoked_roll_refuse(const struct sl_journal *j, const struct sl_roll *roll,
                              struct sl_err *err);
-/* Prints a warning if a roll that is being used was written with a revoked key. Does nothing for
- * other rolls. */
-void sl_revoked_roll_warn(struct sl *sl, const struct sl_roll *roll);
-/* Warns if this trusted roll's key is now revoked or paused, and another roll has its name: a thief
- * may have written it before the revocation (ARREST-6). */
+/* Warns if a roll that is being used is unconfirmed or blocked. `roll` may be NULL. */
+void sl_revoked_roll_warn(struct sl *sl, const struct sl_journal *j, const struct sl_roll *roll);
+/* Returns whether this roll must be named as NAME~1 (ASK-8). */
+bool sl_revoked_roll_needs_number(const struct sl_journal *j, const struct sl_roll *roll);
+/* Returns SL_E_BROKEN, and gives the numbered names, if it must. */
+sl_rc sl_revoked_roll_refuse_bare_name(const struct sl_journal *j, const struct sl_roll *roll,
+                                       struct sl_err *err);
+/* Warns if this trusted roll's key is blocked or unconfirmed, and another roll has its name: a
+ * thief may have written it before the revocation (ASK-8). */
 void sl_revoked_roll_warn_of_namesake(struct sl *sl, const struct sl_journal *j,
                                       const struct sl_roll *roll);
 /* Fills in a roll's fields for `status`, except what the keepers hold of it (status/holdings.c). */

@@ -61,7 +61,7 @@ static sl_rc name_selected_roll(struct sl_packing *run, const struct sl_selectio
         return SL_OK;
     }
     SL_TRY(sl_source_find_journal_roll(run->source, &item.roll, &index, err));
-    sl_revoked_roll_warn(run->sl, &item.roll);
+    sl_revoked_roll_warn(run->sl, selection->journal, &item.roll);
     return sl_selection_roll_at(selection, position).all_files
                ? name_whole_roll(run, index, err)
                : name_files_of_roll(run, index, &item.args, err);

@@ -223,8 +223,7 @@ static sl_rc report_skipped_rolls(struct sl_source *base, uint64_t *unknown_pack
             (void)sl_fail_as(&why, SL_E_BROKEN, SL_TAG("roll-misread"),
                              _("it is misread, and its card has a later roll"));
         else if (roll.revoked)
-            (void)sl_fail_as(&why, SL_E_REFUSED, SL_TAG("roll-untrusted"),
-                             _("the administrator rejected it"));
+            (void)sl_fail_as(&why, SL_E_REFUSED, SL_TAG("roll-untrusted"), _("it is blocked"));
         else
             (void)sl_fail_as(&why, SL_E_MISSING, SL_TAG("roll-given-up"),
                              _("it was given up as lost"));

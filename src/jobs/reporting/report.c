@@ -440,7 +440,7 @@ sl_rc sl_report_fetch_resolved(struct sl *sl, const struct sl_production *prod,
         return sl_fail(err, SL_E_USAGE,
                        _("a report needs a locker and a roll, such as camera/A001"));
     SL_TRY(sl_production_require_unlocked(prod, path->locker, err));
-    sl_revoked_roll_warn(sl, path->roll);
+    sl_revoked_roll_warn(sl, j, path->roll);
     const struct sl_audit_args audit_args =
         sl_report_make_audit_args(sl, prod, j, job, &unlock_problem);
     struct report_fetch *fetch = calloc(1, sizeof *fetch);

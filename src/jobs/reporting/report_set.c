@@ -273,7 +273,7 @@ static sl_rc add_roll_to_report(struct set_report *r, const struct sl_roll *roll
         member.roll.unplugged = verdict->unplugged;
         if (roll->revoked)
             return add_unreadable_roll(r, member, "revoked",
-                                       _("the roll was written with a revoked key"), err);
+                                       _("the roll is unconfirmed or blocked"), err);
         if (roll->locker < 0)
             return add_unreadable_roll(r, member, "locked",
                                        _("the roll is in a locker that is locked here"), err);

@@ -254,8 +254,9 @@ static sl_rc find_roll(const struct sl_reader *reader, int locker, struct sl_vie
 
     for (size_t i = sl_journal_seek_roll(j, locker, base_name, false); i < end; i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        const bool needs_number = roll.withheld && sl_view_is(base_name, roll.name);
-        if (needs_number ? sl_view_is(rest, "1") : sl_view_is(name, roll.name))
+        const bool is_first = sl_view_is(base_name, roll.name);
+        if ((is_first && sl_view_is(rest, "1")) ||
+            (!(is_first && roll.withheld) && sl_view_is(name, roll.name)))
             return stat_roll(reader, i, ret, err);
     }
     return sl_journal_final_status(j, fail_not_found(err), err);

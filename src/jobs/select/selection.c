@@ -43,6 +43,7 @@ struct resolver {
     struct sl_err *path_errors; /* the error to report if the term matches nothing */
     enum sl_find_kind *best;    /* the best kind of match for each term so far */
     bool *found;
+    bool *unconfirmed; /* the term matches a file in an unconfirmed roll */
     size_t count;
     struct sl_paged hits;
     struct sl_left_out left_out;
@@ -170,13 +171,14 @@ static sl_rc select_all_rolls_of_locker(struct resolver *resolver, int locker, s
     const struct sl_journal *j = resolver->journal;
     bool any = false;
 
+    resolver->left_out.met = false;
     for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         if (roll.locker >= 0 && is_roll_in_locker(resolver, &roll, locker))
             SL_TRY(select_roll_if_allowed(resolver, &roll, &any, err));
     }
     resolver->selection->in_folders = true;
-    return any || resolver->job->used_in_count > 0
+    return any || resolver->left_out.met || resolver->job->used_in_count > 0
                ? SL_OK
                : sl_fail_as(err, SL_E_MISSING,
                             SL_TAG(resolver->selection->proxies ? "no-proxies" : NULL),
@@ -243,10 +245,11 @@ static sl_rc select_roll_with_proxies(struct resolver *resolver, const char *arg
     if (path->subpath.len > 0)
         return add_search_term(resolver, sl_view_of(arg), NULL, &cause, err);
     SL_TRY(select_whole_roll(resolver->selection, path->roll, true, err));
-    for (size_t i = 0; i < resolver->journal->roll_count; i++) {
+    for (size_t i = 0; i < sl_journal_total_roll_count(resolver->journal); i++) {
         const struct sl_roll roll = sl_journal_roll_at(resolver->journal, i);
         if (roll.locker == path->locker && strcmp(roll.name, path->roll->name) == 0)
-            SL_TRY(select_whole_roll(resolver->selection, &roll, true, err));
+            SL_TRY(roll.revoked ? select_roll_if_allowed(resolver, &roll, &(bool){ false }, err)
+                                : select_whole_roll(resolver->selection, &roll, true, err));
     }
     return SL_OK;
 }
@@ -310,6 +313,8 @@ static sl_rc resolve_argument(struct resolver *resolver, const char *arg, struct
     if (path.roll->revoked && !resolver->job->revoked)
         return sl_revoked_roll_refuse(resolver->journal, path.roll, err);
     SL_TRY(refuse_misread_unless_explicit(resolver, arg, &path, err));
+    if (!has_tilde_suffix(arg, path.subpath))
+        SL_TRY(sl_revoked_roll_refuse_bare_name(resolver->journal, path.roll, err));
     if (resolver->selection->proxies)
         return select_roll_with_proxies(resolver, arg, &path, err);
     if (path.subpath.len == 0)
@@ -479,9 +484,10 @@ static sl_rc resolve_unmatched_terms(struct resolver *resolver, struct sl_err *e
         const struct sl_find_term *term = &resolver->terms[i];
         bool any = resolver->found[i] || is_proxy_fallback_term(resolver, i) ||
                    (is_proxy_fallback_term(resolver, i + 1) && resolver->found[i + 1]);
+        resolver->left_out.met = resolver->unconfirmed[i];
         if (!any && term->roll == NULL)
             SL_TRY(select_matching_rolls(resolver, term->text, true, &any, err));
-        if (any)
+        if (any || resolver->left_out.met)
             continue;
         if (missing.rc != SL_OK)
             sl_warn(resolver->sl, SL_CAUSE(&missing), "%s", missing.text);
@@ -499,7 +505,8 @@ static sl_rc resolve_search_terms(struct resolver *resolver, struct sl_err *err)
     for (size_t i = 0; i < resolver->count && resolver->job->revoked; i++)
         resolver->terms[i].scope = SL_FIND_IN_ALL;
     SL_TRY(sl_left_out_add_matches(resolver->sl, resolver->prod, resolver->selection->journal,
-                                   resolver->terms, resolver->count, &resolver->left_out, err));
+                                   resolver->terms, resolver->count, &resolver->left_out,
+                                   resolver->unconfirmed, err));
     SL_TRY(sl_find_files_by_name(resolver->sl, resolver->prod, resolver->selection->journal,
                                  resolver->terms, resolver->count, record_search_hit, resolver,
                                  err));
@@ -522,6 +529,7 @@ static void resolver_clear(struct resolver *resolver)
     free(resolver->path_errors);
     free(resolver->best);
     free(resolver->found);
+    free(resolver->unconfirmed);
     sl_paged_clear(&resolver->hits);
     sl_left_out_clear(&resolver->left_out);
 }
@@ -538,7 +546,7 @@ static sl_rc select_all_rolls(struct resolver *resolver, struct sl_err *err)
             SL_TRY(select_roll_if_allowed(resolver, &roll, &any, err));
     }
     resolver->selection->in_folders = true;
-    return any || resolver->job->used_in_count > 0
+    return any || resolver->left_out.met || resolver->job->used_in_count > 0
                ? SL_OK
                : sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
                             _("there is no roll that this key folder can read"));
@@ -563,9 +571,10 @@ static sl_rc build_selection_from_arguments(struct sl *sl, struct sl_production 
     resolver.path_errors = calloc(max_terms, sizeof *resolver.path_errors);
     resolver.best = calloc(max_terms, sizeof *resolver.best);
     resolver.found = calloc(max_terms, sizeof *resolver.found);
+    resolver.unconfirmed = calloc(max_terms, sizeof *resolver.unconfirmed);
     sl_rc rc = resolver.terms != NULL && resolver.term_rolls != NULL &&
                        resolver.path_errors != NULL && resolver.best != NULL &&
-                       resolver.found != NULL
+                       resolver.found != NULL && resolver.unconfirmed != NULL
                    ? SL_OK
                    : sl_fail_memory(err);
     if (rc == SL_OK && count == 0)
@@ -574,10 +583,9 @@ static sl_rc build_selection_from_arguments(struct sl *sl, struct sl_production 
         rc = select_by_argument(&resolver, args[i], err);
     if (rc == SL_OK)
         rc = resolve_search_terms(&resolver, err);
-    const sl_rc warned = sl_left_out_warn(sl, ret->journal, &resolver.left_out, err);
-    ret->undecided_left_out = resolver.left_out.undecided;
+    sl_left_out_warn(sl, ret->journal, &resolver.left_out);
+    ret->unconfirmed = resolver.left_out.unconfirmed;
     resolver_clear(&resolver);
-    SL_TRY(warned);
     SL_TRY(sl_selection_io_status(ret, err));
     return rc;
 }
@@ -671,7 +679,7 @@ sl_rc sl_selection_resolve(struct sl *sl, struct sl_production *prod, const stru
     }
     for (size_t i = 0; i < ret->rolls.count; i++) {
         const struct sl_roll roll = sl_selection_journal_roll(ret, i);
-        sl_revoked_roll_warn(sl, &roll);
+        sl_revoked_roll_warn(sl, ret->journal, &roll);
         sl_revoked_roll_warn_of_namesake(sl, ret->journal, &roll);
     }
     return SL_OK;

@@ -38,16 +38,17 @@ struct sl_selection {
     /* by journal index: the roll's position in `rolls`, plus 1; valid until
      * sl_selection_finish() */
     struct sl_table positions;
-    size_t undecided_left_out; /* matching rolls that wait for the administrator's decision */
-    bool in_folders;           /* each roll gets its own folder, even if there is only one */
-    bool proxies; /* the journal has its proxy rolls under the names of their originals */
+    size_t unconfirmed; /* matching rolls that are left out; set by sl_selection_resolve() */
+    bool in_folders;    /* each roll gets its own folder, even if there is only one */
+    bool proxies;       /* the journal has its proxy rolls under the names of their originals */
     struct sl_name_index proxy_rolls;         /* see sl_proxies_rename_rolls_as_originals() */
     struct sl_name_index proxy_versions;      /* see proxy_versions.h */
     const struct sl_restore_renames *renames; /* borrowed; or NULL */
 };
 
 /* Resolve the job's arguments. The caller clears *ret, even after a failure. SL_E_MISSING: an
- * argument matches nothing, and the message suggests similar names. */
+ * argument matches nothing, and the message suggests similar names. The selection is empty if only
+ * unconfirmed rolls match. */
 sl_rc sl_selection_resolve(struct sl *sl, struct sl_production *prod, const struct sl_restore *job,
                            struct sl_selection *ret, struct sl_err *err);
 /* Does the same, without `proxies`, in the journal that the caller has put into *selection. */

@@ -189,8 +189,22 @@ static sl_rc drop_files_offloaded_twice(struct sl_selection *selection, struct s
     return SL_OK;
 }
 
+static bool has_trusted_rolls_of_two_lockers(const struct sl_selection *selection,
+                                             const struct sl_table *rows, size_t from, size_t to)
+{
+    for (int locker = -1; from < to; from++) {
+        const struct roll_name_row row = roll_name_row_at(rows, from);
+        if (sl_selection_journal_roll(selection, row.index).revoked)
+            continue;
+        if (locker >= 0 && locker != row.locker)
+            return true;
+        locker = row.locker;
+    }
+    return false;
+}
+
 /* Rolls in different lockers may have the same name. Their destination folders must then include
- * the locker. */
+ * the locker. A trusted roll keeps its folder when --revoked adds an untrusted namesake. */
 static sl_rc mark_shared_roll_names(struct sl_selection *selection, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) rows = { 0 };
@@ -200,10 +214,13 @@ static sl_rc mark_shared_roll_names(struct sl_selection *selection, struct sl_er
         const struct roll_name_row first = roll_name_row_at(&rows, from);
         for (to++; to < rows.count && strcmp(roll_name_row_at(&rows, to).name, first.name) == 0;)
             to++;
+        const bool trusted_share = has_trusted_rolls_of_two_lockers(selection, &rows, from, to);
         for (size_t i = from; i < to; i++) {
             const size_t index = roll_name_row_at(&rows, i).index;
             struct sl_selection_roll r = sl_selection_roll_at(selection, index);
-            r.name_is_shared = roll_name_row_at(&rows, to - 1).locker != first.locker;
+            r.name_is_shared = sl_selection_journal_roll(selection, index).revoked
+                                   ? roll_name_row_at(&rows, to - 1).locker != first.locker
+                                   : trusted_share;
             sl_table_set(&selection->rolls, index, &r);
         }
     }

@@ -37,7 +37,7 @@ const char *sl_cmd_hand_over_help(void)
              "      --used-in CUT\n"
              "                    only the clips that this cut uses; can be repeated\n"
              "      --dry-run     show what would be written; write nothing\n"
-             "      --revoked     include data written with a key after it was revoked\n");
+             "      --revoked     include unconfirmed and blocked rolls\n");
 }
 
 /* Returns the names of the --used-in files, separated by commas. Without such files, it returns the

@@ -3,6 +3,8 @@
  * safelight ls: lists a production's lockers, rolls and files. The output is streamed, so it can be
  * of any length.
  */
+#include <safelight/list.h>
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -23,7 +25,7 @@ const char *sl_cmd_ls_help(void)
              "WHAT is a locker (camera), a roll (camera/A001), a path in a roll, a clip's\n"
              "name, or a pattern with * and ?. Put patterns in quotes.\n"
              "\n"
-             "A roll is marked as untrusted if a revoked key wrote it (see safelight status),\n"
+             "A roll is marked as unconfirmed or blocked if a thief may have written it,\n"
              "and as misread if it differs from another reading of its card.\n"
              "\n"
              "  -r, --recursive  list everything under WHAT\n"
@@ -37,7 +39,18 @@ struct listing {
     bool nul_separated;
 };
 
-static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item, const char *name)
+static const char *describe_trust(enum sl_roll_trust trust)
+{
+    switch (trust) {
+    case SL_ROLL_TRUST_KEPT: return _("  trusted; its key is now blocked");
+    case SL_ROLL_TRUST_UNCONFIRMED: return _("  unconfirmed");
+    case SL_ROLL_TRUST_BLOCKED: return _("  blocked");
+    default: return "";
+    }
+}
+
+static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item,
+                       enum sl_roll_trust trust, const char *name)
 {
     struct sl_cli_safe_text author = sl_cli_escape(item->author == NULL ? "" : item->author);
 
@@ -48,9 +61,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item, co
                  item->misread ? _("  misread")
                  : item->whole ? ""
                                : _("  incomplete"),
-                 !item->revoked           ? ""
-                 : author.text[0] == '\0' ? _("  untrusted: its author is unknown")
-                                          : _("  untrusted: written with a revoked key"));
+                 describe_trust(trust));
     if (item->misread && item->good_roll[0] != '\0')
         sl_cli_print(o, _("%10s  the good roll is %s\n"), "", sl_cli_escape(item->good_roll).text);
     if (item->plug_in_count > 0)
@@ -60,7 +71,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item, co
 }
 
 static sl_rc print_listed_path_with_details(struct sl_cli_out *o, const struct sl_list_line *item,
-                                            struct sl_err *err)
+                                            enum sl_roll_trust trust, struct sl_err *err)
 {
     struct sl_view path = { .at = (const uint8_t *)item->path, .len = item->path_bytes };
     char *name = malloc(SL_ESCAPED_BYTES(path.len));
@@ -71,7 +82,7 @@ static sl_rc print_listed_path_with_details(struct sl_cli_out *o, const struct s
         sl_cli_print(o, "%10s  %-22s  %s/%s\n", "-", "-", name,
                      item->readable ? "" : _("  (this key folder has no key for this locker)"));
     else if (item->what == SL_LISTED_ROLL)
-        print_roll(o, item, name);
+        print_roll(o, item, trust, name);
     else if (item->what == SL_LISTED_FOLDER)
         sl_cli_print(o, "%10s  %s  %s/\n", "-", sl_cli_format_local_time(item->mtime_s).text, name);
     else
@@ -82,9 +93,11 @@ static sl_rc print_listed_path_with_details(struct sl_cli_out *o, const struct s
     return SL_OK;
 }
 
-static void write_listed_path_json(struct sl_json_writer *writer, const struct sl_list_line *item)
+static void write_listed_path_json(struct sl_json_writer *writer, const struct sl_list_line *item,
+                                   enum sl_roll_trust trust)
 {
     static const char *const type_names[] = { "locker", "roll", "folder", "file" };
+    static const char *const trust_names[] = { "trusted", "trusted", "unconfirmed", "blocked" };
 
     sl_json_begin_object(writer, NULL);
     sl_json_put_string(writer, "type", type_names[item->what]);
@@ -100,6 +113,8 @@ static void write_listed_path_json(struct sl_json_writer *writer, const struct s
     if (item->what == SL_LISTED_ROLL) {
         sl_json_put_bool(writer, "whole", item->whole);
         sl_json_put_bool(writer, "revoked", item->revoked);
+        sl_json_put_string(writer, "trust", trust_names[trust]);
+        sl_json_put_bool(writer, "kept", trust == SL_ROLL_TRUST_KEPT);
         sl_json_put_string(writer, "number", item->number);
         sl_cli_json_name(writer, "author", "author64", item->author);
         sl_json_put_i64(writer, "claimed", item->claimed);
@@ -126,44 +141,53 @@ static void write_listed_path_json(struct sl_json_writer *writer, const struct s
     sl_json_end(writer);
 }
 
-static sl_rc show_listed_path(void *ctx, const struct sl_list_line *item, struct sl_err *err)
+static sl_rc show_path_with_trust(void *ctx, const struct sl_list_line *item,
+                                  enum sl_roll_trust trust, struct sl_err *err)
 {
     struct listing *listing = ctx;
 
     if (listing->out->json) {
-        write_listed_path_json(listing->writer, item);
+        write_listed_path_json(listing->writer, item, trust);
     } else if (listing->nul_separated) {
         sl_cli_write_stdout(listing->out,
                             (struct sl_view){ (const uint8_t *)item->path, item->path_bytes });
         sl_cli_write_stdout(listing->out, (struct sl_view){ (const uint8_t *)"", 1 });
     } else {
-        SL_TRY(print_listed_path_with_details(listing->out, item, err));
+        SL_TRY(print_listed_path_with_details(listing->out, item, trust, err));
     }
     return sl_cli_flush_if_full(listing->out, err);
+}
+
+static sl_rc show_listed_path(void *ctx, const struct sl_list_line *item, struct sl_err *err)
+{
+    return show_path_with_trust(ctx, item, SL_ROLL_TRUST_FULL, err);
 }
 
 sl_rc sl_cmd_ls(struct sl_cli *c, struct sl_err *err)
 {
     struct listing listing = { .out = &c->out };
-    bool recursive = false, proxies = false;
+    const char *const no_pattern = NULL;
+    struct sl_list_job job = { .what = &no_pattern,
+                               .count = 1,
+                               .each = show_listed_path,
+                               .each_roll = show_path_with_trust,
+                               .who = &listing };
     const struct sl_cli_option options[] = {
-        { "recursive", .flag = &recursive, .letter = 'r' },
+        { "recursive", .flag = &job.recursive, .letter = 'r' },
         { "null", .flag = &listing.nul_separated, .letter = '0' },
-        { "proxies", .flag = &proxies },
+        { "proxies", .flag = &job.proxies },
         { 0 },
     };
-    const char *const no_pattern = NULL, *const *patterns = &no_pattern;
-    size_t count = 1;
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     if (optind < c->argc)
-        SL_TRY(sl_cli_get_one_or_more_args(c, "WHAT", &patterns, &count, err));
+        SL_TRY(sl_cli_get_one_or_more_args(c, "WHAT", &job.what, &job.count, err));
     if (listing.nul_separated && c->out.json)
         return sl_fail(err, SL_E_USAGE, _("--json and --null cannot be used together"));
     listing.writer = sl_cli_json_begin(&c->out, "ls");
     sl_json_begin_array(listing.writer, "entries");
-    sl_rc rc = (proxies ? sl_list_proxies : sl_list_all)(c->sl, &c->at, patterns, count, recursive,
-                                                         show_listed_path, &listing, err);
+    job.at = c->at;
+    const sl_rc rc = sl_list_with_trust(c->sl, &job, err);
     sl_json_end(listing.writer);
     return rc;
 }

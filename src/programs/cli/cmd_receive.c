@@ -74,10 +74,9 @@ static void print_roll(struct sl_cli_out *o, const struct sl_received_roll *roll
     if (roll->state == SL_ARRIVAL_ARRIVED)
         sl_cli_print(o, _("arrived: %s\n"), roll->number);
     else if (roll->state == SL_ARRIVAL_UNTRUSTED)
-        sl_cli_print_wrapped(o,
-                             _("roll %s is complete, but was written with a revoked or unknown "
-                               "key; see: safelight restore --revoked\n"),
-                             roll->number);
+        sl_cli_print_wrapped(
+            o, _("roll %s is complete, but unconfirmed or blocked; see: safelight ls\n"),
+            roll->number);
     else if (roll->state == SL_ARRIVAL_MISREAD)
         sl_cli_print_wrapped(o, _("roll %s is here, but its card was misread\n"), roll->number);
     else if (roll->state == SL_ARRIVAL_UNFINISHED)

@@ -24,7 +24,7 @@ const char *sl_cmd_restore_help(void)
              "usage: safelight restore WHAT... DEST [--dry-run] [--revoked]\n"
              "       safelight restore [WHAT...] DEST --used-in FILE... [--dry-run]\n"
              "       safelight restore [WHAT...] DEST --proxies [--used-in FILE...]\n"
-             "       safelight restore --all DEST [--new] [--except NUMBER,...]\n"
+             "       safelight restore --all DEST [--new] [--except NUMBER,...] [--revoked]\n"
              "\n"
              "WHAT is a locker, a roll, a path in a roll (camera/A001/CLIP), or the name of a\n"
              "clip in any roll (A001C003.MXF). * and ? are wildcards: 'camera/A001/*.MP4',\n"
@@ -32,7 +32,7 @@ const char *sl_cmd_restore_help(void)
              "several rolls go into folders named after the rolls.\n"
              "\n"
              "Exit 0: every byte is verified; 4: some data could not be rebuilt, and the rest\n"
-             "is restored.\n"
+             "is restored; 6: unconfirmed rolls are left out, or keepers are missing.\n"
              "\n"
              "      --used-in FILE\n"
              "                    only the clips of a cut: an EDL, XML, FCPXML, OTIO, Kdenlive\n"
@@ -45,8 +45,8 @@ const char *sl_cmd_restore_help(void)
              "      --except NUMBER,...\n"
              "                    with --all: skip these rolls\n"
              "      --dry-run     show the total size; write nothing\n"
-             "      --revoked     include data written with a key after it was revoked,\n"
-             "                    whether by its owner or by someone who seized it\n");
+             "      --revoked     include unconfirmed rolls, which a thief may have written;\n"
+             "                    without --all, also blocked ones\n");
 }
 
 static void show_restore_result(struct sl_cli *c, const struct sl_restore *job,
@@ -144,14 +144,13 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
     size_t count = 0;
 
     SL_TRY(sl_cli_parse_options(c, options, err));
-    if (all ? job.revoked || job.proxies || job.used_in_count > 0
-            : every.only_new || every.except_count > 0)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("--new and --except need --all, which excludes --used-in, --proxies and --revoked"));
+    if (all ? job.proxies || job.used_in_count > 0 : every.only_new || every.except_count > 0)
+        return sl_fail(err, SL_E_USAGE,
+                       _("--new and --except need --all, which excludes --used-in and --proxies"));
     if (all) {
         every.at = c->at;
         every.dry_run = job.dry_run;
+        every.revoked = job.revoked;
         SL_TRY(sl_cli_get_args(c, job.dry_run ? 0 : 1, 1, "DEST", &every.dest, err));
         return sl_cli_restore_all(c, &every, err);
     }

@@ -98,13 +98,25 @@ static const struct web_job JOBS[] = {
     { "search", 0, { "ls", "--", "{pattern}" } },
     { "browse", WEB_STREAM, { "split", "--batch" } },
     { "mount", WEB_MOUNT, { "mount", "{folder}" } },
-    { "restore", WEB_SHARED, { "restore", "--", "{what}", "{disk}/{name}" } },
-    { "try-film", 0, { "restore", "--all", "--dry-run" } },
-    { "restore-film", WEB_SHARED, { "restore", "--all", "--except={each}", "--", "{disk}" } },
-    { "try-proxies", 0, { "restore", "--dry-run", "--proxies", "--", "{file}" } },
-    { "restore-proxies", WEB_SHARED, { "restore", "--proxies", "--", "{disk}" } },
-    { "try-cut", 0, { "restore", "--dry-run", "--used-in={upload}", "--", "{file}" } },
-    { "restore-cut", WEB_SHARED, { "restore", "--used-in={upload}", "--", "{disk}" } },
+    { "restore",
+      WEB_SHARED,
+      { "restore", "--revoked{revoked?}", "--", "{what}", "{disk}/{name}" } },
+    { "try-film", 0, { "restore", "--all", "--revoked{revoked?}", "--dry-run" } },
+    { "restore-film",
+      WEB_SHARED,
+      { "restore", "--all", "--revoked{revoked?}", "--except={each}", "--", "{disk}" } },
+    { "try-proxies",
+      0,
+      { "restore", "--dry-run", "--proxies", "--revoked{revoked?}", "--", "{file}" } },
+    { "restore-proxies",
+      WEB_SHARED,
+      { "restore", "--proxies", "--revoked{revoked?}", "--", "{disk}" } },
+    { "try-cut",
+      0,
+      { "restore", "--dry-run", "--used-in={upload}", "--revoked{revoked?}", "--", "{file}" } },
+    { "restore-cut",
+      WEB_SHARED,
+      { "restore", "--used-in={upload}", "--revoked{revoked?}", "--", "{disk}" } },
     { "try-seal",
       0,
       { "hand-over", "--dry-run", "--to={text}", "--out={place}/{name}", "--", "{what}" } },
@@ -478,7 +490,8 @@ static bool expand_placeholder(const struct args_builder *builder, const char *k
     const struct web_server *server = builder->request->server;
     char value[SL_PATH_MAX + 1];
 
-    if (strcmp(key, "shrink") == 0) /* This field only switches its option on. */
+    /* These fields only switch their option on. */
+    if (strcmp(key, "shrink") == 0 || strcmp(key, "revoked") == 0)
         return true;
     if (strcmp(key, "keepers") == 0)
         return append_keeper_args(builder);
