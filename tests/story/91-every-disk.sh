@@ -39,7 +39,6 @@ that "  nor_in_a_report" reports 0 reader
 afresh one-set ac
 rm -r keepers/a/*/*
 that an_emptied_disk__is_not_read saves 6 A1 b reader --all
-that "  nor_for_an_export" yields 6 "'b' in j.error" as reader testimony export --for court --out o
 afresh one-set c
 that two_disks_away__let_new_rolls_only_warn saves 0 A1 ab reader --all --new
 that "  and_a_locker" saves 0 A1 ab reader camera

@@ -64,21 +64,23 @@ static void warn_of_unread_cancelled_keepers(struct sl *sl, const struct sl_jour
 }
 
 /* A damaged entry that is known from nowhere else may be a withdrawal. Once all keepers answer, no
- * better copy can appear, so junk at a keeper cannot block the export for ever. */
+ * better copy can appear, so junk at a keeper cannot block the export for ever. A keeper that was
+ * emptied only raises the warning, because what it held is gone. */
 static uint32_t find_fully_read_keepers(struct sl *sl, const struct sl_journal *j, uint32_t sets)
 {
     const uint32_t answering = sl_disk_sets_answering_keepers(j);
     const uint32_t counted = get_counted_keepers(j->vault, sets);
-    uint32_t damaged = sl_news_count_emptied_keepers(j) & counted;
+    const uint32_t emptied = sl_news_count_emptied_keepers(j) & counted;
+    uint32_t damaged = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++)
         damaged |= j->keepers[i].unrecognised > 0 ? 1u << i & counted : 0;
-    if (damaged != 0)
+    if ((damaged | emptied) != 0)
         sl_warn(
             sl, NULL,
             _("these keepers have damaged or lost journal entries, and one may be a withdrawal of "
               "consent: %s"),
-            sl_production_list_keeper_names(j->vault, damaged).text);
+            sl_production_list_keeper_names(j->vault, damaged | emptied).text);
     return (counted & ~answering) != 0 ? answering & ~damaged : answering;
 }
 
