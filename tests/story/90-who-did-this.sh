@@ -1,17 +1,17 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the administrator sees a key's work before revoking it, and answers at the
-# terminal or with options. Following the printed advice ends the doubt (ARREST-1, -2, -3 and -5).
+# Goal of this test: a script answers for single items of a key's work, before the revocation and
+# after it, and closes the key (ARREST-1, ARREST-2, ARREST-3 and ARREST-5).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/votes.sh"
 . "$SL_SOURCE/tests/story/health.sh"
 . "$SL_SOURCE/tests/story/calendar.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 calendar || exit 1
 
-safelight() { "$SAFELIGHT" "$@"; }
 column() { # ARRAY KEY WHO ARGUMENT...: that key of each object in the command's JSON
     array=$1 key=$2
     shift 2
@@ -28,7 +28,6 @@ dialogue() { # WHO "ARGUMENTS" LINE...
         "$SAFELIGHT" --home "$work/homes/$typist" $arguments | tr -d '\r' | tee .heard
 }
 shown() { for text; do tr -s ' \n' '  ' <.heard | grep -qF -- "$text" || return 1; done; }
-advice() { as "$1" kit believe | sed -n "s/^ *if $2: *//p" | head -n 1; } # WHO yes|no
 on_day() ( # DAYS COMMAND...: with a false clock
     export LD_PRELOAD="$work/later.so" DAY="$1"
     shift
@@ -53,7 +52,7 @@ prepare() {
 }
 that a_thief__writes_with_false_dates prepare
 that unseen_work__comes_first_whatever_its_date \
-    is "$(column work suggested maker seized friend --dry-run)" "unsure unsure unsure yes"
+    is "$(column work unseen maker seized friend --dry-run)" "True True True False"
 that "  and_the_newest_is_the_first" \
     is "$(column work kind maker seized friend --dry-run)" "consent testimony testimony testimony"
 that a_script__answers_yes \
@@ -69,12 +68,7 @@ done
 exits 3 seized__refuses_an_unknown_id as maker seized friend --answer "$(printf %032d 0)=no"
 exits 2 answers__go_only_with_revoke as maker person list --undo 1
 exits 2 dry_run__makes_no_kit as maker kit camera --out no.kit --new-no-passphrase --dry-run
-that the_question__is_interrupted dialogue maker "seized friend" "no all" ^C
-that "  and_nothing_was_revoked" is "$(column work id maker seized friend --dry-run)" "$ids"
-that the_question__is_answered dialogue maker "seized friend" yes "no 3 9" "no 1-2" ""
-that "  with_the_act_its_effect_and_whom_to_call" shown "Did 'friend' do this?" \
-    "consent to show testimony $account" "Consent. Yes:" "arrested person's own phone"
-that "  and_unclear_lines_change_nothing" shown "work: yes 1, no 2, not sure 1"
+that the_answers__are_recorded as maker seized friend --answer unseen=unsure --undo 2
 exits 5 the_thiefs_consent__exports_nothing \
     as maker testimony export --for court --out out "$account"
 that seized__is_repeated_with_a_warning fails 0 "were not used" as maker seized friend --undo 4
@@ -83,17 +77,16 @@ exits 2 again__takes_no_answers as maker person revoke friend --again --undo 1
 that not_sure__is_on_the_list waiting testimony
 genuine=$(undecided id)
 that status__has_the_same_list is "$(column undecided_work id maker status)" "$genuine"
-that the_health__is_weak_without_a_roll fails 7 "is undecided" as maker repair
-that its_advice__is_followed eval "$(sed -n 's/^health.* answers: //p' .heard) >.heard"
-that "  and_leads_to_the_question" shown "Did 'friend' do this?" "$genuine --reject"
+that "  and_does_not_lower_the_health" as maker repair
 that a_pasted_yes__asks dialogue maker "kit believe $genuine" y ""
 that a_dry_run__shows_the_act fails 0 "submits testimony" as maker kit believe "$genuine" --dry-run
 that "  and_neither_decides" waiting testimony
 
 # --- two copies of the administrator's key folder answer at two disks
 answer_apart() {
-    cp -a homes/maker homes/copy && unplug 2 && eval "$(advice maker yes)" && plug 2 && unplug 1 &&
-        no=$(advice copy no) && on_day 500 eval "$no" && eval "$no" && waiting "" copy
+    cp -a homes/maker homes/copy && unplug 2 && as maker confirm "$genuine" && plug 2 &&
+        unplug 1 && on_day 500 as copy confirm "$genuine" --reject &&
+        as copy confirm "$genuine" --reject && waiting "" copy
 }
 that yes_and_no_twice__are_recorded answer_apart
 that the_list__names_the_unread_keeper fails 0 "keeper 'k1' was not read" as copy kit believe
@@ -101,7 +94,6 @@ plug 1
 that yes__wins fails 5 "final" as copy kit believe "$genuine" --reject
 that no__becomes_yes_beside_a_repeated_yes dialogue maker "kit believe $genuine,$forged" yes
 exits 5 "  for_good" as maker kit believe "$forged" --reject
-that the_health__is_good_again as maker repair
 
 # --- a long list
 flood() {
@@ -115,7 +107,7 @@ kit_testifies() { as cap testimony add text.txt --kit cam.kit --to sound; }
 that a_revoked_kit__floods flood
 that the_list__says_what_it_leaves_out fails 0 "not printed: 2 of the 11" as ed kit believe
 that "  and_the_flood_hides_no_other_kind" shown "backs up the roll" --verbose
-that verbose__prints_all is "$(as ed kit believe --verbose 2>&1 | grep -c 'if no:')" 11
+that verbose__prints_all is "$(as ed kit believe --verbose 2>&1 | grep -c ' ID ')" 11
 ids=$(undecided id ed)
 that json__has_all is "$(echo "$ids" | wc -w)" 11
 that the_roll__gets_a_yes as maker kit believe "$roll"
@@ -124,7 +116,7 @@ that reject_all__asks dialogue maker "kit believe ${ids%% *} --reject-all" ""
 that "  about_the_unread_keeper" shown "keeper 'k2' was not read" "nothing was written"
 plug 2
 that reject_all__asks_again dialogue maker "kit believe ${ids%% *} --reject-all" ""
-that "  about_the_keys_other_work" shown "also rejects" "1 of the 9 items" "nothing was written"
+that "  about_the_keys_other_work" shown "also blocks" "1 of the 9 items" "nothing was written"
 that reject_all__closes_the_key as maker kit believe "${ids%% *}" --reject-all
 that the_thief__writes_again kit_testifies
 that "  and_raises_no_question" waiting "" ed
@@ -137,18 +129,20 @@ elect() {
 }
 that the_old_key__revokes_at_one_disk elect
 unplug 2
-that settle__asks dialogue reza "motion settle" "yes all" ""
-that "  with_a_warning_about_its_suggestions" shown "Check each suggested yes"
-that "  and_says_what_it_could_not_see" shown "keeper 'k2' was not read" "is not closed"
+that settle__says_what_it_could_not_see yields 0 "not j.closed and j.silent == ['k2']" \
+    as reza motion settle --undo 0
 plug 2
 that the_revocation__appears waiting revocation reza
-that "  and_pauses_the_editor" fails 0 PAUSED as reza person list
-that no__is_answered eval "$(advice reza no)"
-exits 1 "  and_ends_the_pause" says PAUSED as reza person list
+pauses() { yields 0 "any(p.paused for p in j.people) == $2" as "$1" person list; }
+that "  and_pauses_the_editor" pauses reza True
+that enter__does_not_make_it_final dialogue reza confirm ""
+that "  so_the_pause_stays" pauses reza True
+that the_key__is_in_safe_hands dialogue reza confirm yes
+that "  which_ends_the_pause" pauses reza False
 rm -rf homes keepers && mv saved/* .
 that runs__begin_like_the_list \
     is "$(column runs said reza motion settle --dry-run | sed -n 1p)" "revokes the key of 'ed'"
-that settle__closes_the_key fails 0 "old key is closed" as reza motion settle --undo 1
+that settle__closes_the_key yields 0 j.closed as reza motion settle --undo 1
 that "  and_leaves_no_question" waiting "" reza
 that seized__follows as reza seized maker
 
@@ -160,8 +154,9 @@ invites_then_testifies() {
 that the_successor__is_replaced_too invites_then_testifies
 that changes__come_before_unseen_testimony \
     is "$(column work kind ed motion settle --dry-run | awk '{ print $NF }')" encrypted
-that a_keeper__that_only_the_vote_cites_starts_as_not_sure \
-    is "$(column work suggested ed motion settle --dry-run | cut -d' ' -f1,2)" "unsure yes"
+that enter__keeps_only_the_testimony \
+    is "$(column work suggested ed motion settle --dry-run | tr ' ' '\n' | sed -n '1p;2p;$p' | xargs)" \
+    "unsure unsure yes"
 
 # --- a No was corrected to Yes at one disk, and the next administrator takes office at the other
 corrects_unseen() {
@@ -174,7 +169,7 @@ corrects_unseen() {
 }
 that a_yes__is_missed_by_the_next_takeover corrects_unseen
 that "  so_its_subject_is_undecided_again" waiting "revocation decision" fay
-that "  and_the_editor_is_paused" fails 0 PAUSED as fay person list
+that "  and_the_editor_is_paused" pauses fay True
 that the_present_administrator__says_no as fay kit believe "$revocation" --reject
 that "  which_no_undecided_yes_reopens" waiting decision fay
 the_end

@@ -69,11 +69,13 @@ sl_rc sl_cli_confirm_ask_new_questions(struct sl_cli_replies *replies, struct sl
     return SL_OK;
 }
 
-static void print_work_without_question(struct sl_cli *c, const struct sl_work_list *list)
+/* Scripts that run `kit believe` may read the IDs from its text. */
+static void print_work(struct sl_cli *c, const struct sl_work_list *list)
 {
-    if (c->out.verbose)
-        sl_cli_work_print_items(
-            &(struct sl_cli_work_view){ .c = c, .list = list, .style = SL_CLI_WORK_IDS }, "");
+    const struct sl_cli_work_view view = { .c = c, .list = list, .style = SL_CLI_WORK_IDS };
+
+    if (c->out.verbose || (strcmp(c->command, "kit") == 0 && !sl_cli_can_ask(&c->out)))
+        sl_cli_work_print_items(&view, _("to see everything, add --verbose"));
     if (list->question_count == 0)
         sl_cli_print(&c->out, "%s", _("There is nothing to answer.\n"));
 }
@@ -97,7 +99,7 @@ static sl_rc run_questions(struct sl_cli *c, const struct sl_cli_confirm_args *a
     size_t count = 0;
 
     SL_TRY(load_work(c, args->rejected, &list, &reader, err));
-    print_work_without_question(c, &list);
+    print_work(c, &list);
     const bool asks =
         args->reply.count == 0 && !args->dry_run && reader.administrator && sl_cli_can_ask(&c->out);
     if (asks || args->reply.count > 0)
