@@ -78,12 +78,8 @@ late_proxies() { shoot LATE && offload LATE B001-proxies; }
 that a_trusted_roll__gets_unconfirmed_proxy_clips late_proxies
 that "  which_are_named_too" incomplete 0 B001 camera/B001 --proxies
 
-blocks() {
-    for id in $(abroad --json kit believe | grep -o '"id":"[^"]*"' | cut -d'"' -f4); do
-        abroad kit believe "$id" --reject || return 1
-    done
-}
-that blocked_rolls__are_no_failure eval 'blocks && restores 3 camera'
+that the_administrator__says_no abroad confirm --reject-all on-set
+that blocked_rolls__are_no_failure restores 3 camera
 that "  but_are_named" left_out roll-blocked A002 A003 B001-proxies~2
 that "  and_labelled" yields 0 "[e.trust for e in j.entries] == ['blocked']" abroad ls sound
 that "  and_never_part_of_all" restores 3 --all --revoked
