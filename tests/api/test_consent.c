@@ -3,7 +3,7 @@
  * A key that writes testimony forges turns, ids and names. A restored home can still withdraw
  * consent, and never opens or exports another text than the one that was meant.
  */
-#include <safelight/record.h>
+#include <safelight/consent.h>
 
 #include "api/recovered_key_folder.h"
 #include "base/hex.h"
@@ -254,18 +254,55 @@ static void same_id__hides_no_text_and_stops_no_withdrawal(void)
     team_end(&s.c);
 }
 
+static void close_key(struct world *w, const char *entry)
+{
+    struct sl_kit_decided done;
+    struct sl *sl = world_start(w, NULL);
+    const struct sl_home_at at = world_at(w, "maker");
+
+    CHECK_EQ(
+        world_finish(w, sl, sl_kit_decide(sl, &at, entry, SL_DECISION_REJECT_KEY, &done, &w->err)),
+        SL_OK);
+}
+
 static void reject_advised_key(struct world *w)
 {
     const char *advice = strstr(w->err.text, "kit believe ");
-    struct sl_kit_decided done;
     char id[33] = "";
 
     CHECK(advice != NULL && sscanf(advice, "kit believe %32s", id) == 1);
+    close_key(w, id);
+}
+
+struct held {
+    unsigned count;
+    char entry[33];
+};
+
+static void note_held(void *who, const struct sl_consent_held *one)
+{
+    struct held *held = who;
+
+    held->count++;
+    (void)snprintf(held->entry, sizeof held->entry, "%s", one->entry);
+}
+
+/* What an export for a court says must be asked again. */
+static struct held held_back(struct scene *s)
+{
+    struct world *w = &s->c.w;
+    struct sl_record_exported got;
+    struct held held = { 0 };
+
+    folder_remove(world_path(w, "out"));
     struct sl *sl = world_start(w, NULL);
-    const struct sl_home_at at = world_at(w, "maker");
-    CHECK_EQ(
-        world_finish(w, sl, sl_kit_decide(sl, &at, id, SL_DECISION_REJECT_KEY, &done, &w->err)),
-        SL_OK);
+    const struct sl_record_export job = { .at = world_at(w, TEAM_EDITOR),
+                                          .court = true,
+                                          .out = world_path(w, "out") };
+    const sl_rc rc =
+        world_finish(w, sl, sl_consent_export(sl, &job, note_held, &held, &got, &w->err));
+    CHECK_EQ(rc, held.count > 0 ? SL_E_REFUSED : SL_OK);
+    return held;
 }
 
 static void begin_with_revoked_member(struct scene *s)
@@ -323,15 +360,71 @@ static void revoked_key__shadows_nothing(void)
     restored_home(&s.c, &s.words, 0);
     CHECK(show(&s, s.id, text) == SL_OK && strcmp(text, TRUE_TEXT) == 0);
     CHECK(strstr(w->heard, "which is not trusted") != NULL);
-    CHECK_EQ(exported(&s, RESTORED), 0); /* DEED-32 */
-    reject_advised_key(w);
+    CHECK_EQ(exported(&s, RESTORED), 0); /* ASK-5 */
+    close_key(w, held_back(&s).entry);
     plant_sorting(&s, "bob", "2", "");
     CHECK_EQ(exported(&s, RESTORED), 1);
     CHECK(strstr(w->heard, "'bob' withdrew consent for") != NULL);
-    CHECK(strstr(w->heard, "does not count because their key is revoked") != NULL);
+    CHECK(strstr(w->heard, "does not count because their key is blocked") != NULL);
     CHECK_EQ(allow(&s, RESTORED, s.id, ""), SL_OK);
     plant_sorting(&s, "bob", "3", "court");
     check_exported_in_any_order(&s, 0);
+    team_end(&s.c);
+}
+
+/* A review that allows a court, and lists one other. */
+static void plant_review(struct scene *s, const char *who, const char *id, const char *after)
+{
+    const struct sl_testimony_field words[] = {
+        { "id", sl_view_of(id) },        { "what", sl_view_of("sorted") },
+        { "about", sl_view_of(s->id) },  { "after", sl_view_of(after) },
+        { "heard", sl_view_of("self") }, { "may", sl_view_of("court") },
+        { "text", sl_view_of("all") },   { "turn", sl_view_of("18446744073709551614") },
+    };
+    plant(s, who, words, sizeof words / sizeof *words);
+}
+
+/* ASK-5: more doubtful reviews than one entry can list. */
+static void consent__answers_any_number_of_doubtful_reviews(void)
+{
+    struct scene s;
+
+    begin_with_revoked_member(&s);
+    for (unsigned i = 0; i < 20; i++)
+        plant_sorting(&s, "bob", i % 2 == 0 ? "2" : "18446744073709551614", "");
+    CHECK_EQ(held_back(&s).count, 1);
+    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, "court"), SL_OK);
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 1);
+    plant_sorting(&s, "bob", "2", "");
+    CHECK_EQ(held_back(&s).count, 1);
+    team_end(&s.c);
+}
+
+/* ASK-5: its original may be absent or rejected, and an earlier release names none. */
+static void copied_consent__counts_only_after_an_answer(void)
+{
+    static const char original[] = "0123456789abcdef0123456789abcdef",
+                      copy[] = "abcdefabcdefabcdefabcdefabcdefab";
+    struct scene s;
+
+    begin_with_revoked_member(&s);
+    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, ""), SL_OK);
+    plant_sorting(&s, "bob", "3", "court");
+    plant_sorting(&s, "maker", "4", "court");
+    close_key(&s.c.w, held_back(&s).entry);
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 0);
+    submit(&s);
+    plant_review(&s, "maker", copy, original);
+    CHECK_EQ(held_back(&s).count, 1);
+    plant_review(&s, "bob", original, "");
+    CHECK_EQ(held_back(&s).count, 1);
+    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, "court"), SL_OK);
+    plant_review(&s, "bob", copy, "");
+    CHECK_EQ(held_back(&s).count, 0);
+    submit(&s);
+    plant_sorting(&s, "bob", "1", "court");
+    plant_sorting(&s, "maker", "2", "court");
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 1);
     team_end(&s.c);
 }
 
@@ -480,6 +573,8 @@ int main(void)
         CASE(withdrawal__is_written_after_any_words),
         CASE(same_id__hides_no_text_and_stops_no_withdrawal),
         CASE(revoked_key__shadows_nothing),
+        CASE(consent__answers_any_number_of_doubtful_reviews),
+        CASE(copied_consent__counts_only_after_an_answer),
         LONG_CASE(flood__stops_the_export_until_the_key_is_closed),
         CASE(roll_of_the_same_name__hides_no_file),
         CASE(short_name__of_two_statements_opens_neither),

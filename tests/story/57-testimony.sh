@@ -221,10 +221,9 @@ taken_back() {
     abroad kit notes --out lost.kit --name lost --new-no-passphrase && abroad kit revoke lost &&
         printf 'Planted.' >planted.txt &&
         in_days -365 police record add planted.txt --kit lost.kit &&
-        abroad record sort "$(known id Planted)" --heard self --may court &&
         abroad record export --for court --out later && ! grep -rqa Planted later
 }
-that "what_a_revoked_kit_tells__is_in_no_export" taken_back
+that "what_a_revoked_kit_tells__is_in_no_export_without_a_review" taken_back
 
 # --- said before: March, and June
 said_before() { # by whom the film has trustees; nobody but them opens it

@@ -147,9 +147,9 @@ replaces_locker() { # [PATHS]: it does so, or fails
         "$SAFELIGHT" --home admin seized ed
 }
 that "a_revocation__is_only_in_a_bundle" revoked_elsewhere
-that "export__never_trusts_the_revoked_key" never_exported 0 /s/
+that "export__never_trusts_the_revoked_key" never_exported 6 /s/
 that "the_key_folder__remembers_it" as admin testimony list
-that "export__never_forgets_it" never_exported 0 /admin
+that "export__never_forgets_it" never_exported 6 /admin
 that "seized__replaces_the_revoked_keys_locker" replaces_locker /admin
 
 # --- seized

@@ -9,14 +9,14 @@
 friend() { "$SAFELIGHT" --home "$work/friend" "$@"; }
 testify() { echo "$1" >text.txt && friend record add text.txt --to sound 2>&1 |
     grep -owE '[0-9a-f]{12}' | head -n 1; }
-exports() { rm -rf out && leaves "$1" abroad record export --for "$2" --out out ${3:+"$3"}; }
-advised_id() { grep -oE '[0-9a-f]{32}' .heard | head -n 1; }
+exports() { rm -rf out && leaves "$1" abroad --json record export --for "$2" --out out ${3:+"$3"}; }
+advised_id() { sed -n 's/.*"entry": *"\([0-9a-f]*\)".*/\1/p' .heard; }
 prepare() {
     found 3 1 && friend person new --name friend --out friend.card --no-passphrase &&
         abroad invite friend.card --grant sound && friend person accept friend.invite &&
         one=$(testify "first text") && two=$(testify "second text") &&
-        friend record sort "$one" --heard self --may court &&
-        friend record sort "$two" --heard self --may court
+        abroad record sort "$one" --heard self --may court &&
+        abroad record sort "$two" --heard self --may court
 }
 work_apart() {
     unplug 3 && shoot A001 && offload A001 A001 && friend record sort "$one" --may fund &&
@@ -27,11 +27,10 @@ prepare >prepared.txt 2>&1 </dev/null
 that the_story__has_two_testimonies is $? 0
 that keys__are_revoked_while_their_work_is_away work_apart
 
-that export__waits_for_the_decision exports 5 court "$two"
+that export__is_held_back exports 5 court "$two"
 that one_withdrawal__is_rejected abroad kit believe "$(advised_id)" --reject
-that export__goes_on exports 0 court
+that export__goes_on exports 6 court
 withdrawal=$(advised_id)
-that "  and_its_summary_points_to_the_decision" heard "follow that warning"
 exits 1 "  without_the_undecided_testimony" grep -r "first text" out
 that the_other_withdrawal__is_accepted abroad kit believe "$withdrawal"
 exits 5 "  for_good" abroad kit believe "$withdrawal" --reject

@@ -26,7 +26,7 @@ static bool has_kind(const struct sl_testimony_entry *item, const char *kind)
     return sl_view_is(item->kind, kind);
 }
 
-/* An undecided file can be read, and holds the export back (ARREST-4). */
+/* An undecided file can be read, and holds the export back until a reviewer confirms it (ASK-5). */
 static bool is_attachment_of(const struct sl_testimony_entry *item,
                              const struct sl_testimony_entry *submission)
 {
@@ -36,16 +36,17 @@ static bool is_attachment_of(const struct sl_testimony_entry *item,
             submission->entry->decision == SL_REJECTED);
 }
 
-/* Collects the testimony's attachments, and notes whether another trusted testimony has the same
- * id. */
+/* Collects the testimony's attachments, and notes whether another testimony has the same id. */
 static void link_related_entries(const struct sl_testimony_entries *entries,
                                  struct sl_testimony_item *testimony)
 {
     for (size_t i = 0; i < entries->count; i++) {
         const struct sl_testimony_entry *item = &entries->at[i];
         if (item != testimony->submission && has_kind(item, "told") &&
-            sl_testimony_entry_is_trusted(item) && is_same_id(item->id, testimony->submission->id))
-            testimony->duplicate_id = true;
+            is_same_id(item->id, testimony->submission->id)) {
+            testimony->shares_id = true;
+            testimony->duplicate_id |= sl_testimony_entry_is_trusted(item);
+        }
         if (is_attachment_of(item, testimony->submission) &&
             testimony->file_count < SL_ATTACHMENTS_MAX)
             testimony->files[testimony->file_count++] = item;

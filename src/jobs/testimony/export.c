@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "media/sandbox.h"
-#include "testimony/consent.h"
+#include "testimony/export_obstacles.h"
 #include "testimony/export_output.h"
 #include "testimony/export_proof.h"
 #include "testimony/export_views.h"
@@ -39,6 +39,8 @@ struct exporter {
     struct sl_export_proofs proofs;
     struct sl_majority_coverage coverage;
     struct sl_record_exported *result;
+    sl_consent_each_held *each_held;
+    void *ctx;
 };
 
 static void exporter_clear(struct exporter *e)
@@ -62,13 +64,27 @@ static bool has_export_consent(const struct exporter *e, const struct sl_testimo
     return (testimony->consent & (e->job->court ? SL_CONSENT_COURT : SL_CONSENT_FUND)) != 0;
 }
 
-static sl_rc fail_if_held_back(const struct exporter *e, const struct sl_testimony_item *testimony,
-                               struct sl_err *err)
+static unsigned get_needed_consent(const struct exporter *e)
 {
-    const unsigned fund = SL_CONSENT_FUND | (e->job->files ? SL_CONSENT_FILES : 0u);
+    if (e->job->court)
+        return SL_CONSENT_COURT;
+    return SL_CONSENT_FUND | (e->job->files ? SL_CONSENT_FILES : 0u);
+}
 
-    return sl_testimony_fail_if_held_back(&e->record.entries, testimony,
-                                          e->job->court ? SL_CONSENT_COURT : fund, err);
+/* The first obstacle is kept in *first, because it may become the error. Others are warnings. */
+static bool is_held_back(const struct exporter *e, const struct sl_testimony_item *testimony,
+                         struct sl_err *first)
+{
+    struct sl_err cause = { 0 };
+
+    if (sl_export_obstacles_check(testimony, get_needed_consent(e), &cause) == SL_OK)
+        return false;
+    sl_export_obstacles_report_held(testimony, get_needed_consent(e), e->each_held, e->ctx);
+    if (first->rc == SL_OK)
+        *first = cause;
+    else
+        sl_warn(e->sl, SL_CAUSE(&cause), "%s", cause.text);
+    return true;
 }
 
 static bool is_selected(const struct exporter *e, const struct sl_testimony_item *testimony)
@@ -82,12 +98,14 @@ static bool is_selected(const struct exporter *e, const struct sl_testimony_item
 static sl_rc select_by_ids_requiring_consent(struct exporter *e, struct sl_err *err)
 {
     const struct sl_record_export *job = e->job;
+    struct sl_err first = { 0 };
 
     for (size_t i = 0; i < job->id_count; i++) {
         const struct sl_testimony_item *testimony = NULL;
         SL_TRY(
             sl_testimony_find_unique(e->sl, &e->record.testimonies, job->ids[i], &testimony, err));
-        SL_TRY(fail_if_held_back(e, testimony, err));
+        if (is_held_back(e, testimony, &first))
+            continue;
         if (!has_export_consent(e, testimony))
             return sl_fail(
                 err, SL_E_REFUSED,
@@ -101,7 +119,7 @@ static sl_rc select_by_ids_requiring_consent(struct exporter *e, struct sl_err *
         if (!is_selected(e, testimony))
             e->selected[e->count++].testimony = testimony;
     }
-    return SL_OK;
+    return first.rc == SL_OK ? SL_OK : sl_fail_from(err, first.rc, &first);
 }
 
 /* Warns of each testimony that is held back. If nothing is left to export, the first of these
@@ -112,17 +130,9 @@ static sl_rc select_all_with_consent(struct exporter *e, struct sl_err *err)
     struct sl_err first = { 0 };
 
     for (const struct sl_testimony_item *testimony = list->at; testimony < list->at + list->count;
-         testimony++) {
-        struct sl_err cause = { 0 };
-        if (fail_if_held_back(e, testimony, &cause) == SL_OK) {
-            if (has_export_consent(e, testimony))
-                e->selected[e->count++].testimony = testimony;
-        } else if (first.rc == SL_OK) {
-            first = cause;
-        } else {
-            sl_warn(e->sl, SL_CAUSE(&cause), "%s", cause.text);
-        }
-    }
+         testimony++)
+        if (!is_held_back(e, testimony, &first) && has_export_consent(e, testimony))
+            e->selected[e->count++].testimony = testimony;
     if (first.rc == SL_OK)
         return SL_OK;
     if (e->count == 0)
@@ -138,11 +148,11 @@ static void warn_of_undecided_testimonies(const struct exporter *e)
     size_t count = 0;
 
     for (const struct sl_testimony_item *t = list->at; t < list->at + list->count; t++)
-        count += t->submission->entry->decision == SL_UNDECIDED && !has_export_consent(e, t);
+        count += t->submission->entry->decision == SL_UNDECIDED && t->review == NULL;
     if (count > 0)
         sl_warn(e->sl, NULL,
-                _("undecided testimonies of revoked or unknown keys, which also lack consent: %zu\n"
-                  "  to see them: safelight kit believe"),
+                _("unconfirmed testimonies that nobody has reviewed: %zu\n"
+                  "  to see them: safelight testimony list"),
                 count);
 }
 
@@ -168,6 +178,14 @@ static sl_rc select_testimonies_with_consent(struct exporter *e, struct sl_err *
                      "consent for this kind of export\n"
                      "  ask the authors, then record each answer: safelight testimony sort ID"),
                    list->count);
+}
+
+/* The review that is shown may be doubtful, and a thief's summary must not be exported. */
+static void drop_doubtful_details(struct sl_testimony_list *list)
+{
+    for (size_t i = 0; i < list->count; i++)
+        if (list->at[i].consent != 0)
+            list->at[i].review = list->at[i].consent_review;
 }
 
 /* Returns true if an unreviewed testimony adds to this one, and so may correct it. A reviewed
@@ -395,10 +413,11 @@ static sl_rc check_export_options(struct sl *sl, const struct sl_record_export *
 }
 
 /* Exports the testimonies whose authors have given their consent. */
-sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
-                         struct sl_record_exported *ret, struct sl_err *err)
+sl_rc sl_consent_export(struct sl *sl, const struct sl_record_export *job,
+                        sl_consent_each_held *each, void *ctx, struct sl_record_exported *ret,
+                        struct sl_err *err)
 {
-    AUTO_EXPORTER e = { .sl = sl, .job = job, .result = ret };
+    AUTO_EXPORTER e = { .sl = sl, .job = job, .result = ret, .each_held = each, .ctx = ctx };
     SL_AUTO_CLEAR(export_output) output = { .out.fd = -1 };
 
     *ret = (struct sl_record_exported){ 0 };
@@ -408,10 +427,9 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
     ret->silent = e.coverage.silent;
     ret->incomplete = !e.coverage.complete;
     SL_TRY(select_testimonies_with_consent(&e, err));
-    for (size_t i = 0; i < e.count; i++) {
-        sl_consent_warn_of_rejected_withdrawal(sl, &e.record.entries, e.selected[i].testimony);
-        sl_consent_warn_of_doubtful_reviewer(sl, e.selected[i].testimony);
-    }
+    for (size_t i = 0; i < e.count; i++)
+        sl_export_obstacles_warn_of_rejected_withdrawal(sl, e.selected[i].testimony);
+    drop_doubtful_details(&e.record.testimonies);
     SL_TRY(build_export_list(&e, err));
     SL_TRY(sl_export_proofs_init(&e.record, &output, job->court, &e.proofs, err));
     const struct sl_production_state state =
@@ -426,4 +444,10 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
         return rc;
     return sl_note(err, rc, _("writing '%s', which is incomplete: delete it and start again"),
                    sl_printable(job->out).text);
+}
+
+sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
+                         struct sl_record_exported *ret, struct sl_err *err)
+{
+    return sl_consent_export(sl, job, NULL, NULL, ret, err);
 }

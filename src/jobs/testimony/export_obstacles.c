@@ -1,79 +1,133 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Explains why a testimony is not exported although somebody recorded consent, and names the step
- * that removes the obstacle (ARREST-4, ARREST-6).
+ * Finds what holds a testimony back, for the messages and the list of an export.
  */
+#include "testimony/export_obstacles.h"
+
+#include <stdio.h>
+
 #include "base/message.h"
-#include "testimony/consent.h"
 
-/* A Yes for the last entry of a session covers its text and all its files. */
-static void format_last_entry_id(const struct sl_journal_entries *all,
-                                 const struct sl_journal_entry *last,
-                                 char ret[SL_DECISION_ID_DIGITS + 1])
+#define SHORT_ID_DIGITS 12
+
+struct testimony_name {
+    char text[2 * SL_RECORD_ID_TEXT];
+};
+
+static struct testimony_name make_name(const struct sl_testimony_item *testimony, int digits)
 {
-    for (const struct sl_journal_entry *e = all->at; e < all->at + all->count; e++)
-        if (e->session == last->session && e->number > last->number && !e->malformed)
-            last = e;
-    sl_decision_format_id(last->fields->hash, ret);
+    struct testimony_name name;
+
+    (void)snprintf(name.text, sizeof name.text, "%.*s%s%.*s", digits,
+                   (const char *)testimony->submission->id.at, testimony->shares_id ? "~" : "",
+                   testimony->shares_id ? digits : 0, testimony->submission->fingerprint);
+    return name;
 }
 
-static const struct sl_testimony_entry *
-find_untrusted_part(const struct sl_testimony_item *testimony)
+static bool has_consent(const struct sl_testimony_item *testimony, unsigned consent)
 {
-    if (!sl_testimony_entry_is_trusted(testimony->submission))
-        return testimony->submission;
-    for (size_t i = 0; i < testimony->file_count; i++)
-        if (!sl_testimony_entry_is_trusted(testimony->files[i]))
-            return testimony->files[i];
-    return NULL;
+    return (testimony->consent & consent & ~(unsigned)SL_CONSENT_FILES) != 0;
 }
 
-static sl_rc require_trusted_text_and_files(const struct sl_testimony_entries *entries,
-                                            const struct sl_testimony_item *testimony,
-                                            struct sl_err *err)
+/* Consent cannot confirm a text that is rejected or invalid. */
+static bool is_blocked(const struct sl_testimony_entry *text)
 {
-    const struct sl_testimony_entry *part = find_untrusted_part(testimony);
-    const char *name = (const char *)testimony->submission->id.at;
-    char id[SL_DECISION_ID_DIGITS + 1];
-
-    if (part == NULL)
-        return SL_OK;
-    format_last_entry_id(&entries->journal_entries, part->entry, id);
-    if (part->entry->decision == SL_UNDECIDED)
-        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("undecided"),
-                          _("testimony %.12s is held back: '%s' submitted it, with a key that is "
-                            "no longer trusted\n"
-                            "  ask the witness; if it is genuine, the administrator runs: "
-                            "safelight kit believe %s\n"
-                            "  if a thief wrote it, add --reject"),
-                          name, sl_printable(sl_testimony_entry_author(part)).text, id);
-    if (part->entry->decision == SL_REJECTED)
-        return sl_fail_as(
-            err, SL_E_REFUSED, SL_CODE("rejected"),
-            _("testimony %.12s is held back: the administrator rejected this work of '%s'\n"
-              "  if it is genuine after all, the administrator runs: safelight kit believe %s"),
-            name, sl_printable(sl_testimony_entry_author(part)).text, id);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("testimony %.12s is held back: its journal entry is not valid\n"
-                     "  ask the witness, and submit it again: safelight testimony add FILE"),
-                   name);
+    return !sl_testimony_entry_is_trusted(text) && text->entry->decision != SL_UNDECIDED;
 }
 
-sl_rc sl_testimony_fail_if_held_back(const struct sl_testimony_entries *entries,
-                                     const struct sl_testimony_item *testimony, unsigned consent,
-                                     struct sl_err *err)
+struct open_question {
+    const struct sl_testimony_entry *entry; /* NULL if the witness need not be asked again */
+    const char *reason, *text;
+};
+
+static struct open_question find_open_question(const struct sl_testimony_item *testimony,
+                                               unsigned consent)
 {
+    const struct sl_testimony_doubt *doubt = &testimony->doubt;
+    const unsigned lost =
+        doubt->lost & consent & (testimony->file_count > 0 ? ~0u : ~(unsigned)SL_CONSENT_FILES);
+
+    if (is_blocked(testimony->submission))
+        return (struct open_question){ 0 };
+    if ((lost & doubt->withdrawn) != 0)
+        return (struct open_question){ doubt->withdrawal, "undecided",
+                                       _("a blocked or unconfirmed key withdrew its consent") };
+    if (lost != 0)
+        return (struct open_question){ doubt->review, "consent-lost",
+                                       _("its consent depends on a blocked or unconfirmed key") };
+    if (doubt->file != NULL && has_consent(testimony, consent))
+        return (struct open_question){ doubt->file, "undecided",
+                                       _("its files came from a blocked or unconfirmed key") };
+    return (struct open_question){ 0 };
+}
+
+/* A trusted key may have copied a review that is absent or rejected. It must not get the blame. */
+static const char *name_doubtful_key(const struct sl_testimony_entry *item)
+{
+    return item->key_in_doubt && item->entry->fields->author.role != 0
+               ? item->entry->fields->author.alias
+               : "";
+}
+
+sl_rc sl_export_obstacles_check(const struct sl_testimony_item *testimony, unsigned consent,
+                                struct sl_err *err)
+{
+    const struct open_question question = find_open_question(testimony, consent);
     const struct sl_testimony_entry *text = testimony->submission;
-    const unsigned readers = consent & ~(unsigned)SL_CONSENT_FILES;
+    const char *id = (const char *)text->id.at;
 
-    if ((testimony->consent & readers) == 0)
-        return sl_consent_fail_if_reviewer_untrusted(entries, testimony, readers, err);
-    SL_TRY(require_trusted_text_and_files(entries, testimony, err));
+    if (question.entry != NULL) {
+        const char *key = name_doubtful_key(question.entry);
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE(question.reason),
+                          _("testimony %.12s is held back: %s (%s)\n"
+                            "  ask the witness, check the summary, and record the answer: "
+                            "safelight testimony sort %s"),
+                          id, question.text,
+                          key[0] != '\0' ? sl_printable(key).text : _("unknown key"),
+                          make_name(testimony, SHORT_ID_DIGITS).text);
+    }
+    if (!has_consent(testimony, consent))
+        return SL_OK;
+    if (is_blocked(text))
+        return sl_fail_as(err, SL_E_REFUSED,
+                          text->entry->decision == SL_REJECTED ? SL_CODE("rejected") : NULL,
+                          _("testimony %.12s is held back: it is blocked\n"
+                            "  if it is genuine, submit it again: safelight testimony add FILE"),
+                          id);
     if (testimony->duplicate_id)
         return sl_fail(
             err, SL_E_REFUSED,
             _("testimony %.12s is held back: another testimony has the same id\n"
               "  if this one is genuine, review it again: safelight testimony sort %.12s~%s"),
-            (const char *)text->id.at, (const char *)text->id.at, text->fingerprint);
-    return sl_consent_fail_if_withdrawal_undecided(entries, testimony, consent, err);
+            id, id, text->fingerprint);
+    return SL_OK;
+}
+
+void sl_export_obstacles_report_held(const struct sl_testimony_item *testimony, unsigned consent,
+                                     sl_consent_each_held *each, void *ctx)
+{
+    const struct open_question question = find_open_question(testimony, consent);
+    const struct testimony_name name = make_name(testimony, (int)SL_RECORD_ID_TEXT - 1);
+    char entry[SL_DECISION_ID_DIGITS + 1] = "";
+
+    if (question.entry == NULL || each == NULL)
+        return;
+    if (question.entry->entry->decision == SL_UNDECIDED)
+        sl_decision_format_id(question.entry->entry->fields->hash, entry);
+    each(ctx, &(struct sl_consent_held){ .id = name.text,
+                                         .reason = question.reason,
+                                         .author = name_doubtful_key(question.entry),
+                                         .entry = entry });
+}
+
+void sl_export_obstacles_warn_of_rejected_withdrawal(struct sl *sl,
+                                                     const struct sl_testimony_item *testimony)
+{
+    if (testimony->rejected_withdrawal != NULL)
+        sl_warn(sl, NULL,
+                _("'%s' withdrew consent for testimony %.12s, but this does not count because "
+                  "their key is blocked\n"
+                  "  ask the author before you pass this testimony on"),
+                sl_printable(sl_testimony_entry_author(testimony->rejected_withdrawal)).text,
+                (const char *)testimony->submission->id.at);
 }

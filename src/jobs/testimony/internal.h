@@ -116,7 +116,7 @@ struct sl_testimony_entry {
     int locker;
     /* it belongs to a statement, whose "locker" is a key that the trustees unlock */
     bool has_own_key;
-    bool key_in_doubt; /* its author's key is revoked or paused (ARREST-6) */
+    bool key_in_doubt; /* its author's key is blocked or unconfirmed (ASK-5) */
     struct sl_buf body;
     struct sl_testimony content;
     struct sl_view id, about, kind; /* values of its header fields */
@@ -142,16 +142,30 @@ sl_rc sl_testimony_entries_read(struct sl *sl, struct sl_production *prod, struc
                                 struct sl_testimony_entries *ret, struct sl_err *err);
 void sl_testimony_entries_clear(struct sl_testimony_entries *all);
 
+/* What a trusted reviewer must ask the witness again (ASK-5). Consent is in bits such as
+ * SL_CONSENT_COURT. */
+struct sl_testimony_doubt {
+    const struct sl_testimony_entry *review;     /* one of the doubtful reviews, or NULL */
+    unsigned lost;                               /* consent that is recorded, but not in force */
+    unsigned withdrawn;                          /* recorded consent that undecided reviews deny */
+    const struct sl_testimony_entry *withdrawal; /* one of these reviews */
+    const struct sl_testimony_entry *file;       /* the last file, if it is unconfirmed; or NULL */
+};
+
 /* struct sl_testimony_item is one testimony with its attachments and the result of its current
  * reviews. */
 struct sl_testimony_item {
-    const struct sl_testimony_entry *submission, *review; /* `review` is NULL if there is none */
+    const struct sl_testimony_entry *submission;
+    const struct sl_testimony_entry *review; /* the one that is shown, even if doubtful; or NULL */
+    const struct sl_testimony_entry *consent_review; /* the one that may be exported, or NULL */
+    const struct sl_testimony_entry *rejected_withdrawal; /* or NULL */
     const struct sl_testimony_entry *files[SL_ATTACHMENTS_MAX];
     size_t file_count;
-    bool duplicate_id;
-    unsigned consent; /* bits such as SL_CONSENT_COURT: what its author has allowed */
-    /* It has concurrent reviews, and `consent` is less than `review` allows. */
-    bool reviews_conflict;
+    bool shares_id;            /* any other testimony has its id */
+    bool duplicate_id;         /* a trusted one has it, and the reviews do not say which is meant */
+    unsigned consent;          /* bits such as SL_CONSENT_COURT: what its author has allowed */
+    unsigned recorded_consent; /* the same, if no key were in doubt */
+    struct sl_testimony_doubt doubt;
     size_t review_count; /* number of current reviews */
     bool withdrawn;      /* a current review is a withdrawal */
 };
@@ -164,11 +178,6 @@ struct sl_testimony_list {
 sl_rc sl_testimony_list_from_entries(const struct sl_testimony_entries *entries,
                                      struct sl_testimony_list *ret, struct sl_err *err);
 void sl_testimony_list_clear(struct sl_testimony_list *list);
-/* SL_E_REFUSED, with advice: somebody recorded some of `consent`, but the testimony cannot be
- * exported. Success does not mean that it has consent. Defined in export_obstacles.c. */
-sl_rc sl_testimony_fail_if_held_back(const struct sl_testimony_entries *entries,
-                                     const struct sl_testimony_item *testimony, unsigned consent,
-                                     struct sl_err *err);
 /* Find a testimony by a prefix of its id, optionally followed by "~" and a prefix of its
  * fingerprint. Untrusted testimonies count only if no trusted one matches. If several match, they
  * are listed. SL_E_MISSING: none matches. SL_E_USAGE: several match. Defined in find_by_id.c. */
@@ -250,3 +259,8 @@ sl_rc sl_testimony_submit_entry(struct sl *sl, struct sl_production *prod,
                                 const struct sl_journal *j, int locker,
                                 const struct sl_testimony_field *fields, size_t count,
                                 struct sl_view text, struct sl_err *err);
+/* The same without a text or a journal, for a recipient that need not be in the vault. */
+sl_rc sl_testimony_submit_fields(struct sl *sl, struct sl_production *prod,
+                                 const struct sl_age_recipient *recipient,
+                                 const struct sl_testimony_field *fields, size_t count,
+                                 struct sl_err *err);

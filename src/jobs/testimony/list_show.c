@@ -9,7 +9,7 @@
 #include "context/received.h"
 #include "context/testimony_author.h"
 #include "context/testimony_keys.h"
-#include "testimony/consent.h"
+#include "testimony/export_obstacles.h"
 #include "testimony/export_output.h"
 #include "testimony/internal.h"
 
@@ -53,8 +53,7 @@ static sl_rc report_testimony(struct sl *sl, const struct sl_testimony_record *r
     SL_AUTO_CLEAR(testimony_view) view = { 0 };
     struct sl_err cause = { 0 };
 
-    if (sl_testimony_fail_if_held_back(&record->entries, testimony, SL_CONSENT_ALL, &cause) !=
-        SL_OK)
+    if (sl_export_obstacles_check(testimony, SL_CONSENT_ALL, &cause) != SL_OK)
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     SL_TRY(sl_testimony_convert_to_api_struct(record, testimony, &view, err));
     return callback(ctx, &view.line, err);
@@ -92,11 +91,8 @@ static sl_rc list_locked_statements(struct sl *sl, const struct sl_testimony_rec
         if (!sl_testimony_key_is_confirmed(e))
             sl_log(sl, SL_SAY_INFO,
                    e->decision == SL_REJECTED
-                       ? _("the administrator rejected %s as a thief's work: the trustees must "
-                           "vouch for it")
-                       : _("%s is undecided, because its key is revoked or unknown: the trustees "
-                           "must vouch for it, unless the administrator confirms it (safelight kit "
-                           "believe)"),
+                       ? _("%s is blocked as a thief's work: the trustees must vouch for it")
+                       : _("%s is unconfirmed: the trustees must vouch for it"),
                    name);
     }
     return SL_OK;

@@ -27,6 +27,7 @@ sources = files(
   'withdrawal_majority.c',
   'read_entries.c',
   'review.c',
+  'review_history.c',
   'review_write.c',
   'submit.c',
   'tar_reader.c',

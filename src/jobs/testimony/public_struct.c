@@ -8,7 +8,7 @@
 
 #include "base/message.h"
 #include "journal/later_lockers.h"
-#include "testimony/internal.h"
+#include "testimony/consent.h"
 
 /* limit on the strings of one testimony, apart from those of its attachments */
 #define STRINGS_MAX 24u
@@ -88,14 +88,15 @@ static void describe_attachments(const struct sl_testimony_record *record,
     }
 }
 
+/* The result is always a copy, because review.c recognises a new answer by its pointer. */
 static const char *consent_to_string(struct sl_testimony_view *view,
                                      const struct sl_testimony_item *testimony)
 {
-    static const char *const names[] = { "", "court", "fund",       "court,fund",
-                                         "", "court", "fund,files", "court,fund,files" };
+    const struct sl_testimony_entry *review = testimony->review;
 
-    return testimony->reviews_conflict ? names[testimony->consent]
-                                       : copy_field(view, testimony->review, "may");
+    if (review != NULL && testimony->consent == sl_review_allowed_consent(&review->content))
+        return copy_field(view, review, "may");
+    return copy_string(view, sl_view_of(sl_consent_format(testimony->consent)));
 }
 
 sl_rc sl_testimony_convert_to_api_struct(const struct sl_testimony_record *record,
@@ -127,7 +128,8 @@ sl_rc sl_testimony_convert_to_api_struct(const struct sl_testimony_record *recor
         .dated_unchecked = date.unverified != NULL ? date.unverified->unverified_time : 0,
         .sorted = testimony->review != NULL,
         .twice = testimony->duplicate_id,
-        .believed = sl_testimony_entry_is_trusted(testimony->submission),
+        .believed = sl_testimony_entry_is_trusted(testimony->submission) ||
+                    (e->decision == SL_UNDECIDED && testimony->consent != 0),
         .as = { .date = copy_field(ret, testimony->review, "date"),
                 .until = copy_field(ret, testimony->review, "until"),
                 .act = copy_field(ret, testimony->review, "act"),

@@ -90,8 +90,8 @@ static sl_rc decrypt_testimony_entry(struct sl_production *prod, struct sl_journ
     ret->about = sl_testimony_get_field(&ret->content, "about");
     ret->kind = sl_testimony_get_field(&ret->content, "what");
     ret->entry = e;
-    ret->key_in_doubt =
-        e->fields->author.revoked || sl_decision_find_pause(j, e->fields->author.key) != NULL;
+    ret->key_in_doubt = e->trust != SL_TRUST_YES || e->fields->author.revoked ||
+                        sl_decision_find_pause(j, e->fields->author.key) != NULL;
     ret->locker = find_locker_by_identity(prod->vault, identity);
     ret->has_own_key = is_statement_with_own_key(j, e, ret->locker);
     ret->body = body;

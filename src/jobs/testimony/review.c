@@ -4,6 +4,7 @@
  * it and whom its author allows to see it. The review is stored next to the testimony and does not
  * change it.
  */
+#include <safelight/consent.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -148,9 +149,10 @@ static void drop_long_fields(struct sl *sl, const struct sl_record_sorted *previ
 /* If several testimonies have this id, the withdrawal is written to each locker that has one
  * (TELL-11). It succeeds only when more than half of the keepers list it (TELL-13). */
 static sl_rc withdraw_consent(struct sl *sl, struct sl_testimony_record *record,
-                              const struct sl_testimony_entry *target, bool has_duplicates,
+                              const struct sl_review_target *named,
                               const struct sl_record_sorted *review, struct sl_err *err)
 {
+    const struct sl_testimony_entry *target = named->testimony->submission;
     const struct sl_record_sorted empty_review = { "", "", "", "", "", "", "" };
     /* `done` is indexed by the locker's index plus 1. Index 0 is for the user's personal key. */
     bool done[SL_LOCKERS_MAX + 1] = { false };
@@ -158,13 +160,14 @@ static sl_rc withdraw_consent(struct sl *sl, struct sl_testimony_record *record,
 
     for (size_t i = 0; i < record->testimonies.count; i++) {
         const struct sl_testimony_entry *item = record->testimonies.at[i].submission;
+        struct sl_review_target one = *named;
         struct sl_err cause = { 0 };
-        if ((has_duplicates ? !has_same_id(item, target) : item != target) ||
+        if ((named->every_text ? !has_same_id(item, target) : item != target) ||
             done[item->locker + 1])
             continue;
         done[item->locker + 1] = true;
-        sl_rc rc = sl_review_write(sl, record, item,
-                                   has_duplicates ? SL_CONSENT_EVERY_TEXT : item->fingerprint,
+        one.testimony = &record->testimonies.at[i];
+        sl_rc rc = sl_review_write(sl, record, &one,
                                    item->locker == target->locker ? review : &empty_review,
                                    written.ids[written.count++], &cause);
         if (rc != SL_OK && rc != SL_E_RETRY)
@@ -181,7 +184,7 @@ static bool is_withdrawal_already_written(const struct sl_testimony_item *testim
                                           const struct sl_record_sorted *review)
 {
     return testimony->withdrawn && testimony->review_count == 1 && testimony->review != NULL &&
-           strcmp(review->date, previous->date) == 0 &&
+           !sl_consent_must_ask_again(testimony) && strcmp(review->date, previous->date) == 0 &&
            strcmp(review->until, previous->until) == 0 && strcmp(review->act, previous->act) == 0 &&
            strcmp(review->who, previous->who) == 0 && strcmp(review->heard, previous->heard) == 0 &&
            strcmp(review->may, previous->may) == 0 &&
@@ -208,18 +211,24 @@ static bool may_have_missed_entries(const struct sl_testimony_record *record)
 }
 
 /* Withdraws consent when the testimony cannot be looked up, for every id with the given prefix
- * (TELL-15). */
-static sl_rc withdraw_by_id_prefix(struct sl *sl, struct sl_production *prod,
+ * (ASK-6). That is never a success, because the id may be mistyped. */
+static sl_rc withdraw_by_id_prefix(struct sl *sl, struct sl_testimony_record *record,
                                    const struct sl_record_sorting *job, const struct sl_err *cause,
                                    struct sl_err *err)
 {
     struct sl_view prefix;
 
     SL_TRY(sl_testimony_parse_id_prefix(job->id, &prefix, err));
-    SL_TRY(sl_review_write_consent_limit(sl, prod, prefix, job->may, err));
-    sl_warn(sl, NULL,
-            _("this withdrawal has no effect if the testimony's locker is locked here\n"
-              "  in that case, ask a colleague who can read it to withdraw consent"));
+    SL_TRY(sl_review_write_consent_limit(sl, record, prefix, job->may, err));
+    if (record->journal != NULL)
+        SL_TRY(sl_majority_require_confirmed_keepers(record->journal, err));
+    if (cause->rc == SL_E_MISSING && !may_have_missed_entries(record))
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_CODE("id-unchecked"),
+            _("consent is withdrawn, except what --may names, but the id could not be checked: "
+              "some testimony is locked here\n"
+              "  ask a colleague who can read it to check: safelight testimony show %s"),
+            job->id);
     return sl_fail_as(
         err, SL_E_RETRY, SL_CAUSE(cause),
         _("%.*s\n"
@@ -246,23 +255,29 @@ static bool is_own_key_revoked(const struct sl_vault *v, const struct sl_journal
 }
 
 /* The review is still written, because it may also withdraw other consent. */
-static void warn_if_pause_keeps_withdrawal(struct sl *sl, const struct sl_testimony_record *record,
-                                           const struct sl_testimony_item *testimony,
-                                           unsigned consent)
+static void warn_if_own_key_unconfirmed(struct sl *sl, const struct sl_testimony_record *record)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
+    char alias[SL_ALIAS_MAX + 1];
 
     sl_sign_get_public_key(&record->prod.vault->sign_key, own_key);
-    if (testimony->withdrawn && (consent & ~testimony->consent) != 0 &&
+    if (sl_journal_role_of(record->journal, own_key, alias) == 0 ||
         sl_decision_find_pause(record->journal, own_key) != NULL)
         sl_warn(
             sl, NULL,
-            _("this consent does not count yet: it was refused earlier, and your key is paused\n"
-              "  ask a colleague to record it, or the administrator to run: safelight kit "
-              "believe"));
+            _("this consent does not count yet: your key is unconfirmed\n"
+              "  ask a colleague to record it, or the administrator to run: safelight confirm"));
 }
 
-/* Returns SL_E_RETRY if the testimony may be at a keeper that is unreachable. */
+/* Returns true if the testimony may exist although it could not be looked up. */
+static bool may_be_out_of_sight(const struct sl_testimony_record *record, sl_rc failure)
+{
+    if (failure != SL_E_MISSING)
+        return failure == SL_E_RETRY && record->prod.vault != NULL;
+    return record->journal != NULL &&
+           (may_have_missed_entries(record) || record->entries.locked_count > 0);
+}
+
 static sl_rc load_testimony_to_review(struct sl *sl, const struct sl_record_sorting *job,
                                       struct sl_testimony_record *record,
                                       const struct sl_testimony_item **ret, size_t *count,
@@ -271,7 +286,7 @@ static sl_rc load_testimony_to_review(struct sl *sl, const struct sl_record_sort
     SL_TRY(sl_testimony_record_load(sl, &job->at, record, err));
     if (is_own_key_revoked(record->prod.vault, record->journal))
         return sl_fail(err, SL_E_REFUSED,
-                       _("the key of this key folder is revoked, so its reviews would not count\n"
+                       _("the key of this key folder is blocked, so its reviews would not count\n"
                          "  ask a colleague to review the testimony"));
     sl_rc rc = sl_testimony_find_by_id(sl, &record->testimonies, job->id, ret, count, err);
     if (rc == SL_E_MISSING && job->may != NULL && may_have_missed_entries(record))
@@ -280,23 +295,45 @@ static sl_rc load_testimony_to_review(struct sl *sl, const struct sl_record_sort
     return rc;
 }
 
+static sl_rc write_checked_review(struct sl *sl, struct sl_testimony_record *record,
+                                  const struct sl_review_target *target,
+                                  const struct sl_record_sorted *previous,
+                                  struct sl_record_sorted *review, struct sl_err *err)
+{
+    const struct sl_testimony_item *testimony = target->testimony;
+    char written[SL_RECORD_ID_TEXT];
+
+    if (target->consent_chosen && review->may[0] != '\0')
+        warn_if_own_key_unconfirmed(sl, record);
+    /* A refusal counts as a withdrawal even if no consent is known here, because an unreachable
+     * keeper may hold a review that gives consent. */
+    if (!target->every_text &&
+        (!target->consent_chosen ||
+         !sl_consent_is_withdrawal(testimony, sl_consent_parse(review->may))))
+        return sl_review_write(sl, record, target, review, written, err);
+    if (!target->every_text && is_withdrawal_already_written(testimony, previous, review))
+        return check_majority_has_withdrawal(sl, record, testimony->review, err);
+    drop_long_fields(sl, previous, review);
+    return withdraw_consent(sl, record, target, review, err);
+}
+
 /* Records a review of a testimony, which may give or withdraw consent. */
-sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, struct sl_err *err)
+sl_rc sl_consent_review(struct sl *sl, const struct sl_record_sorting *job, bool *ask_again,
+                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(testimony_record) record = { 0 };
     SL_AUTO_CLEAR(testimony_view) view = { 0 };
     const struct sl_record_sorted *previous = &view.line.as;
     const struct sl_testimony_item *testimony = NULL;
-    char written[SL_RECORD_ID_TEXT];
     struct sl_err cause = { 0 };
     size_t count = 0;
 
     if (job->may != NULL)
         SL_TRY(validate_consent(job->may, err));
     sl_rc rc = load_testimony_to_review(sl, job, &record, &testimony, &count, &cause);
-    if (rc == SL_E_RETRY && job->may != NULL && record.prod.vault != NULL &&
-        sl_consent_parse(job->may) != SL_CONSENT_ALL)
-        return withdraw_by_id_prefix(sl, &record.prod, job, &cause, err);
+    if (job->may != NULL && sl_consent_parse(job->may) != SL_CONSENT_ALL &&
+        may_be_out_of_sight(&record, rc))
+        return withdraw_by_id_prefix(sl, &record, job, &cause, err);
     if (rc != SL_OK && err != NULL)
         *err = cause;
     SL_TRY(rc);
@@ -304,25 +341,26 @@ sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, stru
     SL_TRY(sl_testimony_convert_to_api_struct(&record, testimony, &view, err));
     struct sl_record_sorted review = *previous;
     review.may = job->may != NULL ? job->may : review.may;
+    *ask_again = sl_consent_must_ask_again(testimony);
     SL_TRY(job->ask(job->who, &view.line, &review, err));
+    const struct sl_review_target target = { .testimony = testimony,
+                                             .every_text = count > 1,
+                                             .consent_chosen = review.may != previous->may };
+    /* A change of details must not turn consent that is in doubt into the witness's refusal. */
+    if (!target.consent_chosen && *ask_again)
+        review.may = sl_consent_format(testimony->recorded_consent);
     SL_TRY(validate_changed_review_fields(previous, &review, err));
     if (count > 1 &&
         !can_apply_to_all_duplicates(&record.testimonies, testimony->submission, previous, &review))
         return sl_testimony_fail_ambiguous_id(job->id, count, err);
+    return write_checked_review(sl, &record, &target, previous, &review, err);
+}
 
-    warn_if_pause_keeps_withdrawal(sl, &record, testimony, sl_consent_parse(review.may));
+sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, struct sl_err *err)
+{
+    bool ask_again = false;
 
-    /* A refusal counts as a withdrawal even if no consent is known here, because an unreachable
-     * keeper may hold a review that gives consent. */
-    const bool consent_answered = review.may != previous->may;
-    if (count == 1 &&
-        (!consent_answered || !sl_consent_is_withdrawal(testimony, sl_consent_parse(review.may))))
-        return sl_review_write(sl, &record, testimony->submission,
-                               testimony->submission->fingerprint, &review, written, err);
-    if (count == 1 && is_withdrawal_already_written(testimony, previous, &review))
-        return check_majority_has_withdrawal(sl, &record, testimony->review, err);
-    drop_long_fields(sl, previous, &review);
-    return withdraw_consent(sl, &record, testimony->submission, count > 1, &review, err);
+    return sl_consent_review(sl, job, &ask_again, err);
 }
 
 /* Records a review whose fields all come from the callback `ask`. */

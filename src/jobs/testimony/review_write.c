@@ -11,14 +11,18 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "context/recipients.h"
-#include "testimony/consent.h"
+#include "journal/later_lockers.h"
+#include "journal/remembered.h"
+#include "testimony/review_history.h"
 
 /* One entry lists at most this many replaced reviews, plus the entry written just before it. */
-#define REPLACED_IDS_MAX 32u
+#define REPLACED_IDS_MAX 15u
+#define ID_LIST_BYTES    ((REPLACED_IDS_MAX + 1) * SL_RECORD_ID_TEXT)
 
 /* the fields that identify one review entry and link it to the reviews that it replaces */
 struct review_header {
-    char id[SL_RECORD_ID_TEXT], replaced_ids[(REPLACED_IDS_MAX + 1) * SL_RECORD_ID_TEXT];
+    char id[SL_RECORD_ID_TEXT], replaced_ids[ID_LIST_BYTES];
+    char answered_ids[ID_LIST_BYTES]; /* the doubtful ones among them, and an unconfirmed file */
     uint64_t sequence;
 };
 
@@ -46,6 +50,7 @@ static sl_rc write_review_entry(struct sl *sl, struct sl_testimony_record *recor
         { "about", submission->id },
         { "act", sl_view_of(review->act) },
         { "after", sl_view_of(header->replaced_ids) },
+        { "again", sl_view_of(header->answered_ids) },
         { "date", sl_view_of(review->date) },
         { "heard", sl_view_of(review->heard) },
         { "may", sl_view_of(review->may) },
@@ -77,63 +82,124 @@ static sl_rc warn_if_locker_key_stolen(struct sl *sl, struct sl_testimony_record
     return SL_OK;
 }
 
+static void append_id(char list[ID_LIST_BYTES], struct sl_view id)
+{
+    const size_t used = strlen(list);
+
+    (void)snprintf(list + used, ID_LIST_BYTES - used, "%s%.*s", used > 0 ? "," : "", (int)id.len,
+                   (const char *)id.at);
+}
+
+/* Copied consent must not list an undecided withdrawal: it would lift that withdrawal as soon as
+ * its key is trusted. */
+static size_t find_review_to_replace(const struct sl_review_history *history,
+                                     const struct sl_review_target *target, size_t from)
+{
+    const enum sl_review_view view =
+        target->consent_chosen ? SL_REVIEWS_IN_FORCE : SL_REVIEWS_AS_RECORDED;
+
+    while (from < history->count &&
+           !sl_review_history_is_current(history, &history->at[from], view))
+        from++;
+    return from;
+}
+
 /* If there are more current reviews than one entry can list, several entries are written, each
  * replacing the one before. */
 sl_rc sl_review_write(struct sl *sl, struct sl_testimony_record *record,
-                      const struct sl_testimony_entry *submission, const char *fingerprint,
-                      const struct sl_record_sorted *review, char id[SL_RECORD_ID_TEXT],
-                      struct sl_err *err)
+                      const struct sl_review_target *target, const struct sl_record_sorted *review,
+                      char id[SL_RECORD_ID_TEXT], struct sl_err *err)
 {
-    SL_AUTO_CLEAR(consent_reviews) current = { 0 };
+    SL_AUTO_CLEAR(review_history) history = { 0 };
+    const struct sl_testimony_entry *submission = target->testimony->submission;
+    const struct sl_testimony_entry *file = target->testimony->doubt.file;
+    const char *fingerprint = target->every_text ? SL_REVIEW_EVERY_TEXT : submission->fingerprint;
     struct review_header header = { 0 };
-    size_t next = 0;
     sl_rc rc = SL_OK;
 
     SL_TRY(warn_if_locker_key_stolen(sl, record, submission->locker, err));
-    SL_TRY(sl_consent_get_current_reviews(&record->entries, submission, &current, err));
+    SL_TRY(sl_review_history_read(&record->entries, submission, &history, err));
+    size_t next = find_review_to_replace(&history, target, 0);
     do {
-        size_t used =
-            (size_t)snprintf(header.replaced_ids, sizeof header.replaced_ids, "%s", header.id);
-        for (size_t i = 0; i < REPLACED_IDS_MAX && next < current.count; i++) {
-            const struct sl_consent_review *old = &current.at[next++];
-            used += (size_t)snprintf(header.replaced_ids + used, sizeof header.replaced_ids - used,
-                                     "%s%.*s", used > 0 ? "," : "", (int)old->item->id.len,
-                                     (const char *)old->item->id.at);
+        header.replaced_ids[0] = header.answered_ids[0] = '\0';
+        append_id(header.replaced_ids, sl_view_of(header.id));
+        if (target->consent_chosen && file != NULL && review->may[0] != '\0')
+            append_id(header.answered_ids, sl_view_of(file->fingerprint));
+        for (size_t i = 0; i < REPLACED_IDS_MAX && next < history.count; i++) {
+            const struct sl_past_review *old = &history.at[next];
+            append_id(header.replaced_ids, old->item->id);
+            if (target->consent_chosen && old->doubtful)
+                append_id(header.answered_ids, old->item->id);
             header.sequence = old->sequence > header.sequence ? old->sequence : header.sequence;
+            next = find_review_to_replace(&history, target, next + 1);
         }
-        header.sequence = sl_consent_next_review_number(header.sequence);
+        header.sequence = sl_review_history_next_number(header.sequence);
         rc = write_review_entry(sl, record, submission, fingerprint, review, &header, err);
-    } while (next < current.count && (rc == SL_OK || rc == SL_E_RETRY));
+    } while (next < history.count && (rc == SL_OK || rc == SL_E_RETRY));
     memcpy(id, header.id, sizeof header.id);
     return rc;
 }
 
-static sl_rc publish_consent_limit(struct sl *sl, struct sl_production *prod, int locker,
-                                   struct sl_view prefix, const char *consent, struct sl_err *err)
-{
-    char id[SL_RECORD_ID_TEXT];
-    struct sl_err cause = { 0 };
+/* ---- Withdrawing consent by a prefix of the id ---- */
 
-    generate_hex_id(id);
-    const struct sl_testimony_field fields[] = { { "id", sl_view_of(id) },
+struct consent_limit {
+    /* All copies have one id, so that a review which replaces one of them replaces all. */
+    char id[SL_RECORD_ID_TEXT];
+    struct sl_view prefix;
+    const char *consent;
+};
+
+static sl_rc publish_consent_limit(struct sl *sl, struct sl_production *prod,
+                                   const struct sl_age_recipient *recipient,
+                                   const struct consent_limit *limit, struct sl_err *err)
+{
+    struct sl_err cause = { 0 };
+    const struct sl_testimony_field fields[] = { { "id", sl_view_of(limit->id) },
                                                  { "what", sl_view_of("sorted") },
-                                                 { "may", sl_view_of(consent) },
-                                                 { "prefix", prefix } };
-    sl_rc rc =
-        sl_testimony_submit_entry(sl, prod, NULL, locker, fields, sizeof fields / sizeof *fields,
-                                  (struct sl_view){ 0 }, &cause);
+                                                 { "may", sl_view_of(limit->consent) },
+                                                 { "prefix", limit->prefix },
+                                                 { "text", sl_view_of(SL_REVIEW_EVERY_TEXT) } };
+    const sl_rc rc = sl_testimony_submit_fields(sl, prod, recipient, fields,
+                                                sizeof fields / sizeof *fields, &cause);
+
     return rc == SL_OK || rc == SL_E_RETRY ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
-/* The limit on consent is written for every key of this key folder. The testimony may be in any
- * unlocked locker, be encrypted to the user, or be a statement that the trustees unlocked for
- * them. */
-sl_rc sl_review_write_consent_limit(struct sl *sl, struct sl_production *prod,
+/* The vault lacks the later lockers that are locked here. An ended key can announce any number of
+ * them, so the undecided ones have a limit. */
+static sl_rc publish_to_later_lockers(struct sl *sl, struct sl_testimony_record *record,
+                                      const struct consent_limit *limit, struct sl_err *err)
+{
+    SL_AUTO_FREE(journal) *remembered = NULL;
+    struct sl_production *prod = &record->prod;
+    size_t undecided = 0;
+
+    if (record->journal == NULL)
+        SL_TRY(sl_remembered_load_journal(prod->home, prod->vault, &remembered, err));
+    const struct sl_journal *j = record->journal != NULL ? record->journal : remembered;
+    for (size_t i = 0; i < j->later_lockers.count; i++) {
+        const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
+        if (sl_vault_find_locker_by_id(prod->vault, &l->announced.id, 0) < 0 &&
+            (l->trusted || (l->entry->decision == SL_UNDECIDED && undecided++ < SL_LOCKERS_MAX)))
+            SL_TRY(publish_consent_limit(sl, prod, &l->announced.recipient, limit, err));
+    }
+    return SL_OK;
+}
+
+/* The testimony may be in any locker, or be encrypted to the user. */
+sl_rc sl_review_write_consent_limit(struct sl *sl, struct sl_testimony_record *record,
                                     struct sl_view prefix, const char *consent, struct sl_err *err)
 {
-    for (size_t i = 0; i < prod->vault->locker_count; i++)
-        if (prod->vault->locker_identities[i] != NULL)
-            SL_TRY(publish_consent_limit(sl, prod, (int)i, prefix, consent, err));
-    return prod->vault->person != NULL ? publish_consent_limit(sl, prod, -1, prefix, consent, err)
-                                       : SL_OK;
+    struct consent_limit limit = { .prefix = prefix, .consent = consent };
+    const struct sl_vault *v = record->prod.vault;
+    struct sl_age_recipient person;
+
+    generate_hex_id(limit.id);
+    for (size_t i = 0; i < v->locker_count; i++)
+        SL_TRY(publish_consent_limit(sl, &record->prod, &v->lockers[i].recipient, &limit, err));
+    if (v->person != NULL) {
+        sl_age_identity_to_recipient(v->person, &person);
+        SL_TRY(publish_consent_limit(sl, &record->prod, &person, &limit, err));
+    }
+    return publish_to_later_lockers(sl, record, &limit, err);
 }

@@ -61,23 +61,42 @@ static sl_rc write_testimony_entry(struct sl_entry_writer *writer, const struct 
     return sl_entry_writer_add(writer, &content, err);
 }
 
+static sl_rc submit_single_entry(struct sl *sl, struct sl_production *prod,
+                                 const struct sl_journal *j, const struct entry_keys *keys,
+                                 const struct sl_testimony_field *fields, size_t count,
+                                 struct sl_view text, struct sl_err *err)
+{
+    SL_AUTO_FREE(entry_writer) *writer = NULL;
+
+    SL_TRY(sl_entry_writer_open_date_only(sl, prod->home, prod->vault, j, &writer, err));
+    SL_TRY(write_testimony_entry(writer, keys, fields, count, text, err));
+    SL_TRY(sl_entry_writer_commit(writer, err));
+    SL_TRY(sl_entry_writer_send(writer, err));
+    return sl_entry_writer_check_delivered(writer, err);
+}
+
 sl_rc sl_testimony_submit_entry(struct sl *sl, struct sl_production *prod,
                                 const struct sl_journal *j, int locker,
                                 const struct sl_testimony_field *fields, size_t count,
                                 struct sl_view text, struct sl_err *err)
 {
-    SL_AUTO_FREE(entry_writer) *writer = NULL;
     struct entry_keys keys = { 0 };
 
     if (locker >= 0)
         keys.recipient = prod->vault->lockers[locker].recipient;
     else
         sl_age_identity_to_recipient(prod->vault->person, &keys.recipient);
-    SL_TRY(sl_entry_writer_open_date_only(sl, prod->home, prod->vault, j, &writer, err));
-    SL_TRY(write_testimony_entry(writer, &keys, fields, count, text, err));
-    SL_TRY(sl_entry_writer_commit(writer, err));
-    SL_TRY(sl_entry_writer_send(writer, err));
-    return sl_entry_writer_check_delivered(writer, err);
+    return submit_single_entry(sl, prod, j, &keys, fields, count, text, err);
+}
+
+sl_rc sl_testimony_submit_fields(struct sl *sl, struct sl_production *prod,
+                                 const struct sl_age_recipient *recipient,
+                                 const struct sl_testimony_field *fields, size_t count,
+                                 struct sl_err *err)
+{
+    const struct entry_keys keys = { .recipient = *recipient };
+
+    return submit_single_entry(sl, prod, NULL, &keys, fields, count, (struct sl_view){ 0 }, err);
 }
 
 /* ---- Journal entries for the text and the attachments ---- */

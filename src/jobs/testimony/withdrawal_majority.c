@@ -8,6 +8,7 @@
 #include <stdio.h>
 
 #include "base/message.h"
+#include "context/keeper_records.h"
 #include "context/lost_news.h"
 #include "context/news_advice.h"
 #include "context/received.h"
@@ -34,6 +35,28 @@ static void advise_closing_if_several_sets(struct sl *sl, const struct sl_journa
                   "  the administrator closes it with: safelight keeper fill --close-set"));
 }
 
+/* Until the administrator has answered, nobody knows which keepers to count (ASK-4). `ret` stays
+ * empty if every keeper is trusted or blocked. */
+static sl_rc explain_unconfirmed_keeper(struct sl_journal *j, char ret[REASON_TEXT],
+                                        struct sl_err *err)
+{
+    SL_AUTO_CLEAR(keeper_records) records = { 0 };
+
+    if (!sl_keeper_records_any_untrusted(j))
+        return SL_OK;
+    SL_TRY(sl_keeper_records_read(j, &records, err));
+    for (size_t i = 0; i < records.count && ret[0] == '\0'; i++) {
+        const struct sl_keeper_record *r = &records.at[i];
+        if (r->entry->kind == SL_ENTRY_KEEPER && r->entry->decision == SL_UNDECIDED &&
+            sl_keeper_records_find_addition(&records, &r->info, true) == NULL)
+            (void)snprintf(ret, REASON_TEXT,
+                           _("keeper '%.64s' is unconfirmed\n"
+                             "  the administrator runs: safelight confirm"),
+                           sl_printable(r->info.alias).text);
+    }
+    return SL_OK;
+}
+
 /* ---- Checking that an export has read enough keepers ---- */
 
 static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *j)
@@ -56,11 +79,11 @@ static void warn_of_unread_cancelled_keepers(struct sl *sl, const struct sl_jour
     const uint32_t unread = j->vault->cancelled & ~sl_disk_sets_answering_keepers(j);
 
     if (unread != 0)
-        sl_warn(
-            sl, NULL,
-            _("these cancelled keepers were not read, and may hold a withdrawal of consent: %s\n"
-              "  if your team used them, ask the authors before you pass this export on"),
-            sl_production_list_keeper_names(j->vault, unread).text);
+        sl_warn(sl, NULL,
+                _("these blocked or unconfirmed keepers were not read, and may hold a withdrawal "
+                  "of consent: %s\n"
+                  "  if your team used them, ask the authors before you pass this export on"),
+                sl_production_list_keeper_names(j->vault, unread).text);
 }
 
 /* A damaged entry that is known from nowhere else may be a withdrawal. Once all keepers answer, no
@@ -162,8 +185,8 @@ static sl_rc explain_incomplete_journal(struct sl_testimony_record *record,
         reason = _("a journal entry about a testimony cannot be read\n"
                    "  connect the other keepers, and run 'safelight check'");
     else if (record->entries.unreadable_undecided > 0)
-        reason = _("an undecided journal entry about a testimony cannot be fetched\n"
-                   "  connect the other keepers, or have it decided: safelight kit believe");
+        reason = _("an unconfirmed journal entry about a testimony cannot be fetched\n"
+                   "  connect the other keepers");
     (void)snprintf(ret, REASON_TEXT, "%s", reason);
     return SL_OK;
 }
@@ -179,13 +202,13 @@ static sl_rc explain_flood(struct sl *sl, const struct sl_journal *j, char ret[R
     if (found.can_close)
         (void)snprintf(
             ret, REASON_TEXT,
-            _("a revoked or unknown key wrote too many journal entries to read them all\n"
+            _("a blocked or unconfirmed key wrote too many journal entries to read them all\n"
               "  ask who withdrew consent; then the administrator runs: safelight kit believe "
               "%s%s"),
             found.id, found.id[0] != '\0' ? " --reject-all" : "--reject-unknown");
     else if (found.exists)
         sl_warn(sl, NULL,
-                _("a revoked key wrote too many journal entries to read them all, and one may be a "
+                _("a blocked key wrote too many journal entries to read them all, and one may be a "
                   "withdrawal of consent\n"
                   "  ask the authors before you pass this export on"));
     return SL_OK;
@@ -214,22 +237,26 @@ sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record
     const uint32_t read = find_fully_read_keepers(sl, record->journal, sets);
     const struct sl_set_tally tally = sl_disk_sets_weakest_tally(v, sets, read, v->lost);
     const struct sl_news_count count = count_read_keepers(record->journal, sets, read);
-    char reason[REASON_TEXT];
+    char reason[REASON_TEXT] = "";
 
     ret->silent = tally.total - tally.count;
     warn_of_unreachable_keepers(sl, record->journal);
     warn_of_unread_cancelled_keepers(sl, record->journal);
-    SL_TRY(explain_incomplete_journal(record, count, reason, err));
+    SL_TRY(explain_unconfirmed_keeper(record->journal, reason, err));
+    const char *code = reason[0] != '\0' ? "unconfirmed" : NULL;
+    if (reason[0] == '\0')
+        SL_TRY(explain_incomplete_journal(record, count, reason, err));
     if (reason[0] == '\0')
         SL_TRY(explain_flood(sl, record->journal, reason, err));
-    const bool news_lost = reason[0] == '\0' && explain_lost_keepers(record, reason);
+    if (reason[0] == '\0' && explain_lost_keepers(record, reason))
+        code = "news-lost";
     ret->complete = reason[0] == '\0';
     if (ret->complete)
         return SL_OK;
     advise_closing_if_several_sets(sl, record->journal);
     if (!allow_incomplete)
         return sl_fail_as(
-            err, SL_E_RETRY, news_lost ? SL_CODE("news-lost") : NULL,
+            err, SL_E_RETRY, code != NULL ? SL_CODE(code) : NULL,
             _("no testimony is exported, because an author may have withdrawn consent: %s\n"
               "  or ask each author again, and add --incomplete"),
             reason);
@@ -268,6 +295,19 @@ static sl_rc find_keepers_with_withdrawal(struct sl *sl, struct sl_production *p
     return SL_OK;
 }
 
+sl_rc sl_majority_require_confirmed_keepers(struct sl_journal *j, struct sl_err *err)
+{
+    char reason[REASON_TEXT] = "";
+
+    SL_TRY(explain_unconfirmed_keeper(j, reason, err));
+    if (reason[0] == '\0')
+        return SL_OK;
+    return sl_fail_as(err, SL_E_RETRY, SL_CODE("unconfirmed"),
+                      _("the withdrawal of consent is written, but colleagues may not see it: %s\n"
+                        "  then run the same command again"),
+                      reason);
+}
+
 sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_production *prod,
                                                   const struct sl_majority_withdrawal *withdrawal,
                                                   struct sl_err *err)
@@ -284,6 +324,8 @@ sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_produ
             _("the withdrawal of consent to share this testimony is written, but cannot "
               "be confirmed at the keepers, so colleagues may not see it: %s"),
             cause.text);
+    if (j != NULL)
+        SL_TRY(sl_majority_require_confirmed_keepers(j, err));
     if (prod->has_deferred_keepers)
         return sl_fail(err, SL_E_RETRY,
                        _("the withdrawal of consent to share this testimony is written, but a "

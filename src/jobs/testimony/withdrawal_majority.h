@@ -31,3 +31,5 @@ struct sl_majority_withdrawal {
 sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_production *prod,
                                                   const struct sl_majority_withdrawal *withdrawal,
                                                   struct sl_err *err);
+/* For a withdrawal that is written: SL_E_RETRY while a keeper is unconfirmed (ASK-4). */
+sl_rc sl_majority_require_confirmed_keepers(struct sl_journal *j, struct sl_err *err);

@@ -2,6 +2,7 @@
  *
  * safelight testimony: submits, lists, reviews, timestamps, exports and verifies testimonies.
  */
+#include <safelight/consent.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -155,11 +156,26 @@ static sl_rc run_testimony_show(struct sl_cli *c, struct sl_json_writer *writer,
     return SL_OK;
 }
 
+/* The library's warnings name each of these for people. */
+static void list_held_testimony(void *ctx, const struct sl_consent_held *held)
+{
+    struct sl_cli_rows *rows = ctx;
+
+    rows->count++;
+    sl_json_begin_object(rows->writer, NULL);
+    sl_json_put_string(rows->writer, "id", held->id);
+    sl_json_put_string(rows->writer, "reason", held->reason);
+    sl_cli_json_name(rows->writer, "author", "author64", held->author);
+    sl_json_put_string(rows->writer, "entry", held->entry);
+    sl_json_end(rows->writer);
+}
+
 static sl_rc export_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
                                 const struct sl_cli_testimony_args *args, struct sl_err *err)
 {
     struct sl_record_export job = { .at = c->at, .card = args->to, .out = args->out };
     struct sl_record_exported result = { 0 };
+    struct sl_cli_rows held = { .out = &c->out, .writer = writer };
 
     job.ids = (const char *const *)c->argv + optind;
     job.id_count = (size_t)(c->argc - optind);
@@ -171,16 +187,19 @@ static sl_rc export_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
         return sl_fail(err, SL_E_USAGE,
                        _("say who will read the exported testimonies: --for fund (a funder, a "
                          "festival or the press), or --for court"));
-    SL_TRY(sl_record_hand_out(c->sl, &job, &result, err));
+    sl_json_begin_array(writer, "ask_again");
+    const sl_rc rc = sl_consent_export(c->sl, &job, list_held_testimony, &held, &result, err);
+    sl_json_end(writer);
+    SL_TRY(rc);
     sl_cli_print(&c->out, _("exported to '%s': testimonies %u, files %u\n"),
                  sl_cli_escape(args->out).text, result.texts, result.files);
-    if (result.left_out > 0)
+    if (result.left_out > held.count)
         sl_cli_print_wrapped(
             &c->out,
             _("Testimonies: %u left out, because consent is missing or was withdrawn. Ask the "
               "witnesses. If a warning says that a testimony is held back, follow that warning. "
               "For the others, run: safelight testimony sort ID\n"),
-            result.left_out);
+            result.left_out - (unsigned)held.count);
     if (result.undated > 0)
         sl_cli_print_wrapped(
             &c->out,
@@ -200,7 +219,12 @@ static sl_rc export_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
     sl_json_put_u64(writer, "silent", result.silent);
     sl_json_put_u64(writer, "amended", result.amended);
     sl_json_put_bool(writer, "incomplete", result.incomplete);
-    return SL_OK;
+    if (held.count == 0)
+        return SL_OK;
+    return sl_fail_as(err, SL_E_RETRY, SL_CODE("consent-lost"),
+                      _("testimonies that are left out until their consent is recorded again: %u\n"
+                        "  ask each witness, record the answers as shown above, and export again"),
+                      (unsigned)held.count);
 }
 
 static sl_rc timestamp_testimonies(struct sl_cli *c, struct sl_json_writer *writer,

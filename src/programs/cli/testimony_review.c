@@ -3,6 +3,7 @@
  * safelight testimony sort: reviews a testimony, from options or by asking a few questions. Each
  * question suggests the current value, and accepts "?" for unknown.
  */
+#include <safelight/consent.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,6 +24,7 @@ struct review_form {
     struct sl_cli *cli;
     const struct sl_cli_testimony_args *args;
     bool interactive;
+    bool ask_again; /* the recorded consent is in doubt, so no answer about it is suggested */
     char date[SL_RECORD_DAY], until[SL_RECORD_DAY], last[SL_RECORD_DAY];
     char act[SL_CLI_ANSWER_BYTES], affected_person[SL_CLI_ANSWER_BYTES],
         summary[SL_CLI_ANSWER_BYTES];
@@ -184,7 +186,8 @@ static sl_rc ask_incident_type(struct review_form *form, struct sl_record_sorted
     return SL_OK;
 }
 
-/* Asks for one of `choices` by its index; "?" selects index 0. On entry, *ret is the default. */
+/* Asks for one of `choices` by its index; "?" selects index 0. On entry, *ret is the default. If
+ * the witness must be asked again, there is no default, and *ret is NULL without a typed number. */
 static sl_rc ask_choice(struct review_form *form, const char *question, const char *const *choices,
                         unsigned count, const char **ret, struct sl_err *err)
 {
@@ -194,9 +197,10 @@ static sl_rc ask_choice(struct review_form *form, const char *question, const ch
     for (unsigned i = 0; i < count; i++)
         if (strcmp(choices[i], *ret) == 0)
             (void)snprintf(current, sizeof current, "%u", i);
-    SL_TRY(ask_optional(form, question, current, validate_optional_menu_number, &max, typed, err));
+    SL_TRY(ask_optional(form, question, form->ask_again ? "" : current,
+                        validate_optional_menu_number, &max, typed, err));
     (void)sl_cli_parse_number_list(typed, 0, max, &number, 1);
-    *ret = choices[number];
+    *ret = form->ask_again && typed[0] == '\0' ? NULL : choices[number];
     return SL_OK;
 }
 
@@ -211,7 +215,12 @@ static sl_rc ask_consent(struct review_form *form, struct sl_record_sorted *revi
                    _("whom have you spoken with about the incident: 0 nobody yet, 1 the witness, "
                      "2 a colleague of the witness, 3 it is public knowledge"),
                    sources, 4, &review->heard, err));
-    if (strcmp(review->heard, "unheard") == 0) {
+    const bool unheard = review->heard == NULL || strcmp(review->heard, "unheard") == 0;
+    if (unheard && form->ask_again) {
+        review->may = NULL;
+        return SL_OK;
+    }
+    if (unheard) {
         review->may = "";
         sl_cli_print_wrapped_stderr(
             &form->cli->out,
@@ -234,10 +243,35 @@ static sl_rc ask_consent_for_files(struct review_form *form, const char *old_aud
                                                        : "court,fund,files" };
 
     review->may = audiences[strstr(old_audience, "files") != NULL];
-    return ask_choice(form,
+    SL_TRY(ask_choice(form,
                       _("may a funder also have copies of this testimony's files? Faces and voices "
                         "remain in them: 0 no, 1 yes"),
-                      audiences, 2, &review->may, err);
+                      audiences, 2, &review->may, err));
+    if (review->may == NULL)
+        review->may = audiences[0];
+    return SL_OK;
+}
+
+/* An answer that is not complete leaves the recorded consent, and the doubt about it (ASK-5). */
+static sl_rc ask_all_consent(struct review_form *form, const struct sl_record_line *testimony,
+                             struct sl_record_sorted *review, struct sl_err *err)
+{
+    struct sl_record_sorted answer = *review;
+
+    if (form->ask_again)
+        sl_cli_print_wrapped_stderr(
+            &form->cli->out,
+            _("A blocked or unconfirmed key has worked on this testimony. Ask the witness again, "
+              "and type the answers. Enter leaves the consent as it is.\n"));
+    /* Consent for the files is removed here, because a separate question asks for it. */
+    if (strstr(review->may, "files") != NULL)
+        answer.may = strstr(review->may, "court") != NULL ? "court,fund" : "fund";
+    SL_TRY(ask_consent(form, &answer, err));
+    if (answer.may != NULL && testimony->file_count > 0 && strstr(answer.may, "fund") != NULL)
+        SL_TRY(ask_consent_for_files(form, review->may, &answer, err));
+    if (answer.may != NULL)
+        *review = answer;
+    return SL_OK;
 }
 
 static sl_rc ask_review_questions(struct review_form *form, const struct sl_record_line *testimony,
@@ -254,14 +288,7 @@ static sl_rc ask_review_questions(struct review_form *form, const struct sl_reco
                         _("a summary that others may read, in one or two sentences, without names"),
                         review->summary, validate_answer_length, NULL, form->summary, err));
     review->summary = form->summary;
-    const char *old_audience = review->may;
-    /* Consent for the files is removed here, because a separate question asks for it. */
-    if (strstr(old_audience, "files") != NULL)
-        review->may = strstr(old_audience, "court") != NULL ? "court,fund" : "fund";
-    SL_TRY(ask_consent(form, review, err));
-    return testimony->file_count > 0 && strstr(review->may, "fund") != NULL
-               ? ask_consent_for_files(form, old_audience, review, err)
-               : SL_OK;
+    return ask_all_consent(form, testimony, review, err);
 }
 
 /* ---- filling in a review from command-line options ---- */
@@ -317,7 +344,7 @@ sl_rc sl_cli_testimony_review(struct sl_cli *c, const struct sl_cli_testimony_ar
                    ? sl_record_text(c->sl, args->summary, form.summary_from_file, err)
                    : SL_OK;
     if (rc == SL_OK)
-        rc = sl_record_sort_as(c->sl, &job, err);
+        rc = sl_consent_review(c->sl, &job, &form.ask_again, err);
     free(form.summary_from_file);
     if (rc == SL_OK)
         sl_cli_print(&c->out, _("testimony %s has been reviewed\n"), id);

@@ -48,8 +48,7 @@ static const char *describe_consent(const struct sl_record_line *testimony)
     if (testimony->twice)
         return _("nobody may see this testimony: another testimony has the same ID");
     if (!testimony->believed)
-        return _("nobody may see this testimony: its author's key was revoked, or is not allowed "
-                 "to write");
+        return _("nobody may see this testimony: it came from a blocked or unconfirmed key");
     if (strcmp(audience, "fund,files") == 0)
         return _("a funder may see the summary, and copies of this testimony's files");
     if (strcmp(audience, "court,fund,files") == 0)
