@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # One page for the program and one for each command. tests/story compares them with --help.
 install_man('safelight.1', 'safelight-acks.1', 'safelight-app.1', 'safelight-approve.1',
-            'safelight-cards.1', 'safelight-check.1', 'safelight-check-in.1', 'safelight-decrypt.1',
+            'safelight-cards.1', 'safelight-check.1', 'safelight-check-in.1',
+            'safelight-confirm.1', 'safelight-decrypt.1',
             'safelight-encrypt.1', 'safelight-entry.1', 'safelight-hand-over.1', 'safelight-help.1',
             'safelight-home.1', 'safelight-identify.1', 'safelight-init.1', 'safelight-invite.1',
             'safelight-keep.1', 'safelight-keeper.1', 'safelight-kit.1', 'safelight-letter.1',
