@@ -510,7 +510,7 @@ static void revoked_again(struct team *c, bool done)
     nothing_waits(c, "maker");
     sl_rc rc = revokes_kit(c, NULL);
     CHECK(rc == SL_E_REFUSED || (rc == SL_OK && !done));
-    CHECK(rc == SL_OK || world_said(&c->w, "is already revoked"));
+    CHECK(rc == SL_OK || world_said(&c->w, "is already blocked"));
     CHECK_EQ(revokes_kit(c, NULL), SL_E_REFUSED);
     CHECK(team_tidy(c));
 }

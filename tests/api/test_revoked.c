@@ -113,7 +113,7 @@ static void keeper_fill__copies_undecided_rolls_that_fit(void)
     for (unsigned run = 0; run < 2; run++) {
         CHECK_EQ(fill(&w, &small, "k3", &filled), SL_OK);
         CHECK_EQ(filled.shards, run == 0 ? 1 : 0);
-        CHECK(world_said(&w, "some undecided work of a revoked or unknown key was not copied"));
+        CHECK(world_said(&w, "some unconfirmed work was not copied"));
     }
     CHECK_EQ(believe(&w, entry), SL_OK);
     CHECK_EQ(fill(&w, NULL, "k3", &filled), SL_OK);
@@ -130,7 +130,7 @@ static void revoke__does_not_lead_to_believing_everything(void)
     world_hide(&w, 3, true);
     CHECK_EQ(world_revoke(&w, NULL), SL_OK);
     CHECK(world_said(&w, "'k3' is unreachable: anything from 'on-set' that only this keeper has "
-                         "will be undecided\n  when it is back, see what it holds"));
+                         "will be unconfirmed"));
     world_end(&w);
 }
 

@@ -45,9 +45,9 @@ fay_is_warned() { # ROLL KIND TEXT
     with_json 0 as fay offload card --to camera --roll "$1" && heard_kind "$2" "$3"
 }
 thief_misses() { as ed ls 'camera*' >.listed && grep -q A001 .listed && ! grep "$1" .listed; }
-safe_kit() { # WHO [COUNT]: without a warning, except that so many entries are untrusted
+safe_kit() { # WHO: without a warning
     fails 0 "this kit writes to" kit "$1" safe &&
-        ! grep -v ": ${2:-0} journal entries are untrusted" .heard | grep -E "stolen|revoked" &&
+        ! grep -E "stolen|revoked|blocked" .heard &&
         as crew offload card --kit safe.kit --to camera --roll K001 && thief_misses K001
 }
 takes_office() { appoint "$1" ana bo && as "$1" motion settle --undo 0; }
@@ -113,18 +113,18 @@ back_to unseen
 only_the_revocation() {
     answers reza revocation && no_kit locker-paused reza && answers reza locker --reject &&
         fails 0 "stolen, run: safelight seized" kit reza warned &&
-        as reza seized "$(grep -o 'seized [a-z]*$' .heard | cut -d ' ' -f 2)" && safe_kit reza 4
+        as reza seized "$(grep -o 'seized [a-z]*$' .heard | cut -d ' ' -f 2)" && safe_kit reza
 }
 that "yes_to_only_the_revocation__warns_until_seized_has_run" only_the_revocation
 back_to unseen
 only_the_locker() {
     answers reza locker && no_kit locker-replaced reza &&
         refused key-paused fay locker grant camera cards/ed.card &&
-        answers reza revocation --reject && replaces reza && safe_kit reza 3
+        answers reza revocation --reject && replaces reza && safe_kit reza
 }
 that "yes_to_only_the_locker__needs_another" only_the_locker
 pauses_end() {
-    fails 0 "the revoked key of 'maker' may have" kit reza warned &&
+    fails 0 "the blocked key of 'maker' may have" kit reza warned &&
         as fay locker grant camera cards/ed.card && as fay record add text.txt
 }
 back_to unseen

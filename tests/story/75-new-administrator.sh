@@ -53,7 +53,7 @@ that "settle__is_for_who_was_ordered" fails 5 "have not appointed you" as ed ord
 that "settle__shows_the_thiefs_words_first" \
     fails 0 "revokes the key of 'ed'" as reza order settle --dry-run
 that "settle__wants_to_be_told" fails 2 "--undo N" as reza order settle
-that "settle__ends_the_old_key" fails 0 "you are now the administrator" \
+that "settle__ends_the_old_key" fails 0 "You are the administrator" \
     as reza order settle --undo 2
 cut=$(asks ed camera "the cut")
 that "editor__speaks_again" test -n "$cut"
@@ -79,7 +79,7 @@ that "order__for_the_next" fails 6 "0 of 3 have voted for it" as ana order maker
 id=$(orders bo)
 that "approve__for_the_next" as bo approve "$id" --yes
 that "approve__again_for_the_next" as ana approve "$id" --yes
-that "settle__of_the_next" fails 0 "you are now the administrator" as ed order settle --undo 0
+that "settle__of_the_next" fails 0 "You are the administrator" as ed order settle --undo 0
 that "the_one_before__is_none_any_more" fails 5 "nobody would trust its entries" \
     as reza kit camera --out later.kit --new-no-passphrase
 opened() {

@@ -41,8 +41,8 @@ revokes_a_person() {
 revokes_a_kit() {
     as "$admin" kit revoke "cam$n" && tiny_card "L$n" || return 1
     as cap offload "L$n" --kit "kit$n" --to camera --roll "L$n"
-    fails 3 "revoked key" as "cutter$n" restore "camera/L$n" late &&
-        as "$admin" kit believe "$(sed -n 's/.*kit believe \([0-9a-f]*\).*/\1/p' .heard)" &&
+    fails 3 "safelight confirm" as "cutter$n" restore "camera/L$n" late &&
+        at_terminal yes -- "$admin" confirm &&
         restores "cutter$n" "L$n"
 }
 adds_and_moves_a_keeper() {

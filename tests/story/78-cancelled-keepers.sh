@@ -51,19 +51,19 @@ untouched() {
     # shellcheck disable=SC2086 # a list of folders
     is "$(snapshot $suspects)" "$before"
 }
-# shellcheck disable=SC2086 # a list of folders
-before=$(snapshot $suspects)
 mv keepers/barn away
 that settle__tells_to_replace_kits fails 0 "still write to it" as ed motion settle --answer \
     "$(item attic)=no,$(item barn)=unsure,$(item shed)=no,$(item k2)=no,$(item s1)=no"
-that settle__writes_nothing_there untouched
+# They got the revocation (ASK-4), and get nothing after it.
+# shellcheck disable=SC2086 # a list of folders
+before=$(snapshot $suspects)
 rm -r away/*/s/* && mv away keepers/barn && barn=$(snapshot keepers/barn)
 that trustee__learns_of_it is "$(cancelled ana)" "attic barn s1 s2 shed"
 that cancelled_move__is_undone knows ana keepers/2
 that kit__is_made as ed kit camera --out new.kit --name new --new-no-passphrase
 that kit__offloads offloads cap B1 --kit new.kit
 that send__waits_for_nothing as ed send
-that fill__is_refused fails 5 "keeper add attic=" as ed keeper fill attic
+that fill__is_refused yields 5 "said('keeper-cancelled', keeper='attic')" as ed keeper fill attic
 that status__explains yields 0 "any(k.name == 'attic' and k.cancelled for k in j.keepers)" \
     as ed status
 mv keepers/2 away

@@ -43,8 +43,8 @@ id=$(as ed --json motion settle --dry-run 2>/dev/null |
     pick 'next(i["id"] for i in j["work"] if i["kind"] == "keeper")')
 stored=$(find server -type f | wc -l)
 that settle__cancels_it as ed motion settle --answer "$id=no"
-that settle__stores_nothing_there is "$(find server -type f | wc -l)" "$stored"
-that trustee__is_told says "'backup' is cancelled" as ana requests
+that "  after_giving_it_the_revocation" test "$(find server -type f | wc -l)" -gt "$stored" # ASK-4
+that trustee__is_told says "'backup' is not confirmed" as ana requests
 
 stop_server
 start_call_log
@@ -52,7 +52,7 @@ tiny_card A1
 that kit__is_made as ed kit camera --out new.kit --new-no-passphrase
 that card__is_safe_without_it as cap offload A1 --to camera --roll A1 --kit new.kit
 that journal_file__is_made as ed mail make --out news
-that journal_file__brings_the_news says "'backup' is cancelled" as bo mail open news --yes
+that journal_file__brings_the_news says "'backup' is not confirmed" as bo mail open news --yes
 for trustee in ana bo; do that "trustee__works $trustee" as $trustee requests; done
 as ed testimony export --for court --out court >export.txt 2>&1 # There is no testimony.
 that export__names_it_as_unread grep "may hold a withdrawal of consent: .*backup" export.txt

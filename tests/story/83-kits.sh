@@ -226,7 +226,7 @@ END
 )
 everybody_sees_it() {
     for who in ed ana bo maker; do
-        says "kit believe $id" as $who status || return 1
+        says "confirm" as $who status || return 1
     done
 }
 that "status__tells_everybody_who_reads_how_it_is_believed" everybody_sees_it
@@ -242,11 +242,7 @@ that "what_it_wrote__came" comes tiny J001
 exits 2 "kit_believe__wants_all_of_an_id" as maker kit believe "$(echo "$id" | cut -c 1-8)"
 exits 3 "kit_believe__knows_the_rolls" as maker kit believe 00112233445566778899aabbccddeeff
 exits 5 "kit_believe__is_the_makers" as ed kit believe "$id"
-as_printed() { # the maker's own status names the maker's home
-    as maker status >.status && line=$(grep "kit believe $id" .status) &&
-        (safelight() { "$SAFELIGHT" "$@"; } && eval "$line")
-}
-that "status__prints_a_command_that_believes_it_as_it_stands" as_printed
+that "kit_believe__takes_one_roll" as maker kit believe "$id"
 exits 5 "kit_believe__once_is_enough" as maker kit believe "$id"
 that "what_is_believed__comes_back" comes tiny H001
 that "what_is_believed__is_that_roll_alone" marked T001

@@ -84,7 +84,7 @@ has_the_work() { # KEEPER: its shards are of EARLY, LATE and the testimony's fil
             "testimony roll roll"
 }
 repaired() {
-    only a b c && fails 7 "kit believe" as admin repair && has_the_work c
+    only a b c && fails 7 "confirm" as admin repair && has_the_work c
 }
 that "repair__copies_undecided_work_and_no_rejected_shard" repaired
 added() {
@@ -131,8 +131,8 @@ settles() {
         is "$(value "sorted(w['kind'] for w in j['work'])" reza motion settle --undo 0)" \
             "invitation invitation invitation locker revocation revocation" &&
         is "$(value "[len(j['undecided_work'])]" reza kit believe)" 0 &&
-        fails 5 "already revoked" as reza person revoke ed &&
-        fails 5 "already revoked" as reza kit revoke cam &&
+        fails 5 "already blocked" as reza person revoke ed &&
+        fails 5 "already blocked" as reza kit revoke cam &&
         fails 0 camera-2 as reza locker list
 }
 by_disk() { seizure disk && as ana approve "$motion" --yes && settles; }

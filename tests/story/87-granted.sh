@@ -78,17 +78,12 @@ print(*[(p["role"], p["revoked"], p["rolls"], p.get("accepted"),
 that "person_list__says_what_was_granted" has_what fay person \
     "('member', True, 0, None, [('camera', True), ('sound', True)])"
 that "person_list__says_who_accepted" has_what ana person "('trustee', False, 0, True, [])"
-that "person_list__is_for_people_too" says "REVOKED" as maker person list
+that "person_list__is_for_people_too" says "BLOCKED" as maker person list
 that "kit_list__says_what_was_made" has_what cam kit "('kit', False, 2, None, [])"
 exits 5 "person_revoke__once_is_enough" as maker person revoke fay
 exits 7 "a_revoked_home__calls_no_card_safe" as fay offload card --to sound --roll F001
 that "ls__marks_the_roll_of_a_person_too" says '"trust":"unconfirmed"' as fay --json ls sound
-believes_one() {
-    as maker status >.status && ! grep -q "revoked kit" .status &&
-        id=$(sed -n 's/.* kit believe //p' .status) &&
-        says "one roll by 'fay'" as maker kit believe "$id"
-}
-that "kit_believe__serves_for_a_person_too" believes_one
+that "confirm__serves_for_a_person_too" at_terminal yes -- maker confirm
 that "that_roll__comes_back" as fay restore sound/F001 "$work/back-5"
 that "person_revoke__again_believes_what_came_since" as maker person revoke fay --again
 exits 5 "locker_grant__looks_at_who_was_taken_back" as ed locker grant camera cards/fay.card

@@ -154,9 +154,8 @@ invites_then_testifies() {
 that the_successor__is_replaced_too invites_then_testifies
 that changes__come_before_unseen_testimony \
     is "$(column work kind ed motion settle --dry-run | awk '{ print $NF }')" encrypted
-that enter__keeps_only_the_testimony \
-    is "$(column work suggested ed motion settle --dry-run | tr ' ' '\n' | sed -n '1p;2p;$p' | xargs)" \
-    "unsure unsure yes"
+that enter__keeps_neither_change \
+    is "$(column work suggested ed motion settle --dry-run | cut -d' ' -f1,2)" "unsure unsure"
 
 # --- a No was corrected to Yes at one disk, and the next administrator takes office at the other
 corrects_unseen() {

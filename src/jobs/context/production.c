@@ -36,6 +36,7 @@
 #include "home/request_notes.h"
 #include "home/swap.h"
 #include "journal/answered.h"
+#include "journal/decisions.h"
 #include "journal/disk_sets.h"
 #include "journal/news_count.h"
 #include "journal/remembered.h"
@@ -383,19 +384,34 @@ static uint64_t count_untrusted_without_revocation(const struct sl_journal *j)
     return count;
 }
 
+/* Work that has an answer, or needs none, stays untrusted for ever, and is no news (ASK-1). */
+static bool needs_attention(const struct sl_journal *j)
+{
+    const sl_kind_set access =
+        SL_KIND(AUTHOR) | SL_KIND(KEEPER) | SL_KIND(MOVED) | SL_KIND(REVOKED);
+    uint64_t rolls = 0;
+
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        if (e.trust == SL_TRUST_YES || e.unread || !sl_entry_kind_is_known(e.kind))
+            continue;
+        if (!sl_decision_is_by_untrusted_key(&e) ||
+            (e.decision == SL_UNDECIDED && (access >> e.kind & 1) != 0))
+            return true;
+    }
+    return sl_decision_count_undecided_rolls(j, &rolls, &(size_t){ 0 }, NULL) != SL_OK || rolls > 0;
+}
+
 /* Every command that loads the journal warns about entries that keepers hide or that somebody
  * forged, whatever else the command does. */
 static void warn_of_journal_anomalies(struct sl *sl, const struct sl_journal *j)
 {
     if (j->untrusted > 0)
-        sl_warn(
-            sl,
+        sl_log_as(
+            sl, needs_attention(j) ? SL_SAY_WARNING : SL_SAY_DETAIL,
             SL_TAG("journal-untrusted", .count = SL_NUMBER(count_untrusted_without_revocation(j))),
-            N_("%ju journal entry is untrusted: its key is blocked, or not authorised to write it\n"
-               "  to see whether it needs an answer: safelight confirm",
-               "%ju journal entries are untrusted: their keys are blocked, or not authorised to "
-               "write them\n"
-               "  to see whether any need an answer: safelight confirm",
+            N_("%ju journal entry is not trusted, and may need an answer: safelight confirm",
+               "%ju journal entries are not trusted, and may need an answer: safelight confirm",
                j->untrusted),
             (uintmax_t)j->untrusted);
     if (j->convicted > 0)

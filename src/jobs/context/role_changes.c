@@ -33,8 +33,7 @@ static void save_own_role_as_admin(struct sl *sl, struct sl_production *prod)
     }
     sl_log(sl, SL_SAY_INFO,
            _("the trustees have made you the administrator of '%s'\n"
-             "  decide which of the previous administrator's changes to keep: safelight motion "
-             "settle"),
+             "  to take office, and block the previous key: safelight motion settle"),
            prod->vault->alias);
 }
 

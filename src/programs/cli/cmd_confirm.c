@@ -31,7 +31,7 @@ const char *sl_cmd_confirm_help(void)
              "`safelight kit believe` is another name for this command.\n"
              "\n"
              "      --rejected        ask again about what got a no\n"
-             "      --reject-all      block all unconfirmed work of the key NAME, now and later\n"
+             "      --reject-all      block all unconfirmed work of this key, now and later\n"
              "      --reject-unknown  the same for all unknown keys\n"
              "      --reply ID=REPLY  in a script: yes or no to the question with this ID\n"
              "      --reject          block the work with these IDs instead of trusting it;\n"

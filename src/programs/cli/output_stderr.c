@@ -104,10 +104,11 @@ static bool track_repeated_warning(struct sl_cli_out *o, const char *text,
 }
 
 /* Scripts that were written for earlier releases expect these as warnings. People get them as a
- * note at most, because a disk that is away is no fault. */
+ * note at most, because neither a disk that is away nor a blocked key's work is a fault. */
 static bool is_warning_for_scripts(enum sl_level level, const struct sl_meaning *meaning)
 {
-    static const char *const KINDS[] = { "keeper-unreachable", "keeper-failed", "no-packing-list" };
+    static const char *const KINDS[] = { "keeper-unreachable", "keeper-failed", "no-packing-list",
+                                         "journal-untrusted" };
 
     for (size_t i = 0; level != SL_SAY_WARNING && i < sizeof KINDS / sizeof *KINDS; i++)
         if (strcmp(meaning->kinds[0], KINDS[i]) == 0)
