@@ -121,6 +121,6 @@ find keepers/[12] -type f | grep -vxFf before.txt | xargs rm -f
 rot $(find keepers/[34] -type f -path '*/f/*' | grep -vxFf before.txt)
 that "health__waits_for_a_decision" health_is weak decide
 that "the_roll__is_rejected" leaves 0 abroad kit believe --reject \
-    "$(health_field entry)"
+    "$(abroad kit believe | grep -owE '[0-9a-f]{32}')"
 that "repair__is_not_spoilt_by_it" leaves 0 abroad repair
 the_end
