@@ -267,10 +267,10 @@ static void close_key(struct world *w, const char *entry)
 
 static void reject_advised_key(struct world *w)
 {
-    const char *advice = strstr(w->err.text, "kit believe ");
+    const char *advice = strstr(w->err.text, "safelight confirm ");
     char id[33] = "";
 
-    CHECK(advice != NULL && sscanf(advice, "kit believe %32s", id) == 1);
+    CHECK(advice != NULL && sscanf(advice, "safelight confirm %32s", id) == 1);
     close_key(w, id);
 }
 

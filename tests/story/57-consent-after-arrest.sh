@@ -49,15 +49,15 @@ begin() {
         withdrawn=$(submit maker text.txt) && review maker "$withdrawn" court &&
         unseen=$(submit maker text.txt) && cp -a homes/maker homes/abroad &&
         only ab && review friend "$unseen" court && review friend "$withdrawn" nobody &&
-        by_kit=$(submit crew text.txt photo.jpg --kit cam.kit) &&
+        by_kit=$(submit crew text.txt photo.jpg --kit cam.kit) && review maker "$by_kit" court &&
         only c && as abroad kit revoke cam && as abroad person revoke friend && only abc
 }
 that "the_story__revokes_a_kit_and_a_reviewer_at_one_disk" begin
 
 # --- ASK-5
 that "an_export__lists_each_consent_that_is_in_doubt" \
-    lists 6 1 "$lifted" "$copied" "$corrected" "$withdrawn" "$unseen"
-that "  with_the_blocked_key" result_has "{h.author for h in j.ask_again} == {'friend'}"
+    lists 6 1 "$lifted" "$copied" "$corrected" "$withdrawn" "$unseen" "$by_kit"
+that "  with_the_blocked_key" result_has "{h.author for h in j.ask_again} == {'friend', 'cam'}"
 exits 1 "  and_has_no_summary_of_that_key" grep -r forgery court
 that "wider_consent__does_not_count" yields 5 "j.error_kind == 'consent-lost'" \
     as maker testimony export --for fund --out fund "$widened"
@@ -66,7 +66,8 @@ change_details() {
     as maker testimony sort "$lifted" --who army && as maker testimony sort "$withdrawn" --who army
 }
 that "other_details__are_recorded" change_details
-that "  and_answer_nothing" lists 6 1 "$lifted" "$copied" "$corrected" "$withdrawn" "$unseen"
+that "  and_answer_nothing" \
+    lists 6 1 "$lifted" "$copied" "$corrected" "$withdrawn" "$unseen" "$by_kit"
 answers() { at_terminal "?" "?" "?" "?" "?" "$@" -- maker testimony sort "$copied"; }
 that "the_questions__suggest_no_consent" answers 1 "?"
 that "  so_it_is_still_in_doubt" held_back consent-lost "$copied"
@@ -77,13 +78,13 @@ ask_again() {
         review aide "$withdrawn" court && review aide "$unseen" court
 }
 that "trusted_reviewers__record_the_answers" ask_again
-that "  and_nothing_waits" lists 0 5
+that "  and_only_the_unconfirmed_file_waits" lists 6 5 "$by_kit"
 that "  nor_is_a_refusal_asked_again" not_allowed "$lifted"
 
 readable() { as maker testimony show "$by_kit" --out shown && cmp photo.jpg shown/1.jpg; }
 that "unconfirmed_testimony__is_readable_with_its_file" readable
-that "  but_is_not_exported" not_allowed "$by_kit"
-that "a_member__records_its_consent" review aide "$by_kit" court
+that "  but_is_not_exported" held_back undecided "$by_kit"
+that "a_member__records_its_consent_again" review aide "$by_kit" court
 that "  which_confirms_the_text" exported "$by_kit"
 that "  and_its_file" cmp photo.jpg court/1/1.jpg
 

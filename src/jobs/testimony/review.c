@@ -222,7 +222,7 @@ static sl_rc withdraw_by_id_prefix(struct sl *sl, struct sl_testimony_record *re
     SL_TRY(sl_review_write_consent_limit(sl, record, prefix, job->may, err));
     if (record->journal != NULL)
         SL_TRY(sl_majority_require_confirmed_keepers(record->journal, err));
-    if (cause->rc == SL_E_MISSING && !may_have_missed_entries(record))
+    if (record->journal != NULL && cause->rc == SL_E_MISSING && !may_have_missed_entries(record))
         return sl_fail_as(
             err, SL_E_RETRY, SL_CODE("id-unchecked"),
             _("consent is withdrawn, except what --may names, but the id could not be checked: "
@@ -336,7 +336,8 @@ sl_rc sl_consent_review(struct sl *sl, const struct sl_record_sorting *job, bool
         return withdraw_by_id_prefix(sl, &record, job, &cause, err);
     if (rc != SL_OK && err != NULL)
         *err = cause;
-    SL_TRY(rc);
+    if (rc != SL_OK || testimony == NULL)
+        return rc;
 
     SL_TRY(sl_testimony_convert_to_api_struct(&record, testimony, &view, err));
     struct sl_record_sorted review = *previous;

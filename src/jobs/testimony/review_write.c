@@ -17,7 +17,7 @@
 
 /* One entry lists at most this many replaced reviews, plus the entry written just before it. */
 #define REPLACED_IDS_MAX 15u
-#define ID_LIST_BYTES    ((REPLACED_IDS_MAX + 1) * SL_RECORD_ID_TEXT)
+#define ID_LIST_BYTES    ((size_t)(REPLACED_IDS_MAX + 1) * SL_RECORD_ID_TEXT)
 
 /* the fields that identify one review entry and link it to the reviews that it replaces */
 struct review_header {

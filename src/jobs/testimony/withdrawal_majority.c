@@ -203,7 +203,7 @@ static sl_rc explain_flood(struct sl *sl, const struct sl_journal *j, char ret[R
         (void)snprintf(
             ret, REASON_TEXT,
             _("a blocked or unconfirmed key wrote too many journal entries to read them all\n"
-              "  ask who withdrew consent; then the administrator runs: safelight kit believe "
+              "  ask who withdrew consent; then the administrator runs: safelight confirm "
               "%s%s"),
             found.id, found.id[0] != '\0' ? " --reject-all" : "--reject-unknown");
     else if (found.exists)
