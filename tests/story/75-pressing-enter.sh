@@ -91,6 +91,8 @@ exits 5 "  at_the_unconfirmed_disks" as maker kit camera --out late.kit --new-no
 that the_rest__is_unconfirmed questions "$open" reza confirm
 that "  but_keeps_its_rolls" yields 0 "len(j.rolls) == 2 and not j.revoked_rolls" as reza status
 that the_trusted_disks__are_needed warns reza maker
+that "  but_the_advice_is_to_confirm" yields 0 "j.health.next == 'decide'" as reza status
+that "  also_in_seized" yields 6 "said('keepers-unconfirmed')" as reza seized maker
 that enter__changes_nothing_in_confirm types reza confirm "" "" "" "" ""
 that "  so_its_second_name_lists_the_same" questions "$open" reza kit believe
 that a_member__cannot_reply eval '! replies ana confirm spy=yes'

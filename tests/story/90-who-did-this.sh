@@ -89,7 +89,7 @@ answer_apart() {
         as copy confirm "$genuine" --reject && waiting "" copy
 }
 that yes_and_no_twice__are_recorded answer_apart
-that the_list__names_the_unread_keeper fails 0 "keeper 'k1' was not read" as copy kit believe
+that the_list__names_the_unread_keeper fails 0 "may hold more: 'k1'" as copy kit believe
 plug 1
 that yes__wins fails 5 "final" as copy kit believe "$genuine" --reject
 that no__becomes_yes_beside_a_repeated_yes dialogue maker "kit believe $genuine,$forged" yes
@@ -113,7 +113,7 @@ that json__has_all is "$(echo "$ids" | wc -w)" 11
 that the_roll__gets_a_yes as maker kit believe "$roll"
 unplug 2
 that reject_all__asks dialogue maker "kit believe ${ids%% *} --reject-all" ""
-that "  about_the_unread_keeper" shown "keeper 'k2' was not read" "nothing was written"
+that "  about_the_unread_keeper" shown "may hold more: 'k2'" "nothing was written"
 plug 2
 that reject_all__asks_again dialogue maker "kit believe ${ids%% *} --reject-all" ""
 that "  about_the_keys_other_work" shown "also blocks" "1 of the 9 items" "nothing was written"

@@ -49,6 +49,12 @@ sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health 
     size_t first = 0;
 
     SL_TRY(sl_decision_count_undecided_rolls(s->journal, &s->detail.undecided, &first, err));
+    if ((h->next == SL_STEP_RECONNECT || h->next == SL_STEP_ADD_KEEPER ||
+         h->next == SL_STEP_SALVAGE || h->next == SL_STEP_GIVE_UP) &&
+        sl_decision_is_keeper_undecided(s->journal)) {
+        h->next = SL_STEP_DECIDE;
+        *keeper = -1;
+    }
     if (h->level >= SL_HEALTH_WEAK)
         return SL_OK;
     if (s->detail.undecided == 0)

@@ -15,6 +15,7 @@
 #include "home/later_lockers.h"
 #include "home/lost_keepers.h"
 #include "home/setup_hold.h"
+#include "journal/decisions.h"
 #include "journal/later_lockers.h"
 
 bool sl_later_locker_is_writable(const struct sl_vault *v, int locker)
@@ -81,6 +82,13 @@ sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journ
                            "  connect another keeper and try again, or ask the administrator for a "
                            "new kit or page"),
                          name);
+    else if (sl_decision_is_keeper_undecided(j))
+        (void)sl_fail_as(err, SL_E_RETRY, SL_TAG("keepers-unconfirmed"),
+                         _("locker '%s' cannot be used yet: too few trusted keepers have its "
+                           "encrypted key\n"
+                           "  first say which keepers are yours: safelight confirm\n"
+                           "  then run: safelight %s"),
+                         name, next_command);
     else if (to_add > 0)
         (void)sl_fail_as(
             err, SL_E_RETRY, SL_TAG("too-few-keepers"),

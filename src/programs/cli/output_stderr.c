@@ -143,7 +143,9 @@ void sl_cli_report_message(struct sl_cli_out *o, enum sl_level level, const char
     }
     if ((level == SL_SAY_DETAIL && !o->verbose) || (level != SL_SAY_WARNING && o->quiet))
         return;
-    if (level == SL_SAY_WARNING && track_repeated_warning(o, text, meaning))
+    /* A command that writes several sessions would name an unplugged disk for each. */
+    const bool is_note_for_people = !o->json && strcmp(meaning->kinds[0], "keeper-spooled") == 0;
+    if ((level == SL_SAY_WARNING || is_note_for_people) && track_repeated_warning(o, text, meaning))
         return;
     if (o->progress == SL_CLI_PROGRESS_JSON)
         print_json_message_to_stderr(o, level_names[level], text, meaning);

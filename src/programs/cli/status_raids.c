@@ -141,7 +141,9 @@ static void suggest_next_steps(const struct step_sink *sink, const struct sl_sta
     if (disks->has_set_to_close)
         suggest_command(sink, "keeper fill --close-set", "",
                         status->maker ? NULL : _("the administrator"));
-    if (needs_new_keeper(status, disks))
+    if (health != NULL && health->next == SL_STEP_DECIDE)
+        suggest_command(sink, "confirm", "", status->maker ? NULL : _("the administrator"));
+    else if (needs_new_keeper(status, disks))
         suggest_command(sink, "keeper add ", "NAME=PLACE",
                         status->maker ? NULL : _("the administrator"));
 }

@@ -89,9 +89,14 @@ void sl_cli_work_print_items(const struct sl_cli_work_view *view, const char *ho
 void sl_cli_work_print_silent_keepers(struct sl_cli_out *o, bool is_question,
                                       const char (*names)[65], unsigned count)
 {
-    for (unsigned i = 0; i < count; i++)
-        choose_printer(is_question)(o, _("keeper '%s' was not read, and may hold more work\n"),
-                                    sl_cli_escape(names[i]).text);
+    char list[32 * 70] = "";
+
+    for (size_t i = 0, used = 0; i < count && used < sizeof list; i++)
+        used += (size_t)snprintf(list + used, sizeof list - used, "%s'%.64s'", i > 0 ? ", " : "",
+                                 sl_cli_escape(names[i]).text);
+    if (count > 0)
+        choose_printer(is_question)(o, _("These keepers were not read, and may hold more: %s\n"),
+                                    list);
 }
 
 /* ---- JSON ---- */

@@ -190,7 +190,7 @@ sl_rc sl_decision_mark_entries(struct sl_journal *j, struct sl_err *err)
     return sl_journal_io_status(j, err);
 }
 
-/* ---- keys ---- */
+/* ---- keys and keepers ---- */
 
 bool sl_decision_is_key_closed(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
@@ -232,6 +232,14 @@ const struct sl_journal_entry *sl_decision_find_pause(const struct sl_journal *j
             found = e;
     }
     return found != NULL && sl_decision_can_pause(j, key) ? found : NULL;
+}
+
+bool sl_decision_is_keeper_undecided(const struct sl_journal *j)
+{
+    for (size_t i = 0; j != NULL && j->vault->cancelled != 0 && i < j->control.count; i++)
+        if (j->control.at[i].kind == SL_ENTRY_KEEPER && j->control.at[i].decision == SL_UNDECIDED)
+            return true;
+    return false;
 }
 
 /* ---- rolls ---- */
