@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 check() { "$SAFELIGHT" release check "$@" --voice paper/VOICE.txt; }
@@ -41,7 +42,8 @@ that "withdraw__asks_the_trustees" fails 6 "3 of 5 are needed" as maker release 
 that "withdraw__has_one_reason" fails 2 "already exists, with another reason" \
     as maker release withdraw night --reason b
 that "requests__shows_why" says "| # reason: a mistake" as ana requests
-that "requests__announces_no_refusal" says '"why_not":""' as ana --json requests
+that "requests__announces_no_refusal" \
+    yields 0 "[t.why_not for t in j.texts if t.purpose == 'withdrawal'] == ['']" as ana requests
 id=$(sha256sum night/WITHDRAWAL.txt | cut -c-12)
 that "ana__signs_it" as ana approve "$id" --yes
 that "withdraw__collects" fails 6 "1 of the 3" as maker release withdraw night
