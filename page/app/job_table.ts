@@ -18,7 +18,7 @@ const FOOTAGE_VIEWS = ["rolls", "browse", "fetch-clip", "try-proxies", "try-cut"
 
 /** These may too, but only for the overview in People. Other screens choose recipients by them. */
 const TEAM_VIEWS = ["mail-state", "unlock", "motions", "requests", "people", "kits",
-    "undecided-work"];
+    "undecided-work", "rejected-work"];
 
 /** Every other job lists the keepers again: also each new one, until it is added here. */
 export function mayUseKeptListings(job: string, fields: Record<string, unknown>) {

@@ -45,7 +45,8 @@ HOLD_READER = """{
         return post(route, ...more);
     };
 }; true"""
-TEAM_VIEWS = ["kits", "mail-state", "motions", "people", "requests", "undecided-work", "unlock"]
+TEAM_VIEWS = ["kits", "mail-state", "motions", "people", "rejected-work", "requests",
+              "undecided-work", "unlock"]
 
 
 class Film(Production):

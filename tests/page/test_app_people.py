@@ -233,7 +233,7 @@ def the_new_administrator_takes_office_and_proposes_trustees(film: Film) -> None
     codes += [film.newcomer("trustee", who) for who in ("ana2", "bo2")]
     film.with_keepers("ed")
     steps.desk("take-office")
-    steps.confirm("take-office")
+    steps.click("take-office", "[type=submit]")
     steps.click("in-office")
     assert [one["revoked"] for one in film.run("ed", "person", "list")["people"]
             if one["role"] == "maker"].count(True) == 1

@@ -253,7 +253,7 @@ def an_arrested_editor_reads_no_future_card(top):
 
 
 def a_revocation_shows_names_and_leaves_no_warning(top):
-    """The rolls are rejected, and so stay untrusted for ever. Home still leads to a new kit."""
+    """The rolls are kept without a question (ASK-2). Home still leads to a new kit."""
     film = Film(top)
     with AppUser() as page:
         page.open_film(film.top / "home", [film.top / "c"])
@@ -261,7 +261,6 @@ def a_revocation_shows_names_and_leaves_no_warning(top):
         page.look("lost")
         page.click("seized")
         page.click("holder-" + film.native("kit", "list")["kits"][0]["key"])
-        page.click("[id^=all-] [data-answer=no]")
         page.click("yes")
         page.at("seizure-steps")
         assert not re.search("[0-9a-f]{32}|Plug it in|goes on with the old", page.text())

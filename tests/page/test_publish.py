@@ -285,7 +285,7 @@ def an_editor_needs_the_trustees_and_is_then_revoked(laptop: Laptop) -> None:
     assert laptop.say("director", "testimony", "list")["shut"] == 1
     laptop.say("director", "person", "revoke", "ed")
     editor.user.click("continue")
-    editor.user.reads("Your key is revoked", "#at-publish")
+    editor.user.reads("Your key is blocked", "#at-publish")
     assert editor.user.count(".choice") == 2
 
 

@@ -1,12 +1,12 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The question "Did NAME do this?" in `safelight web`, in a real Chromium. Prints TAP.
+"""Revoking, taking office and the open questions in `safelight web`, in Chromium. Prints TAP.
 
 usage: test_web_arrest.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
 """
 from __future__ import annotations
 
-import json
+import re
 import shutil
 import sys
 
@@ -16,26 +16,28 @@ from test_web_team import holders, newcomer, open_team
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
 
-REPLACE_REJECTED_WORK = """{ const { post } = host; host.post = async (...request) => {
-    const reply = await post(...request);
-    return !reply.text.includes('"rejected_work"') ? reply
-        : { ...reply, text: JSON.stringify({ ...JSON.parse(reply.text), rejected_work: FLOOD }) };
-}; }"""
-
 
 def look(window: Window, screen: str) -> None:
     window.at(screen)
+    assert not re.search("[0-9a-f]{32}", window.text())
     if not SHORT_FORM:
         window.look(screen)
 
 
-def answer_all(window: Window, kind: str, answer: str) -> None:
-    """The first row of a group answers for all of it."""
-    window.click(f"[data-work={kind}] [data-answer={answer}]")
+def reply(window: Window, about: str, answer: str) -> None:
+    window.click(f"[data-about={about}] [data-reply={answer}]")
+
+
+def questions(laptop: Laptop, *options: str) -> list[str]:
+    return sorted(one["about"] for one in laptop.say("", "confirm", *options)["questions"])
 
 
 def undecided(laptop: Laptop, who: str = "") -> list[str]:
     return sorted(one["kind"] for one in laptop.say(who, "kit", "believe")["undecided_work"])
+
+
+def rolls(laptop: Laptop) -> list[str]:
+    return sorted(one["roll"] for one in laptop.say("", "status")["rolls"])
 
 
 def film_with_a_kit(laptop: Laptop) -> None:
@@ -53,40 +55,39 @@ def back_up(laptop: Laptop, roll: str) -> None:
     laptop.say("set", "offload", roll, "--kit=cam.kit", "--to=camera", "--roll", roll)
 
 
-def a_seized_kit_is_answered_for_and_closed(laptop: Laptop) -> None:
-    """ARREST-1 to ARREST-3 and ARREST-5. The thief writes while the question is on the screen."""
+def a_seized_kit_keeps_its_work_and_is_closed(laptop: Laptop) -> None:
+    """ASK-1, ASK-2 and ARREST-5. Only the roll that comes later is asked about."""
     film_with_a_kit(laptop)
     back_up(laptop, "A001")
     testify(laptop, "by the crew")
     window, steps = open_team(laptop)
     steps.desk(f"#row-{holders(laptop)['cam']['key']}")
     steps.click("holder", "taken")
-    window.reads("1 Yes, 0 No, 1 Not sure")
     look(window, "confirm-seizure")
-    answer_all(window, "testimony", "yes")
-    answer_all(window, "roll", "no")
-    testify(laptop, "by the thief")
-    back_up(laptop, "X001")
+    assert window.count(".question") == 0
     window.click("yes")
-    window.reads("keys: 2.", "#undecided-note")
-    assert undecided(laptop) == ["roll", "testimony"] and not laptop.say("", "status")["rolls"]
+    window.reads("The kit “cam” is blocked", "h1")
+    look(window, "seizure-steps")
+    assert "consent" not in window.text("#kept-work")
+    assert not undecided(laptop) and rolls(laptop) == ["A001"]
 
+    back_up(laptop, "A002")
     window.place("keepers")
-    window.click("undecided-work")
-    window.click("rejected-work")
-    look(window, "rejected-work")
-    answer_all(window, "roll", "yes")
-    for confirmation in ("no", "yes"):
-        window.click("save-answers")
-        look(window, "confirm-trust")
-        assert not laptop.say("", "status")["rolls"]
-        window.click(confirmation)
-    window.reads("no such work")
-    laptop.say("", "restore", "camera/A001", "out")
+    window.click("open-questions")
+    reply(window, "rolls", "no")
+    window.click("save-answers")
+    window.click("earlier-no")
+    look(window, "earlier-no")
+    assert questions(laptop, "--rejected") == ["rolls"] and rolls(laptop) == ["A001"]
+    reply(window, "rolls", "yes")
+    window.click("save-answers")
+    window.reads("nothing to answer")
+    assert rolls(laptop) == ["A001", "A002"]
 
+    testify(laptop, "by the thief")
     (laptop.top / "Oslo").rename(laptop.top / "carried")
     window.click("back")
-    window.at("undecided-work")
+    window.at("open-questions")
     window.click("[data-does^=close-]")
     window.reads("may hold more work: Oslo.", "#at-confirm-close")
     look(window, "confirm-close")
@@ -95,13 +96,13 @@ def a_seized_kit_is_answered_for_and_closed(laptop: Laptop) -> None:
     steps.click("keeper-returned")
     window.click("[data-does^=close-]")
     window.click("yes")
-    window.reads("no such work")
+    window.at("open-questions")
     testify(laptop, "by the thief again")
     assert not undecided(laptop)
 
 
 def a_bad_answer_file_revokes_nothing(laptop: Laptop) -> None:
-    """ARREST-3. An outdated ID is accepted only if the other work stays undecided."""
+    """An outdated ID is accepted only if the other work stays undecided."""
     film_with_a_kit(laptop)
     back_up(laptop, "A001")
     revoke, outdated = ("", "kit", "revoke", "cam", "--answer-file=answers"), "0" * 32 + "=no"
@@ -113,7 +114,7 @@ def a_bad_answer_file_revokes_nothing(laptop: Laptop) -> None:
 
 
 def appoint_successor(laptop: Laptop) -> None:
-    """This laptop's member is elected. The old key then revokes Mina, and makes a kit."""
+    """This laptop's member is elected. The old key then revokes Mina, and adds two keys."""
     newcomer(laptop, "trustee", "ana")
     laptop.found("maker", "--quorum=1", "--one-trustee-opens", "--one-arrest-blocks",
                  "--trustee=ana.card")
@@ -126,44 +127,122 @@ def appoint_successor(laptop: Laptop) -> None:
     laptop.say("ana", "approve", motion, "--yes")
     laptop.say("maker", "person", "revoke", "mina")
     laptop.say("maker", "kit", "camera", "--out=cam.kit", "--new-no-passphrase")
+    newcomer(laptop, "person", "omid")
+    laptop.say("maker", "invite", "omid.card")
 
 
-def a_successor_ends_a_pause_and_rejects_unknown_keys(laptop: Laptop) -> None:
-    """ARREST-3 to ARREST-5. One click takes office, with a keeper away."""
+def taking_office_without_a_choice_gives_no_access(laptop: Laptop) -> None:
+    """ASK-3. The open questions are answered afterwards."""
+    appoint_successor(laptop)
+    window, steps = open_team(laptop)
+    steps.desk("take-office")
+    look(window, "take-office")
+    asked = laptop.say("", "motion", "settle", "--dry-run")["questions"]
+    assert window.count(".question") == len(asked) and window.count("[aria-pressed=true]") == 0
+    window.click("[type=submit]")
+    look(window, "in-office")
+    window.reads("mina", "#blocked")
+    assert all(name in window.text("#unconfirmed") for name in ("cam", "omid"))
+    assert holders(laptop)["mina"]["revoked"] and questions(laptop) == ["kit", "person"]
+
+    window.click("open-questions")
+    reply(window, "person", "no")
+    assert window.count("[data-does^=close-]") == 0
+    look(window, "open-questions")
+    window.click("save-answers")
+    window.gone("[data-about=person]")
+    steps.click("open-questions", "back")
+    window.reads("omid", "#blocked")
+    window.click("continue")
+    look(window, "people")
+    states = {one["name"]: window.text(f"#row-{one['key']} .pill") for one in asked}
+    assert [states[name] for name in ("cam", "omid", "mina")] == [
+        "unconfirmed", "blocked", "blocked"]
+
+
+def an_unconfirmed_disk_is_asked_about_first(laptop: Laptop) -> None:
+    """ASK-1 and ASK-3. Keepers shows each of its three states."""
+    appoint_successor(laptop)
+    (laptop.top / "Rome").mkdir()
+    laptop.say("maker", "keeper", "add", f"Rome={laptop.top / 'Rome'},device=Rome")
+    window, steps = open_team(laptop)
+    steps.desk("take-office")
+    window.reads("Rome", "[data-about=keeper]")
+    look(window, "take-office")
+    window.click("[type=submit]")
+    window.has("#at-in-office .main[data-does=open-questions]")
+    window.place("home")
+    window.has("[data-step=questions]")
+    window.place("keepers")
+    window.reads("Unconfirmed", "[data-keeper=Rome]")
+    look(window, "keepers")
+    for answer, state in ("no", "Blocked"), ("yes", "Plugged in"):
+        window.click("open-questions")
+        if answer == "yes":
+            window.click("earlier-no")
+        reply(window, "keeper", answer)
+        window.click("save-answers")
+        window.has(".view:not(#at-moment, :has([data-about=keeper]))")
+        window.place("keepers")
+        window.reads(state, "[data-keeper=Rome]")
+
+
+def a_yes_gives_access_and_unknown_keys_are_blocked(laptop: Laptop) -> None:
+    """ASK-3 and ARREST-5. A keeper is away, and the thief's kit writes afterwards."""
     appoint_successor(laptop)
     (laptop.top / "Oslo").rename(laptop.top / "carried")
     window, steps = open_team(laptop)
     steps.desk("take-office")
-    look(window, "take-office")
-    steps.confirm("take-office")
+    reply(window, "revocation", "yes")
+    reply(window, "person", "yes")
+    reply(window, "kit", "yes")
+    reply(window, "kit", "none")
+    window.click("[type=submit]")
     window.has("#old-key[data-closed=false]")
     window.reads("may hold more work: Oslo.")
-    look(window, "in-office")
+    assert not any(holders(laptop)[name]["revoked"] for name in ("mina", "omid"))
     (laptop.top / "carried").rename(laptop.top / "Oslo")
     laptop.say("", "send")
     back_up(laptop, "X001")
     window.click("seized")
     window.click("holder-" + holders(laptop)["maker"]["key"])
-    window.reads("Undecided kits, such as cam,")
+    window.reads("Unconfirmed kits, such as cam,")
     window.click("no")
-    mina = f"#row-{holders(laptop)['mina']['key']}"
-    window.reads("paused", mina)
-    look(window, "people")
-    window.click("undecided-work")
-    look(window, "undecided-work")
-    answer_all(window, "revocation", "no")
-    assert window.count("[data-does^=close-]") == 0
-    window.click("save-answers")
+    steps.desk("open-questions")
     window.click("close-unknown")
     window.click("yes")
-    steps.click("undecided-work", "back")
-    steps.desk()
-    assert "paused" not in window.text(mina) and "revoked" not in window.text(mina)
+    steps.click("open-questions", "back")
     assert undecided(laptop) == ["invitation"]
 
 
-def a_member_reads_the_list_from_home(laptop: Laptop) -> None:
-    """ARREST-1."""
+def a_revocation_that_too_few_keepers_have_is_sent_from_home(laptop: Laptop) -> None:
+    """ASK-2 and ASK-4."""
+    laptop.found("")
+    newcomer(laptop, "person", "ed")
+    laptop.say("", "invite", "ed.card", "--grant=camera")
+    away = ["Oslo", "Lyon", "Lisbon"]
+    for city in away:
+        (laptop.top / city).rename(laptop.top / f"{city}.away")
+    window, steps = open_team(laptop)
+    steps.desk(f"#row-{holders(laptop)['ed']['key']}")
+    steps.click("holder", "unused")
+    look(window, "confirm-revoke")
+    window.click("yes")
+    look(window, "revoked")
+    window.reads("consent", "#kept-work")
+    window.reads("Oslo", "[data-kind=block-not-spread]")
+    window.place("home")
+    window.reads("Oslo", "#unsent-revocation")
+    look(window, "home")
+    for city in away:
+        (laptop.top / f"{city}.away").rename(laptop.top / city)
+    window.click("send-revocation")
+    window.has("[data-state=complete]")
+    assert "block-not-spread" not in str(laptop.say("", "status"))
+
+
+def a_member_reads_the_questions_from_home(laptop: Laptop) -> None:
+    """ASK-1."""
     laptop.found()
     newcomer(laptop, "person", "ed")
     laptop.say("maker", "invite", "ed.card", "--grant=camera")
@@ -174,48 +253,17 @@ def a_member_reads_the_list_from_home(laptop: Laptop) -> None:
     back_up(laptop, "A001")
     window = Window(laptop)
     window.open_film()
-    window.click("[data-step=undecided] button")
+    window.click("[data-step=questions] button")
     window.reads("Only the administrator can answer.")
-    window.reads("Backs up the roll A001")
-    assert window.count("[data-answer], [data-does^=close-]") == 0
-
-
-def one_answer_covers_many_items(laptop: Laptop) -> None:
-    """ARREST-2. Their IDs fit neither one argument nor one argument each."""
-    film_with_a_kit(laptop)
-    for number in range(130):
-        testify(laptop, f"text {number}")
-    window, steps = open_team(laptop)
-    steps.desk(f"#row-{holders(laptop)['cam']['key']}")
-    steps.click("holder", "unused")
-    look(window, "confirm-revoke")
-    assert window.count(".work-row") == 4
-    window.click("more-work")
-    window.reads("More of the same kind: 77")
-    window.click("yes")
-    steps.click("revoked")
-    steps.desk("undecided-work")
-    answer_all(window, "testimony", "no")
-    window.click("save-answers")
-    window.reads("no such work")
-    rejected = laptop.say("", "kit", "believe", "--rejected")["rejected_work"]
-    assert len(rejected) == 130
-    # More IDs than one request can hold: only the last job has the second item.
-    flood = json.dumps([rejected[0]] * 1000 + [rejected[1]] * 900)
-    window.run(REPLACE_REJECTED_WORK.replace("FLOOD", flood))
-    window.click("rejected-work")
-    answer_all(window, "testimony", "yes")
-    window.click("save-answers")
-    window.click("yes")
-    window.at("rejected-work")
-    assert len(laptop.say("", "kit", "believe", "--rejected")["rejected_work"]) == 128
+    window.reads("A001", "[data-about=rolls]")
+    assert window.count("[data-reply], [data-does^=close-]") == 0
 
 
 if __name__ == "__main__":
     sys.exit(run_cases("arrest", [
-        a_seized_kit_is_answered_for_and_closed, a_successor_ends_a_pause_and_rejects_unknown_keys,
-        a_member_reads_the_list_from_home, one_answer_covers_many_items,
-        a_bad_answer_file_revokes_nothing,
+        a_seized_kit_keeps_its_work_and_is_closed, taking_office_without_a_choice_gives_no_access,
+        an_unconfirmed_disk_is_asked_about_first, a_yes_gives_access_and_unknown_keys_are_blocked,
+        a_revocation_that_too_few_keepers_have_is_sent_from_home,
+        a_member_reads_the_questions_from_home, a_bad_answer_file_revokes_nothing,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
-    ], short=[a_successor_ends_a_pause_and_rejects_unknown_keys,
-              a_bad_answer_file_revokes_nothing]))
+    ], short=[taking_office_without_a_choice_gives_no_access, a_bad_answer_file_revokes_nothing]))

@@ -169,8 +169,8 @@ def a_disk_is_filled_to_the_brim_only_on_purpose(laptop: Laptop) -> None:
     window.reads("Connected: 3 of 3")
 
 
-def rolls_of_a_revoked_kit_are_decided(laptop: Laptop) -> None:
-    """The first is trusted, and the second rejected."""
+def one_yes_confirms_the_rolls_of_a_revoked_kit(laptop: Laptop) -> None:
+    """ASK-1. The health counts the question, and not the rolls."""
     laptop.found("")
     laptop.say("", "kit", "camera", "--out", "cam.kit", "--new-no-passphrase")
     laptop.say("", "kit", "revoke", "cam")
@@ -178,16 +178,13 @@ def rolls_of_a_revoked_kit_are_decided(laptop: Laptop) -> None:
         laptop.card(roll, roll)
         laptop.say("set", "offload", roll, "--kit", "cam.kit", "--to", "camera", "--roll", roll)
     window = health(laptop, "weak")
-    window.click("undecided-work")
-    for item in laptop.say("", "status")["undecided_work"]:
-        answer = "yes" if item["acts"][0]["values"]["roll"] == "A001" else "no"
-        window.click(f"#work-{item['id']} [data-answer={answer}]")
-    for button in ("save-answers", "yes", "back"):
+    window.reads("must answer: 1.", "#health")
+    for button in ("open-questions", "[data-reply=yes]", "save-answers"):
         window.click(button)
+    window.reads("nothing to answer")
+    window.click("back")
     window.has("#health[data-level=unknown]")
-    status = laptop.say("", "status")
-    assert [one["roll"] for one in status["rolls"]] == ["A001"]
-    assert [one["rejected"] for one in status["revoked_rolls"]] == [True]
+    assert sorted(one["roll"] for one in laptop.say("", "status")["rolls"]) == ["A001", "A002"]
 
 
 def a_decision_names_the_keeper_that_lacks_it(laptop: Laptop) -> None:
@@ -197,11 +194,11 @@ def a_decision_names_the_keeper_that_lacks_it(laptop: Laptop) -> None:
     laptop.card("CARD", "A001")
     laptop.say("set", "offload", "CARD", "--kit", "cam.kit", "--to", "camera", "--roll", "A001")
     window = health(laptop, "weak")
-    for button in ("undecided-work", "[data-answer=yes]", "save-answers"):
+    for button in ("open-questions", "[data-reply=yes]"):
         window.click(button)
     for city in ("Oslo", "Lyon"):  # One absent disk of five is normal (SHOOT-4).
         (laptop.top / city).rename(laptop.top / f"{city}.away")
-    window.click("yes")
+    window.click("save-answers")
     window.at("keeper-changed")
     window.reads("Oslo", ".warning-notes")
 
@@ -288,5 +285,5 @@ if __name__ == "__main__":
         a_set_is_prepared_and_a_replacement_keeps_its_set,
         a_disk_is_filled_to_the_brim_only_on_purpose, a_lost_roll_is_given_up,
         lost_disks_lead_to_one_question,
-        rolls_of_a_revoked_kit_are_decided, a_decision_names_the_keeper_that_lacks_it,
+        one_yes_confirms_the_rolls_of_a_revoked_kit, a_decision_names_the_keeper_that_lacks_it,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

@@ -144,7 +144,7 @@ def a_revoked_member_is_told(laptop: Laptop) -> None:
     laptop.say("maker", "person", "revoke", "ed")
     window = Window(laptop)
     window.open_film()
-    window.reads("This key is revoked", "[data-step=revoked].first")
+    window.reads("This key is blocked", "[data-step=revoked].first")
 
 
 def pack_for_a_courier(laptop: Laptop, window: Window) -> None:

@@ -81,7 +81,7 @@ def two_people_of_one_name_are_invited_and_one_is_seized(laptop: Laptop) -> None
     window.click("[type=submit]")
     steps.click("granted")
     steps.click("seizure-steps", "read")
-    window.reads("revoked", f"#row-{first}")
+    window.reads("blocked", f"#row-{first}")
     window.reads("can read camera", f"#row-{first}")
     for who, state in (("one", "shut"), ("two", "granted")):
         assert [one["state"] for one in laptop.say(who, "locker", "list")["lockers"]] == [
@@ -90,7 +90,8 @@ def two_people_of_one_name_are_invited_and_one_is_seized(laptop: Laptop) -> None
     steps.desk(f"#row-{second}")
     steps.click("holder", "unused")
     steps.click("confirm-revoke", "yes")
-    window.reads("revoked", f"#row-{second}")
+    steps.click("revoked")
+    window.reads("blocked", f"#row-{second}")
 
 
 def kits_are_made_used_and_revoked(laptop: Laptop) -> None:
@@ -114,7 +115,8 @@ def kits_are_made_used_and_revoked(laptop: Laptop) -> None:
     steps.desk(f"#row-{omid}")
     steps.click("holder", "unused")
     steps.click("confirm-revoke", "yes")
-    window.reads("revoked", f"#row-{omid}")
+    steps.click("revoked")
+    window.reads("blocked", f"#row-{omid}")
     assert window.count(f"button#row-{omid}") == 0
     assert [name for name, one in holders(laptop).items() if one["revoked"]] == ["omid"]
     window.look("people-kits")
@@ -188,13 +190,12 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
 
     change_stick("ANA", "ED")
     steps.desk("take-office")
-    steps.confirm("take-office")
+    steps.click("take-office", "[type=submit]")
     window.has("#old-key[data-closed=true]")
     steps.click("in-office", "seized")
     steps.click("whose-key", f"holder-{holders(laptop, ed)['maker']['key']}")
     steps.click("confirm-seizure", "yes")  # with trustees, every locker is replaced
     window.reads("New kits write to camera footage (part 2)")
-    assert window.count("[data-kind=answers-not-used]") == 0
     steps.click("seizure-steps", "read")
     steps.desk("locker-camera-2")
     steps.click("unlock-warning", "unlock-anyway")

@@ -90,7 +90,8 @@ function shownValue({ kind = "", values = {} }: Message, name: string) {
         return value;
     if (name === "locker" || REPLACEMENT_KINDS.includes(kind))
         return lockerContents(value);
-    return name === "name" && kind in PEOPLE_SENTENCES ? personName(value) : value;
+    return ["name", "others"].includes(name) && kind in PEOPLE_SENTENCES ? personName(value)
+        : value;
 }
 
 /** The sentences of a message and its causes, each with its values. */

@@ -3,7 +3,7 @@
 // The state of the film, as `status` reports it. docs/reference/json.md describes each field.
 // Times are in seconds since 1970, and 0 means never.
 
-import { type WorkItem } from "../people/answers";
+import { type Question } from "../people/answers";
 import { type Rotation } from "../rotation/answers";
 import { type Answer } from "./answers";
 import { run } from "./jobs";
@@ -188,7 +188,7 @@ export interface Status extends Answer {
     needs_kit?: boolean;
 
     rolls: StatusRoll[];
-    undecided_work?: WorkItem[];
+    questions?: Question[];
     revoked_rolls: RevokedRoll[];
     parcel_rolls: {
         number: string, parcels: ParcelState, confirmed: boolean, proxy: boolean, finished: boolean,

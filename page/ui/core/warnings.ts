@@ -64,7 +64,7 @@ function warningBox(...content: Content[]) {
 /** A screen's own "not connected" does not explain these causes, so they are always shown. */
 export const SERVER_REFUSALS = ["server-limit", "server-refuses"];
 
-/** "Undecided work" shows what needs an answer. This warning would stay after the last answer. */
+/** "Open questions" shows what needs an answer. This warning would stay after the last answer. */
 function isOnlyRevokedWork({ kind, values }: Message) {
     return kind === "journal-untrusted" && values?.count === 0;
 }

@@ -17,7 +17,7 @@ import { amount, facts, named, plain, say } from "../core/text";
 import { startTask } from "../keepers/parts";
 import { whyNotArrived } from "../parcels/arrivals";
 import { sendClipButton } from "../parcels/send";
-import { showUndecidedWork } from "../people/undecided_work";
+import { showOpenQuestions } from "../people/open_questions";
 import { type Library } from "./footage";
 import { clipLength, formatTime } from "./grid";
 import { type ClipSource } from "./host";
@@ -202,7 +202,7 @@ function rollProblem(library: Library, roll: Roll) {
             big(_("Ask the crew whether this roll is theirs. They must not format its card.")),
             actions(button("save-unconfirmed", _("Save this copy anyway"),
                 () => library.aside(() => saveRoll(roll, library.key))),
-            button("decide", _("See the undecided work"), () => startTask(showUndecidedWork))));
+            button("decide", _("See the questions"), () => startTask(showOpenQuestions))));
     if (roll.trust === "blocked")
         return notice("blocked", _("This roll is blocked."),
             big(_("The administrator did not accept it.")));

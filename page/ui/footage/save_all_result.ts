@@ -18,7 +18,7 @@ import { warnedOf, warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { lateParcels, receiveButton } from "../parcels/arrivals";
 import { readOut } from "../parcels/parts";
-import { showUndecidedWork } from "../people/undecided_work";
+import { showOpenQuestions } from "../people/open_questions";
 import { goHome, goTo } from "../shell/places";
 import { type FilmRoll, type Outcome, type SavedFilm } from "./answers";
 import { askToUnlock } from "./locked_locker";
@@ -69,7 +69,7 @@ function cureButtons(key: Key, outcome: Outcome): Content {
     const visit = (journey: () => Promise<unknown>) => () =>
         goTo("footage", () => journey().then(goHome));
     if (outcome === "untrusted")
-        return button("decide", _("See the undecided work"), visit(() => showUndecidedWork(key)));
+        return button("decide", _("See the questions"), visit(() => showOpenQuestions(key)));
     const shut = key.lockers.filter((one) => one.state === "shut")
         .map((one) => pathOf(one, "locker"));
     if (outcome === "locked" && shut.length > 0)

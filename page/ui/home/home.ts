@@ -24,6 +24,7 @@ import { diskTasks } from "../keepers/disk_tasks";
 import { atRiskLabel } from "../keepers/holdings";
 import { keeperRows, keepersOfSet } from "../keepers/rows";
 import { readOut } from "../parcels/parts";
+import { unsentRevocationCard } from "../people/revocation";
 import { raidReminder } from "../raid/reminders";
 import { explainedByLoss } from "../raid/state";
 import { roomText } from "../rotation/facts";
@@ -83,7 +84,7 @@ function filmState(key: Key, status: Status, fresh: boolean) {
             button("all-keepers", _("See the keepers"), () => goTo("keepers"), "link"),
             keeperRows(status))),
     warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked",
-        ...explainedByLoss(status))];
+        "block-not-spread", ...explainedByLoss(status))];
 }
 
 /** The next step says what to do without disks. An editor abroad never has any. */
@@ -104,7 +105,7 @@ function homeView(key: Key, { status, fresh }: SharedStatus) {
     return [
         pageHead(named(key.name), known && filmFacts(known), known && !fresh && lookingForRolls()),
         card, step && nextStepBox(step, !card), updateCard(), taskPanel(tasks),
-        known && raidReminder(known),
+        known && [unsentRevocationCard(known), raidReminder(known)],
         known ? filmState(key, known, fresh) : [missingStatus(status),
             // A trustee may have no keeper at all.
             status && choice("received-file", "mail", _("Open a file that you were sent"), "",

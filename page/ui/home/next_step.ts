@@ -17,13 +17,14 @@ import { filmSave, saveWholeFilm } from "../footage/save_all";
 import {
     absentDisksText, healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks,
 } from "../keepers/health";
+import { hasUnconfirmedKeeper } from "../keepers/rows";
 import { verifyFilm } from "../keepers/runs";
 import { receiveButton } from "../parcels/arrivals";
 import { PACKING_JOBS, parcelRun } from "../parcels/parts";
 import { receiveParcels } from "../parcels/receive";
 import { sendAbroad } from "../parcels/send";
 import { showLostOrTaken } from "../people/lost";
-import { showUndecidedWork, undecidedText } from "../people/undecided_work";
+import { openQuestionsText, showOpenQuestions } from "../people/open_questions";
 import { raidPathStep } from "../raid/reminders";
 import { finishSetup } from "../setup/finish";
 import { hasUnfinishedSetup } from "../setup/setup";
@@ -104,7 +105,7 @@ function keyStep(status: Status): NextStep | false {
             text: _("If the only key is lost, the film is lost."), label: _("Back up the key"),
             act: protectKey };
     return status.can_read && status.exposed_lockers.length + status.old_kits.length > 0 &&
-        { name: "exposed", sign: "key", title: _("A revoked key may read new footage"),
+        { name: "exposed", sign: "key", title: _("A blocked key may read new footage"),
             label: _("See what to do"),
             act: () => status.administrator && status.exposed_lockers.length > 0
                 ? goOutside(showLostOrTaken) : goTo("people") };
@@ -118,10 +119,10 @@ function healthStep({ health }: Status, ...levels: HealthLevel[]): NextStep | fa
             : { label: _("See the keepers"), act: () => goTo("keepers") } };
 }
 
-function workStep({ undecided_work: work = [] }: Status): NextStep | false {
-    return work.length > 0 && { name: "undecided", sign: "alert", title: _("Undecided work"),
-        text: undecidedText(work.length), label: _("See the undecided work"),
-        act: () => goTo("home", (key) => showUndecidedWork(key).then(goHome)) };
+function questionsStep({ questions = [] }: Status): NextStep | false {
+    return questions.length > 0 && { name: "questions", sign: "alert", title: _("Open questions"),
+        text: openQuestionsText(questions.length), label: _("See the questions"),
+        act: () => goTo("home", (key) => showOpenQuestions(key).then(goHome)) };
 }
 
 function peopleStep(status: Status): NextStep | false {
@@ -140,10 +141,13 @@ export function urgentStep(key: Key, status?: Status): NextStep | false {
         return parcelStep() || setupStep(key) || (status !== undefined && reachStep(status));
     if (status.requests > 0 && !status.administrator) // A trustee needs only one keeper to answer.
         return parcelStep() || revokedStep(status) || peopleStep(status);
-    return parcelStep() || revokedStep(status) || raidPathStep(status) || reachStep(status) ||
+    // An unconfirmed keeper is not counted, so the other steps would ask to replace it.
+    return parcelStep() || revokedStep(status) ||
+        (hasUnconfirmedKeeper(status) && questionsStep(status)) ||
+        raidPathStep(status) || reachStep(status) ||
         healthStep(status, "damaged", "disputed") || setupStep(key, status) || keyStep(status) ||
         (!lacksOnlyAbsentDisks(status) && status.health?.next !== "decide" &&
-            healthStep(status, "weak")) || workStep(status) || peopleStep(status);
+            healthStep(status, "weak")) || questionsStep(status) || peopleStep(status);
 }
 
 /** Nothing that needs a keeper can be done there. */

@@ -22,7 +22,7 @@ export function laterSetsText() {
 }
 
 export function healthTitle(health: Health) {
-    return health.next === "decide" ? _("Undecided work") : {
+    return health.next === "decide" ? _("Open questions") : {
         good: health.omits_later_sets ? _("This set of disks is in good health")
             : _("The film is in good health"),
         unknown: _("The film needs to be verified"),
@@ -38,7 +38,7 @@ export function healthReason(health: Health): Content {
         return say(_("Any %s of %s keepers restore the film. Everything was verified since %s."),
             health.keepers - health.may_be_lost, health.keepers, dateOf(health.verified_since));
     if (health.next === "decide")
-        return _("A revoked or unknown key did some work. A thief may have used that key.");
+        return _("A thief may have used a key of this film.");
     if (health.level === "unknown")
         return _("This key has no recent check of every copy. That is normal for a new film, key or disk.");
     if (health.roll === "")
@@ -79,6 +79,6 @@ export function healthAdvice(health: Health): Content {
         "fill": say(_("Bring the keeper %s up to date."), keeper),
         "fix-keeper": obstacleAdvice(health.obstacle, keeper),
         "give-up": _("This backup was never finished. Back up the card again."),
-        "decide": _("The list says whom to call. The administrator then decides."),
+        "decide": false,
     }[health.next];
 }

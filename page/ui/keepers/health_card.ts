@@ -14,7 +14,7 @@ import { type Health, type HealthLevel, type Status } from "../core/status";
 import { listed, say } from "../core/text";
 import { world } from "../core/world";
 import { showFootage } from "../footage/footage";
-import { showUndecidedWork } from "../people/undecided_work";
+import { openQuestionsText, showOpenQuestions } from "../people/open_questions";
 import { goTo } from "../shell/places";
 import {
     absentDisksText, healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks, laterSetsText,
@@ -51,8 +51,8 @@ async function decide(key: Key, job: Decision, health: Health) {
         await runKeeperChange(job, { id: health.number }, key);
 }
 
-function workListButton(kind = "") {
-    return taskButton("undecided-work", _("See the undecided work"), showUndecidedWork, kind);
+function questionsButton(kind = "") {
+    return taskButton("open-questions", _("See the questions"), showOpenQuestions, kind);
 }
 
 /** @param kind of the button for the next step */
@@ -82,7 +82,7 @@ function nextStepButtons(status: Status, health: Health, kind: string): Content 
         "fix-keeper": health.obstacle === "copies" ? connectButton(kind)
             : health.obstacle === "credentials" ? otherKeyButton(kind) : [verify, replace()],
         "give-up": [button("next-step", _("Back up"), () => goTo("backup"), kind), giveUp],
-        "decide": workListButton(kind),
+        "decide": questionsButton(kind),
     }[health.next];
 }
 
@@ -106,11 +106,12 @@ export function healthCard(status: Status, health: Health, isFirst: boolean) {
     if (status.received_copy && !health.restorable && !health.parcels_exhausted &&
         health.next !== "decide" && ["weak", "damaged"].includes(health.level))
         return parcelsOnlyCard(status, health, isFirst);
-    const work = health.next !== "decide" && !!status.undecided_work?.length && workListButton();
+    const open = status.questions?.length ?? 0;
+    const questions = health.next !== "decide" && open > 0 && questionsButton();
     if (lacksOnlyAbsentDisks(status)) {
         const { title, text } = absentDisksText();
         return stateCard({ id: "health", "data-level": health.level }, {
-            sign: ["pin", ""], title, text: big(text), buttons: [connectButton(), work] });
+            sign: ["pin", ""], title, text: big(text), buttons: [connectButton(), questions] });
     }
     const advice = healthAdvice(health), { stored = [] } = health;
     return stateCard({ id: "health", "data-level": health.level }, {
@@ -118,7 +119,7 @@ export function healthCard(status: Status, health: Health, isFirst: boolean) {
         marked: isFirst && health.level !== "good",
         text: [soft(healthReason(health),
             health.rolls > 1 && [" ", say(_("Rolls affected: %s."), health.rolls)]),
-        advice && big(advice),
+        advice && big(advice), open > 0 && big(openQuestionsText(open)),
         health.omits_later_sets && big(laterSetsText()),
         stored.length > 0 && soft(say(_("Stored away, and counted as last seen: %s."),
             listed(stored.map((one) => one.name)))),
@@ -129,6 +130,6 @@ export function healthCard(status: Status, health: Health, isFirst: boolean) {
             soft(_("Keepers in one chosen folder count as one disk.")),
         health.given_up > 0 &&
             soft(say(_("Rolls that were given up, and are not counted: %s."), health.given_up))],
-        buttons: [nextStepButtons(status, health, isFirst ? "main" : ""), work],
+        buttons: [nextStepButtons(status, health, isFirst ? "main" : ""), questions],
     });
 }

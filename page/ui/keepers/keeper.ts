@@ -65,7 +65,7 @@ export function showKeeper(status: Status, keeper: Keeper) {
             keeperBadge(status, keeper)),
         keeper.cancelled && [
             big(_("It gets no data and is not counted. Kits that have it must be replaced.")),
-            big(_("If it is yours, the administrator can add it again, or confirm it in Undecided work, under People."))],
+            big(_("If it is yours, the administrator confirms it in Open questions, under People."))],
         keeper.proved > 0 && big(say(_("Last verified: %s"), daysAgo(keeper.proved))),
         warnings.length > 0 ? messageList(warnings) : details([keeper.first_trouble]),
         actions(keeper.away && !keeper.cancelled && connectButton("main"),

@@ -20,6 +20,15 @@ export function activeKeepers(status: Status) {
     return status.keepers.filter((one) => !one.lost);
 }
 
+/** Any other cancelled keeper is blocked. */
+function isUnconfirmed({ questions = [] }: Status, keeper: Keeper) {
+    return questions.some((one) => one.lines.some((line) => line.values?.keeper === keeper.name));
+}
+
+export function hasUnconfirmedKeeper({ questions = [] }: Status) {
+    return questions.some((one) => one.about === "keeper");
+}
+
 export function isServer(keeper: ListedKeeper) {
     return keeper.kind !== "folder";
 }
@@ -75,7 +84,8 @@ function diskOfKeeper(keeper: Keeper) {
 function connectionText(status: Status, keeper: Keeper) {
     const place = rotationDisk(status, keeper)?.place;
     if (keeper.cancelled)
-        return _("Cancelled: a thief may have added it");
+        return isUnconfirmed(status, keeper) ? _("Unconfirmed: a thief may have added it")
+            : _("Blocked: a thief may have added it");
     if (keeper.lost)
         return _("No longer counted");
     if (keeper.away && whereaboutsOf(status, keeper)?.place === "here")

@@ -20,8 +20,10 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("Your recovery phrase may not work yet with these keepers: %s. Connect them, and bring them up to date under Keepers."), "keepers"],
     "grant-not-at-keepers": () =>
         [_("These keepers do not have one person's access yet: %s. Connect them, and bring them up to date under Keepers."), "keepers"],
+    "keepers-unconfirmed": () =>
+        [_("Some keepers are unconfirmed. Say which are yours in Open questions, under People. Then try again.")],
     "undecided-not-copied": () =>
-        [_("Some undecided work was not copied. See Undecided work, under People. Then try again.")],
+        [_("Some unconfirmed work was not copied. See Open questions, under People. Then try again.")],
     "keeper-missing": () => [_("%s lacks some data. Bring it up to date under Keepers."), "keeper"],
     "keeper-damaged": () => [_("%s has damaged data. Repair it under Keepers."), "keeper"],
     "keeper-worn-out": () => [_("%s damages data again and again. Replace it."), "keeper"],
@@ -77,7 +79,7 @@ export const KEEPERS_SENTENCES: Sentences = {
     "lost-keeper-needed": () =>
         [_("Some data is only at a keeper that is marked as lost. Leave it connected, and bring the other keepers up to date.")],
     "keeper-away-at-revocation": () =>
-        [_("%s is not connected. Work by %s that only this keeper has will be undecided."), "keeper", "name"],
+        [_("%s is not connected. Work by %s that only this keeper has will be unconfirmed."), "keeper", "name"],
     "wrong-keeper-folder": () =>
         [_("This folder does not have that keeper's data. Choose another disk.")],
     "place-taken": () => [_("This place already holds a keeper or your key. Choose another disk.")],

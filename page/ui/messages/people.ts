@@ -12,7 +12,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "passphrase-weak": () =>
         [_("A thief could guess this passphrase. Six random words are better.")],
     "key-revoked": () =>
-        [_("This key is revoked, so nobody trusts what it writes. Ask the administrator for a new kit or invitation.")],
+        [_("This key is blocked, so nobody trusts what it writes. Ask the administrator for a new kit or invitation.")],
     "key-in-memory": () =>
         [_("The only key to this film is lost when this computer is switched off. Copy it to a USB stick before you format any card.")],
     "key-gone": () =>
@@ -35,17 +35,17 @@ export const PEOPLE_SENTENCES: Sentences = {
     "locker-exposed": () =>
         [_("The key that reads this footage may be stolen. For the next cards, get a new kit from the administrator.")],
     "revoked-key-reads": () =>
-        [_("The revoked key of %s can still read the same footage. If somebody else may have it, the administrator opens “Lost or taken?”."), "name"],
+        [_("The blocked key of %s can still read the same footage. If somebody else may have it, the administrator opens “Lost or taken?”."), "name"],
     "locker-replaced": () => [_("Newer rolls of %s are in %s."), "locker", "name"],
     "work-replaces-locker": () => [_("Continues %s as %s, with a new key."), "locker", "name"],
     "locker-paused": () =>
-        [_("The key for %s may be stolen. The administrator decides: see Undecided work, under People."), "locker"],
+        [_("The key for %s may be stolen. The administrator makes a new kit under People."), "locker"],
     "undecided-kits-exposed": () =>
-        [_("Undecided kits, such as %s, may still encrypt for the key that was taken. If your crew uses one, make a new kit under People."), "name"],
+        [_("Unconfirmed kits, such as %s, may still encrypt for the key that was taken. If your crew uses one, make a new kit under People."), "name"],
     "paused-key-reads": () =>
-        [_("The key of %s may be stolen, and may read new footage. The administrator decides: see Undecided work, under People."), "name"],
+        [_("The key of %s may be stolen, and may read new footage. The administrator decides: see Open questions, under People."), "name"],
     "contact-paused": () =>
-        [_("This person's key may be stolen. The administrator decides: see Undecided work, under People.")],
+        [_("This person's key may be stolen. The administrator decides: see Open questions, under People.")],
     "replacement-not-granted": () =>
         [_("The old key may be stolen. Ask the administrator for access to %s, or for a new kit."), "locker"],
     "replacement-locked": () =>
@@ -86,11 +86,11 @@ export const PEOPLE_SENTENCES: Sentences = {
     "may-be-forged": () =>
         [_("This may be forged. Do not go on. Call the sender, and warn the others.")],
     "sender-revoked": () =>
-        [_("This comes from a revoked key, which a thief may have.")],
+        [_("This comes from a blocked key, which a thief may have.")],
     "sender-unconfirmed": () =>
         [_("The sender's key cannot be confirmed here. Call them, and compare the verification code.")],
     "sender-paused": () =>
-        [_("The key of %s is paused. A former administrator's key revoked it, so it may be stolen."), "name"],
+        [_("The key of %s is unconfirmed. A former administrator's key revoked it, so it may be stolen."), "name"],
     "author-undecided": () =>
         [_("Nobody has confirmed that %s wrote this. A thief may have used the key."), "name"],
     "author-rejected": () =>
@@ -100,9 +100,9 @@ export const PEOPLE_SENTENCES: Sentences = {
     "voted-to-replace": () =>
         [_("You voted to replace the administrator %s. That key may be stolen. Ask the other trustees first."), "name"],
     "candidate-revoked": () =>
-        [_("The proposed key was revoked. Approve only if its owner confirms, in a call, that nobody else has it.")],
+        [_("The proposed key is blocked. Approve only if its owner confirms, in a call, that nobody else has it.")],
     "contact-revoked": () =>
-        [_("This person's key is revoked. Ask for a contact file with a new key.")],
+        [_("This person's key is blocked. Ask for a contact file with a new key.")],
     "key-has-role": () =>
         [_("This key already has a role in the film. Another role needs a new key.")],
     "second-key": () =>
@@ -112,9 +112,9 @@ export const PEOPLE_SENTENCES: Sentences = {
     "inviter-replaced": () =>
         [_("The person who invited you is no longer the administrator, but your share is valid.")],
     "vote-needed": () => [_("Only a vote of the trustees can replace this person. Tell them now.")],
-    "already-revoked": () => [_("%s is already revoked."), "name"],
+    "already-revoked": () => [_("%s is already blocked."), "name"],
     "answers-not-used": () =>
-        [_("The key was already revoked, so these answers were not used. The earlier answers remain. See Undecided work, under People.")],
+        [_("The key was already blocked, so these answers were not used.")],
     "reason-needed": () => [_("Ask the trustees, and give your reason.")],
     "waiting-for-trustees": () =>
         [_("Some trustees have not answered yet. Call them, and try again later.")],
@@ -177,16 +177,37 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("%s has not accepted, and the invitation cannot be sent again."), "name"],
     "first-key-unconfirmed": () =>
         [_("The first key of %s was never confirmed. If it was a stranger's, change the keepers' credentials."), "name"],
+    "ask-disks": () => [_("Are these disks yours?")],
+    "ask-server": () => [_("Is this server yours?")],
+    "ask-move": () => [_("Did your people move this keeper?")],
+    "ask-keeper": () => [_("%s, at %s"), "keeper", "address"],
+    "ask-keeper-connected": () => [_("%s, at %s (plugged in now)"), "keeper", "address"],
+    "ask-person": () => [_("Did %s invite %s before the arrest?"), "others", "name"],
+    "ask-kit": () => [_("Does your crew have the kit “%s”?"), "name"],
+    "ask-revocation": () =>
+        [_("%s was blocked. Is that key still in safe hands, and needed?"), "name"],
+    "ask-same-name": () =>
+        [_("Another key has the same name. This one begins with %s: compare that with the owner's key."), "name"],
+    "ask-rolls": () =>
+        [_("More rolls came from %s. Did %s stay out of the thief's reach?"), "name", "keepers"],
+    "ask-rolls-unknown": () =>
+        [_("More rolls came from an unknown key. Did %s stay out of the thief's reach?"), "keepers"],
+    "ask-roll-names": () =>
+        [_("Rolls: %s (%s in all). Also choose Yes if your crew recognises them all."), "roll", "count"],
+    "question-changed": () =>
+        [_("A question has changed meanwhile, so your answer to it was not used. See Open questions, under People.")],
+    "block-not-spread": () =>
+        [_("The key of %s, and consent that it recorded, may still work until more keepers have the revocation. Connect %s, and click “Send the revocation” on Home. If one is gone, stop counting it under Keepers."), "name", "keepers"],
     "change-revokes": () => [_("Revokes the key of %s."), "name"],
-    "change-trusts-roll": () => [_("Trusts work by the revoked key %s."), "name"],
+    "change-trusts-roll": () => [_("Trusts work by the blocked key %s."), "name"],
     "change-adds-kit": () => [_("Adds the kit %s."), "name"],
     "change-adds-member": () => [_("Adds %s to the team."), "name"],
     "change-adds-keeper": () => [_("Adds the keeper %s at %s."), "keeper", "address"],
     "change-moves-keeper": () =>
         [_("Changes the address of the keeper %s to %s."), "keeper", "address"],
     "change-accepts-withdrawal": () =>
-        [_("Accepts a testimony or a withdrawal of consent by a revoked or unknown key.")],
-    "change-rejects": () => [_("Rejects work by a revoked or unknown key.")],
+        [_("Accepts a testimony or a withdrawal of consent by a blocked or unknown key.")],
+    "change-rejects": () => [_("Rejects work by a blocked or unknown key.")],
     "change-closes-set": () => [_("Closes a set of disks.")],
     "change-adds-locker": () => [_("Creates a separate key for %s."), "locker"],
     "work-grants": () => [_("Unlocks %s for %s."), "locker", "name"],

@@ -77,7 +77,7 @@ export function askerWarnings(line: Asker) {
     return [line.namesakes > 0 && warning(say(
         _("Another key is also called %1$s. This one was added on %2$s."),
         personName(line.who ?? "?"), dateOf(line.named))),
-    line.revoked && warning(_("That key is revoked, and may be stolen. Warn the others.")),
+    line.revoked && warning(_("That key is blocked, and may be stolen. Warn the others.")),
     line.sent > 8 && warning(say(_("This person has sent %s requests."), line.sent))];
 }
 

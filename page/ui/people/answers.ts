@@ -17,7 +17,7 @@ export interface Holder extends Code {
     revoked: boolean;
     /** When the key was added. */
     named: number;
-    /** An undecided revocation names this key (ARREST-4). */
+    /** An unconfirmed revocation names this key (ARREST-4). */
     paused?: boolean;
 }
 
@@ -169,9 +169,16 @@ export interface OldKits {
     old_kits?: { alias: string }[];
 }
 
-export type WorkAnswer = "yes" | "no" | "unsure";
-export type WorkKind = "revocation" | "locker" | "keeper" | "invitation" | "decision" | "grant" |
-    "text" | "consent" | "withdrawal" | "statement" | "testimony" | "encrypted" | "roll";
+export type Reply = "yes" | "no" | "none";
+
+/** The program makes all questions about the work of a blocked or unknown key. */
+export interface Question {
+    id: string;
+    about: "keeper" | "person" | "kit" | "revocation" | "rolls";
+    name: string;
+    key: string;
+    lines: Message[];
+}
 
 /** One roll, or what one run of another command wrote. */
 export interface WorkItem {
@@ -179,24 +186,17 @@ export interface WorkItem {
     /** It is empty for an unknown key. */
     who: string;
     key: string;
-    kind: WorkKind;
-    claimed: number;
     acts: Message[];
-    /** Only a job that revokes has these three. */
-    unseen?: boolean;
-    suggested?: WorkAnswer;
-    answer?: WorkAnswer;
 }
 
 export interface KeyWork extends Answer {
-    work?: WorkItem[];
     /** The keepers that did not answer. */
     silent?: string[];
 }
 
 interface WorkList extends KeyWork {
     undecided_work?: WorkItem[];
-    rejected_work?: WorkItem[];
+    questions: Question[];
     administrator: boolean;
     over_entries: number;
 }
@@ -211,7 +211,7 @@ export interface Seizure extends KeyWork, OldKits {
 }
 
 export interface Takeover extends KeyWork {
-    ended: number;
+    questions: Question[];
     closed: boolean;
     missing: number;
 }
@@ -239,13 +239,13 @@ export interface PeopleAnswers extends
     Record<AnswerJob | "approve-file" | "approve-known-file" | "refuse-file", { yes?: unknown }>,
     Record<ProposeJob | `try-${ProposeJob}`, Motion>,
     Record<`mail-${"make" | "open" | "open-incomplete" | "carry"}` | "try-mail-open", JournalFile>,
-    Record<"try-seized" | "seized-answered", Seizure>,
-    Record<"try-settle" | "settle-answered", Takeover>,
-    Record<`try-${RevokeJob | CloseJob}` | `${RevokeJob}-answered` | CloseJob, KeyWork>,
+    Record<"try-seized" | "seized", Seizure>,
+    Record<"try-settle" | "settle-replies", Takeover>,
+    Record<`try-${RevokeJob | CloseJob}` | RevokeJob | CloseJob, KeyWork>,
     Record<"undecided-work" | "rejected-work", WorkList>,
     Record<"take-share" | "verify-share", { number: number }>,
     Record<PageJob, { digits: string, locker?: string, doubt_message?: Message }>,
-    Record<KitJob | "trust-work" | "reject-work" | "grant" | "acceptance-file" |
+    Record<KitJob | "reply" | "reply-again" | "grant" | "acceptance-file" |
         "replace-locker" | "confirm-locker" | "mail-reply" | "mail-forget", Answer> {
     "way-back": { way_back_lacking?: string[] };
     "people": { people?: ListedPerson[] };

@@ -70,7 +70,7 @@ function motionState(line: Motion) {
     return [make("h2", { id: "progress", "data-next": line.next }, motionProgress(line)),
         messageList([line.why_not_message]),
         line.revoked && !line.holds &&
-            warning(_("The key that proposed this motion has been revoked.")),
+            warning(_("The key that proposed this motion is blocked.")),
         line.said_yes && big(_("You voted for this motion."))];
 }
 

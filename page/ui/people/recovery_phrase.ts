@@ -234,7 +234,7 @@ async function useRestoredKey(stick: string, passphrase: string, film: RestoredF
     const key = await keyOnStick(stick, passphrase, film);
     await readLockers(key);
     await tell("key-restored", () => [heading(_("Your key is on the USB stick")),
-        film.revoked ? warning(_("This key is revoked. Make a new key, and ask for an invitation."))
+        film.revoked ? warning(_("This key is blocked. Make a new key, and ask for an invitation."))
             : !then && big(
                 _("If somebody took your old key, it still works for them. Warn the others."),
                 " ", say(_("Then choose “%1$s” under “%2$s”."), _("A laptop or key was taken"),

@@ -11,7 +11,7 @@ import { heading, listPanel, pill, row, small, soft, tile, type Tone } from "../
 import { type Back, BACK, question } from "../core/screen";
 import { lockerContents, personName } from "../core/terms";
 import { facts, listed, named, plain, say } from "../core/text";
-import { type Holder, type ListedKit, type ListedPerson } from "./answers";
+import { type Holder, type ListedKit, type ListedPerson, type Question } from "./answers";
 import { makeCrewKit } from "./kit";
 import { dayOf, failureBox } from "./parts";
 import { afterSeizure, oldKitNames } from "./seizure";
@@ -44,14 +44,22 @@ function personFacts(one: ListedPerson, team: Team) {
         lockers(false) && say(_("has asked for %s"), lockers(false)));
 }
 
-function pausedState(one: Holder) {
-    return one.paused && pill(_("paused"), "clock", "warn");
+function unconfirmedPill() {
+    return pill(_("unconfirmed"), "clock", "warn");
+}
+
+function blockedPill() {
+    return pill(_("blocked"), "x", "bad");
+}
+
+/** @param detail replaces "trusted" */
+function holderState(one: Holder, detail: Content) {
+    return one.revoked ? blockedPill() : one.paused ? unconfirmedPill()
+        : detail || pill(_("trusted"), "check");
 }
 
 /** Only a trustee answers an invitation. The journal does not show that an editor has joined. */
 function personState(one: ListedPerson) {
-    if (one.revoked)
-        return pill(_("revoked"), "x", "bad");
     return one.role === "trustee" &&
         (one.accepted ? pill(_("Ready"), "check") : pill(_("no answer yet"), "clock", "warn"));
 }
@@ -66,9 +74,8 @@ function kitFacts(kit: ListedKit) {
 }
 
 function kitState(kit: ListedKit, team: Team) {
-    return kit.revoked ? pill(_("revoked"), "x", "bad")
-        : (missedKeepers(kit) || oldKitNames(team.oldKits).includes(kit.alias)) &&
-            pill(_("must be replaced"), "alert", "warn");
+    return (missedKeepers(kit) || oldKitNames(team.oldKits).includes(kit.alias)) &&
+        pill(_("must be replaced"), "alert", "warn");
 }
 
 /** Revoking has two choices, because revoking alone does not keep future cards from a thief. */
@@ -94,11 +101,20 @@ function holderRow(one: ListedPerson | ListedKit, team: Team, start: StartTask, 
     const isKit = one.role === "kit", id = "row-" + one.key;
     const content = [isKit ? tile("card") : initialOf(one.alias), make("span grow", {},
         make("b", {}, distinctName(one, isKit ? team.kits : team.people)), small(about)),
-    pausedState(one) || state];
+    holderState(one, state)];
     return isAdministrator(team) && !one.revoked && (isKit || one.role === "member")
         ? make("button row holder", { id, type: "button",
             onclick: () => start(() => manageHolder(one, team)) }, content, icon("next"))
         : make("div row", { id }, content);
+}
+
+/** The lists lack a person or kit whose invitation is not trusted. */
+function uninvitedRows({ questions, refused }: Team, about: "person" | "kit") {
+    const rows = (all: Question[], state: () => Content) => all.filter((one) => one.about === about)
+        .map((one) => make("div row", { id: "row-" + one.key },
+            about === "kit" ? tile("card") : initialOf(one.name),
+            make("b grow", {}, named(one.name)), state()));
+    return [rows(questions, unconfirmedPill), rows(refused, blockedPill)];
 }
 
 export function roster(team: Team, start: StartTask) {
@@ -112,10 +128,12 @@ export function roster(team: Team, start: StartTask) {
                 state.trustees.length), false,
             people.length > 0 ? rows(true)
                 : state.trustees.map((one) => row(initialOf(one.alias), named(one.alias)))),
-        people.length > 0 && listPanel(_("Team"), false, rows(false)),
+        people.length > 0 && listPanel(_("Team"), false, rows(false),
+            uninvitedRows(team, "person")),
         (kits.length > 0 || isAdministrator(team)) && listPanel(
             [_("Kits"), small(_("A kit backs up cards, but cannot read the film."))],
             isAdministrator(team) &&
                 button("make-kit", _("Make a kit"), () => start(() => makeCrewKit(key)), "link"),
-            kits.map((one) => holderRow(one, team, start, kitFacts(one), kitState(one, team))))];
+            kits.map((one) => holderRow(one, team, start, kitFacts(one), kitState(one, team))),
+            uninvitedRows(team, "kit"))];
 }

@@ -15,9 +15,8 @@ import { failedWith } from "../core/messages";
 import { big, heading, pageHead, row, small, soft, tile, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { type Keeper, loadStatus } from "../core/status";
-import { lockerContents, personName } from "../core/terms";
+import { lockerContents } from "../core/terms";
 import { facts, listed, named, say } from "../core/text";
-import { warningsOf } from "../core/warnings";
 import { changeCredentials } from "../keepers/credentials";
 import { startRaidPath } from "../raid/path";
 import { hasTooFewDisks } from "../raid/state";
@@ -27,16 +26,13 @@ import {
 import { eachField, makeCrewKit } from "./kit";
 import { decisionColumns, failureBox, neededVersion } from "./parts";
 import { readLockers } from "./request";
+import { blockedTitle, keptWorkNote, revocationNotes, revocationTitle } from "./revocation";
 import { distinctName, holderRole } from "./roster";
 import { takeOffice } from "./take_office";
 import {
     askToRevoke, grantLockers, replaceAdministrator, replaceTrustee,
 } from "./team_changes";
 import { loadTeam, mayTakeOffice } from "./team_state";
-import { revocationNotes, revocationTitle, undecidedNote } from "./undecided_work";
-import {
-    groupWork, workAnswerField, type WorkGroup, workQuestion, workTotals,
-} from "./work_question";
 
 /** @param answer of `status` or `seized` */
 export function oldKitNames(answer: OldKits) {
@@ -50,13 +46,13 @@ export function oldKitsWarning(answer: OldKits) {
         listed(oldKitNames(answer))));
 }
 
-/** A revoked key is listed too, so that an interrupted run can be continued. */
+/** A blocked key is listed too, so that an interrupted run can be continued. */
 function askWhose(holders: Holder[]) {
     return question<Holder | Back>("whose-key", (done) => [
         heading(_("Whose laptop or key was taken?")),
         make("div two", {}, holders.map((one) => choice("holder-" + one.key,
             one.role === "kit" ? "card" : "person", distinctName(one, holders),
-            facts(holderRole(one), one.revoked && _("revoked")), () => done(one)))), back(done)]);
+            facts(holderRole(one), one.revoked && _("blocked")), () => done(one)))), back(done)]);
 }
 
 function lockerLines({ lockers, role }: Seizure) {
@@ -80,8 +76,7 @@ function lockerLines({ lockers, role }: Seizure) {
  * @param lockers of `locker list`
  * @returns more lockers to replace; nothing: cancel
  */
-function confirmSeizure(plan: Seizure, lockers: Locker[], work: WorkGroup[]):
-    Promise<string[] | undefined> {
+function confirmSeizure(plan: Seizure, lockers: Locker[]): Promise<string[] | undefined> {
     const planned = plan.lockers.filter((one) => one.state !== "doubtful")
         .flatMap((one) => [one.locker, one.replacement]);
     const others = plan.role === "kit" ? [] : lockers.filter((one) =>
@@ -95,9 +90,8 @@ function confirmSeizure(plan: Seizure, lockers: Locker[], work: WorkGroup[]):
                 _("Could this person read any of these? Each one that you tick gets a new key.")),
             others.map((locker, i) => make("label check", {},
                 make("input", { id: "also-" + i, type: "checkbox" }),
-                    named(lockerContents(locker))))),
-        workQuestion(work)],
-        [workTotals(work), warning(_("This cannot be undone. Nothing has been changed yet.")),
+                    named(lockerContents(locker)))))],
+        [keptWorkNote(plan), warning(_("This cannot be undone. Nothing has been changed yet.")),
             actions(button("yes", _("Revoke the key"), () => done(ticked()), "main"),
                 button("no", _("No: cancel"), () => done(undefined))),
             revocationNotes(plan)])]);
@@ -158,13 +152,14 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
     const renew = footage && offersKit && newKitHere && (async () => {
         kit = await newKitHere(footage, [...holders.people, ...holders.kits], key);
     });
+    const pagesWarning = () => replaced.length > 0 && warning(
+        _("Witnesses' pages and the team's key folders still use the old key."), " ",
+        _("Give each witness a new page, and each person who backs up cards a new kit."));
     for (;;) {
         const task = await question<(() => unknown) | Back>("seizure-steps", (done) => [
-            pageHead(say(_("The key of %s is revoked"), personName(answer.alias))),
-            decisionColumns([oldKitsWarning(answer), replaced.length > 0 && warning(
-                _("Witnesses' pages and the team's key folders still use the old key."), " ",
-                _("Give each witness a new page, and each person who backs up cards a new kit.")),
-            lockerLines(answer), undecidedNote(answer), revocationNotes(answer)], [
+            pageHead(blockedTitle(answer)),
+            decisionColumns([keptWorkNote(answer), oldKitsWarning(answer), pagesWarning(),
+                revocationNotes(answer), lockerLines(answer)], [
                 heading(_("What to do next")),
                 kit ? big(say(_("From now on, back up cards with %s."), kit.name)) : renew &&
                     button("new-kit", _("Make a new kit for this laptop"), () => done(renew),
@@ -181,7 +176,7 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
 /** @param answer of `seized`, or of a list */
 function seizureFailed(answer: Answer & { revoked?: boolean }) {
     return question("seizure-failed", (done) => [heading(_("The work was not finished")),
-        answer.revoked && big(_("The key is revoked. Repeat these steps to protect future cards.")),
+        answer.revoked && big(_("The key is blocked. Repeat these steps to protect future cards.")),
         failureBox(answer), button("read", _("OK"), done, "main"), revocationNotes(answer)]);
 }
 
@@ -221,15 +216,11 @@ export async function afterSeizure(key: Key, whose?: Holder, withinRaid = false)
     if (plan.exit !== 0)
         return ["trustee", "maker"].includes(plan.role) ? replaceByVote(plan, key)
             : seizureFailed(plan);
-    const work = groupWork(plan.work);
-    const more = withinRaid && plan.revoked ? [] : await confirmSeizure(plan, lockers, work);
+    const more = withinRaid && plan.revoked ? [] : await confirmSeizure(plan, lockers);
     if (!more)
         return undefined;
     moment(() => _("Leave all disks plugged in"));
-    const answer = await run("seized-answered",
-        { holder: holder.key, ...eachField(more), ...workAnswerField(work) }, key);
-    if (work.length === 0) // The user gave no answer, as when the key was revoked earlier.
-        answer.warning_messages = warningsOf(answer).filter((m) => m.kind !== "answers-not-used");
+    const answer = await run("seized", { holder: holder.key, ...eachField(more) }, key);
     host.team.noteOldKits(answer);
     await readLockers(key); // The next card must go to the new locker.
     if (withinRaid)

@@ -22,6 +22,7 @@ import { dropZone, routeFiles } from "./drop";
 import { helpSomebody } from "./help";
 import { makeKeys } from "./join";
 import { carryReplies, makeJournalFile } from "./mail";
+import { showOpenQuestions } from "./open_questions";
 import { journalNotes, leaveFor, ownKeyCode } from "./parts";
 import { invitePerson } from "./propose";
 import { writeOwnPhrase } from "./recovery_phrase";
@@ -31,7 +32,6 @@ import { replaceAdministrator, replaceTrustee } from "./team_changes";
 import {
     hasKeeper, isAdministrator, loadTeam, OVERVIEW, type StartTask, type Team, type TeamTask,
 } from "./team_state";
-import { showUndecidedWork } from "./undecided_work";
 import { isRequestDue, mailPanels, type WaitingItem, waitingItems } from "./waiting";
 
 function worksAlone({ state, people }: Team) {
@@ -64,8 +64,8 @@ function otherTasks(team: Team, start: StartTask) {
             link("propose-administrator", "person", _("Replace the administrator"),
                 replaceAdministrator),
             link("propose-trustees", "people", _("Replace a trustee"), replaceTrustee)],
-        hasKeeper(team) && !team.undecided &&
-            link("undecided-work", "alert", _("Undecided work"), () => showUndecidedWork(key)),
+        hasKeeper(team) && team.questions.length === 0 &&
+            link("open-questions", "alert", _("Open questions"), () => showOpenQuestions(key)),
         showPages && link("pages-for-others", "globe", _("Pages for others"), () => showPages()),
         link("help", "film", _("Join another film"), () => leaveFor(helpSomebody)),
         state.quorum > 0 && ownKeyCode(state));
@@ -77,7 +77,7 @@ function waitingColumn(team: Team, start: StartTask, first?: Preview) {
     const entry = (one: WaitingItem) => one.does !== "request-" + opened?.request &&
         choice(one.does, one.sign, one.title, one.about, () => start(one.task),
             one === due.find((item) => !item.optional) && !opened && team.state.waiting === 0);
-    return [team.me?.revoked && warning(_("Your key is revoked. Ask for a new invitation."), " ",
+    return [team.me?.revoked && warning(_("Your key is blocked. Ask for a new invitation."), " ",
         button("new-key", _("Make a new key"), () => goOutside(() => helpSomebody(makeKeys)))),
     oldKitsWarning(team.oldKits), mailPanels(team, start),
     due.length > 0 ? make("section col", { id: "due" },

@@ -11,38 +11,31 @@ import { back, button, form, submit } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key, type Locker } from "../core/keys";
-import { big, folded, heading, pageHead, warning } from "../core/parts";
+import { big, folded, heading, warning } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { lockerContents } from "../core/terms";
 import { listed, named, say } from "../core/text";
-import { warningNotes, warningsOf } from "../core/warnings";
+import { warningNotes } from "../core/warnings";
 import { confirmOrCancel } from "../keepers/parts";
 import { addRemoteKeeper } from "../keepers/remote_keeper";
 import { startNewFilm } from "../setup/start";
-import { type Holder, type KeyWork, type ListedPerson } from "./answers";
-import { askFiles, decisionColumns, explainFailure, leaveFor, NOT_FOR_ME, tell } from "./parts";
+import { type Holder, type ListedPerson } from "./answers";
+import { askFiles, explainFailure, leaveFor, NOT_FOR_ME, tell } from "./parts";
 import {
     compareContactCode, contactFields, invitePerson, proposeAdministrator, proposeTrustees,
 } from "./propose";
+import { blockedTitle, keptWorkNote, revocationNotes, revocationTitle } from "./revocation";
 import { isAdministrator, type Team } from "./team_state";
-import { revocationNotes, revocationTitle, undecidedNote } from "./undecided_work";
-import {
-    groupWork, workAnswerField, type WorkGroup, workQuestion, workTotals,
-} from "./work_question";
 
-function confirmRevocation(holder: Holder, work: WorkGroup[], plan: KeyWork) {
-    return question<boolean>("confirm-revoke", (done) => {
-        const title = revocationTitle(holder);
-        const decision = [holder.role === "kit" ? [big(_(
+function confirmRevocation(holder: Holder, plan: Answer) {
+    return question<boolean>("confirm-revoke", (done) => [heading(revocationTitle(holder)),
+        holder.role === "kit" ? [big(_(
             "Revoke an old kit only when its crew has the new one, and has sent everything.")),
-        big(_("Tell the crew. A revoked kit still calls cards safe, but they are not."))]
+        big(_("Tell the crew. A blocked kit still calls cards safe, but they are not."))]
             : big(_("This person can still read the same footage, even future cards.")),
-        workTotals(work), warning(_("This cannot be undone. Nothing has been changed yet.")),
-        confirmOrCancel(_("Revoke the key"), done), revocationNotes(plan)];
-        return work.length === 0 ? [heading(title), decision]
-            : [pageHead(title), decisionColumns(workQuestion(work), decision)];
-    });
+        keptWorkNote(holder), warning(_("This cannot be undone. Nothing has been changed yet.")),
+        confirmOrCancel(_("Revoke the key"), done), revocationNotes(plan)]);
 }
 
 /**
@@ -53,17 +46,14 @@ function confirmRevocation(holder: Holder, work: WorkGroup[], plan: KeyWork) {
 export async function askToRevoke(holder: Holder, key: Key): Promise<boolean> {
     const job = holder.role === "kit" ? "revoke-kit" : "revoke-person";
     moment();
-    const plan = await run(`try-${job}`, { holder: holder.key }, key), work = groupWork(plan.work);
-    if (plan.exit === 0 && !await confirmRevocation(holder, work, plan))
+    const plan = await run(`try-${job}`, { holder: holder.key }, key);
+    if (plan.exit === 0 && !await confirmRevocation(holder, plan))
         return false;
     moment();
-    const answer = plan.exit !== 0 ? plan
-        : await run(`${job}-answered`, { holder: holder.key, ...workAnswerField(work) }, key);
-    if (answer.exit !== 0)
-        await explainFailure(() => _("The work was not finished"), answer);
-    else if (warningsOf(answer).length > 0 || undecidedNote(answer))
-        await tell("revoked", () => [heading(say(_("The key of %s is revoked"), holder.alias)),
-            undecidedNote(answer), revocationNotes(answer)]);
+    const answer = plan.exit !== 0 ? plan : await run(job, { holder: holder.key }, key);
+    await (answer.exit !== 0 ? explainFailure(() => _("The work was not finished"), answer)
+        : tell("revoked", () =>
+            [heading(blockedTitle(holder)), keptWorkNote(holder), revocationNotes(answer)]));
     return answer.exit === 0;
 }
 

@@ -17,7 +17,7 @@ import { warnedOf } from "../core/warnings";
 import { world } from "../core/world";
 import {
     type ListedKit, type ListedPerson, type LockerRequest, type Motion, type OldKits,
-    type TextToSign,
+    type Question, type TextToSign,
 } from "./answers";
 import { forgetJournalFile } from "./mail";
 import { failureBox, tell } from "./parts";
@@ -37,8 +37,9 @@ export interface Team {
     kits: ListedKit[];
     me?: ListedPerson;
     oldKits: OldKits;
-    /** The number of undecided items. */
-    undecided?: number;
+    /** The open questions, and those whose answer was No. */
+    questions: Question[];
+    refused: Question[];
     failedList?: Answer;
 }
 
@@ -86,9 +87,13 @@ async function withHolders(team: Team, fields: JobFields): Promise<Team> {
     const work = [...people, ...kits].some((one) => one.revoked) ||
         warnedOf(persons, "journal-untrusted")
         ? await run("undecided-work", fields, key) : undefined;
-    return { ...team, people, kits, oldKits: status ?? {}, undecided: work?.undecided_work?.length,
+    // Only a former administrator's key adds people, kits and keepers that can get a No.
+    const refused = people.some((one) => one.revoked && one.role === "maker")
+        ? await run("rejected-work", fields, key) : undefined;
+    return { ...team, people, kits, oldKits: status ?? {},
+        questions: work?.questions ?? [], refused: refused?.questions ?? [],
         me: people.find((one) => one.words === state.key_words),
-        failedList: [persons, crews, status, work].find((one) => one && one.exit !== 0) };
+        failedList: [persons, crews, status, work, refused].find((one) => one && one.exit !== 0) };
 }
 
 /** @returns the team, or the answer that failed */
@@ -97,8 +102,8 @@ async function readTeam(key: Key, fields: JobFields): Promise<Team | Answer> {
     const state = await run("mail-state", fields, key);
     if (state.exit !== 0)
         return state;
-    const team: Team =
-        { key, state, requests: [], texts: [], motions: [], people: [], kits: [], oldKits: {} };
+    const team: Team = { key, state, requests: [], texts: [], motions: [], people: [], kits: [],
+        oldKits: {}, questions: [], refused: [] };
     if (state.role !== "trustee")
         await readLockers(key, fields);
     if (!hasKeeper(team) && state.source !== "mail")

@@ -12,7 +12,7 @@ import { moment, question } from "../core/screen";
 import { warningsOf } from "../core/warnings";
 import { type Preview } from "./answers";
 import { tell } from "./parts";
-import { phoneWarning } from "./work_question";
+import { phoneWarning } from "./questions";
 
 function aboutKey() {
     return [_("Does only its owner have this key?"),

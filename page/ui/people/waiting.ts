@@ -15,6 +15,7 @@ import { answerRequest, requestTitle } from "./answer";
 import { type LockerRequest, type Matter } from "./answers";
 import { mailAge, makeReplyFile, openJournalFile } from "./mail";
 import { motionProgress, motionTitle, openMotion } from "./motions";
+import { openQuestionsText, showOpenQuestions } from "./open_questions";
 import { confirmationTexts, confirmLocker, unconfirmedLockers } from "./replacement";
 import { askForLocker, needsTrustees } from "./request";
 import { answerText, textTitle, waitingRule } from "./sign_text";
@@ -22,7 +23,6 @@ import { takeOffice } from "./take_office";
 import {
     hasKeeper, isAdministrator, mayTakeOffice, type StartTask, type Team, type TeamTask,
 } from "./team_state";
-import { showUndecidedWork, undecidedText } from "./undecided_work";
 
 export interface WaitingItem {
     does: string;
@@ -38,7 +38,7 @@ export interface WaitingItem {
 
 function outcomeOf(one: Matter) {
     return (one.said_yes && _("You have said yes.")) || (one.said_no && _("You have said no.")) ||
-        (one.expired && _("This request has expired.")) || (one.revoked && _("revoked"));
+        (one.expired && _("This request has expired.")) || (one.revoked && _("blocked"));
 }
 
 export function isRequestDue(one: LockerRequest) {
@@ -49,12 +49,12 @@ export function waitingItems(team: Team): WaitingItem[] {
     const { key, state, requests, texts, motions } = team;
     const office: WaitingItem = { does: "take-office", sign: "key", due: true, task: takeOffice,
         title: _("Take office as administrator"), about: "" };
-    const work: WaitingItem = { does: "undecided-work", sign: "alert", due: true,
-        title: _("Undecided work"), about: undecidedText(team.undecided ?? 0),
-        optional: !isAdministrator(team), task: () => showUndecidedWork(key) };
+    const open: WaitingItem = { does: "open-questions", sign: "alert", due: true,
+        title: _("Open questions"), about: openQuestionsText(team.questions.length),
+        optional: !isAdministrator(team), task: () => showOpenQuestions(key) };
     return [
         ...mayTakeOffice(team) ? [office] : [],
-        ...team.undecided ? [work] : [],
+        ...team.questions.length > 0 ? [open] : [],
         ...motions.map((one): WaitingItem => ({
             does: "motion-" + one.order, sign: "people", title: motionTitle(one),
             about: motionProgress(one), task: () => openMotion(one, team),

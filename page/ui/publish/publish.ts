@@ -101,7 +101,7 @@ function ownItems(team: Team): Item[] {
 /** Why this key can act only in its owner's name, if so. */
 function obstacle({ state, me }: Team) {
     if (me?.revoked)
-        return warning(_("Your key is revoked. Ask for a new invitation."));
+        return warning(_("Your key is blocked. Ask for a new invitation."));
     return state.quorum === 0 && make("section card stack", { id: "no-trustees" },
         row(tile("person"), _("This film has no trustees.")),
         soft(_("A signed release, an advance statement and a check-in all need trustees. You can send the film as it is, and leave a signed letter with a friend abroad.")));

@@ -17,7 +17,7 @@ import { showNoKeyLeft } from "../people/lost";
 import { explainFailure, keyOnStick } from "../people/parts";
 import { restoreKey } from "../people/recovery_phrase";
 import { readLockers } from "../people/request";
-import { phoneWarning } from "../people/work_question";
+import { phoneWarning } from "../people/questions";
 import { filmPassphrase } from "../setup/passphrase";
 import { openKey, useKey } from "../shell/open";
 import { goOutside } from "../shell/places";

@@ -19,11 +19,12 @@ import { startKeeperJob } from "../keepers/runs";
 import { fillKeeper } from "../keepers/update_disk";
 import { type Holder } from "../people/answers";
 import { makeCrewKit } from "../people/kit";
+import { openQuestionsText, showOpenQuestions } from "../people/open_questions";
 import { leaveFor } from "../people/parts";
+import { keptWorkText } from "../people/revocation";
 import { afterSeizure } from "../people/seizure";
 import { replaceAdministrator } from "../people/team_changes";
 import { loadTeam } from "../people/team_state";
-import { showUndecidedWork, undecidedText } from "../people/undecided_work";
 import { startNewFilm } from "../setup/start";
 import { openKey } from "../shell/open";
 import { goTo } from "../shell/places";
@@ -73,7 +74,7 @@ function takenStep(state: Aftermath): RaidStep {
             reportTaken), warnedOf(status, "news-lost") && action("lost-news",
             _("Ask your team what happened"), () => confirmTeamWasAsked(key))] };
     return { ...step, title: begun ? _("Was anything else taken?") : step.title,
-        lines: [...step.lines, naming(_("Revoked: %s."), revoked),
+        lines: [...step.lines, naming(_("Blocked: %s."), revoked),
             key.memory && _("You need an empty USB stick for your key. Saving the film needs none.")],
         due: action("what-was-taken", _("Choose what was taken"), reportTaken),
         others: [begun && action("nothing-else", _("Nothing else"),
@@ -82,7 +83,8 @@ function takenStep(state: Aftermath): RaidStep {
 
 function revokeStep(state: Aftermath): RaidStep {
     const { key, report, status } = state, valid = takenButValid(state);
-    const work = status.undecided_work?.length ?? 0;
+    const blocked = allHolders(state).filter((one) => one.revoked);
+    const questions = status.questions?.length ?? 0;
     const byVote = status.quorum > 0 ? valid.filter((one) => !isRevocable(one)) : [];
     const vote = (one: Holder) => action("vote-" + one.alias,
         say(_("Replace %s"), personName(one.alias)), () => {
@@ -91,15 +93,15 @@ function revokeStep(state: Aftermath): RaidStep {
         });
     const wasExplained = (one: Holder) => report.explained.has(one.key);
     return { name: "revoke", title: _("Revoke the keys that were taken"),
-        unfinished: valid.length + work > 0,
-        lines: [naming(_("Revoked: %s."), allHolders(state).filter((one) => one.revoked)),
+        unfinished: valid.length + questions > 0,
+        lines: [naming(_("Blocked: %s."), blocked), keptWorkText(blocked),
             naming(_("Taken, and still valid: %s."), valid),
             byVote.length > 0 && _("The trustees vote for a replacement."),
-            work > 0 && undecidedText(work)],
+            questions > 0 && openQuestionsText(questions)],
         due: valid.some(isRevocable) ? action("revoke", _("Revoke the key"), revokeTaken)
             : byVote.filter((one) => !wasExplained(one)).map(vote)[0],
-        others: [...byVote.filter(wasExplained).map(vote), work > 0 &&
-            action("undecided-work", _("See the undecided work"), () => showUndecidedWork(key))] };
+        others: [...byVote.filter(wasExplained).map(vote), questions > 0 &&
+            action("open-questions", _("See the questions"), () => showOpenQuestions(key))] };
 }
 
 function disksStep(state: Aftermath): RaidStep {
@@ -139,7 +141,7 @@ function kitStep(state: Aftermath): RaidStep {
     const protect = (label: string, person: Holder) =>
         action("protect", label, ({ key }) => afterSeizure(key, person, true));
     if (reader)
-        return { ...step, lines: [_("A revoked key may read new footage")],
+        return { ...step, lines: [_("A blocked key may read new footage")],
             due: protect(_("Protect future cards"), reader) };
     const forTeam = people.filter((one) => one.revoked && isRevocable(one)).slice(-1)
         .map((one) => protect(_("Editors and witnesses need the new key too"), one));

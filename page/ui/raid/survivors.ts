@@ -99,7 +99,7 @@ export function survivorRows(status: Status): Content {
             _("If too few are left, you need parcels, if any exist.")),
         rollGroup("skipped", ["x", "bad"], _("Probably missing"), skippedNames(status),
             _("The names of the other rolls skip these.")),
-        rollGroup("undecided", ["clock", "warn"], _("Written with a revoked or unknown key"),
+        rollGroup("undecided", ["clock", "warn"], _("Unconfirmed rolls"),
             status.revoked_rolls.filter((roll) => !roll.rejected).map(rollLabel)),
         unlistedNote(status, rolls[rolls.length - 1])];
 }

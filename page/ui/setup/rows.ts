@@ -97,7 +97,7 @@ function checklistPerson(person: SetupPerson, list: Checklist): SetupRow {
             about: () => big(_("A kit backs up cards, but cannot read the film.")),
             task: thenReload((setup) => makeCrewKit(setupKey(setup), name)) },
         "send-kit": send(() => _("Give %s the kit")),
-        "restart": _("Waiting for new keys"), "revoked": _("revoked"), "done": "",
+        "restart": _("Waiting for new keys"), "revoked": _("blocked"), "done": "",
     };
     return { id, sign: { text: [...plain(name)][0].toUpperCase() }, title: named(name),
         about: setupRoleName(person.role), next, state: states[next],

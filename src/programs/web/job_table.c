@@ -154,6 +154,9 @@ static const struct web_job JOBS[] = {
     { "try-seized", 0, { "seized", "--dry-run", "--", "{holder}" } },
     { "seized", 0, { "seized", "--locker={each}", "--", "{holder}" } },
     /* Jobs that ask and record who did a key's work. */
+    { "settle-replies", 0, { "order", "settle", "--reply={each}" } },
+    { "reply", 0, { "confirm", "--reply={each}" } },
+    { "reply-again", 0, { "confirm", "--rejected", "--reply={each}" } },
     { "seized-answered",
       0,
       { "seized", "--answer-file={upload}", "--locker={each}", "--", "{holder}" } },
