@@ -106,9 +106,11 @@ sl_rc sl_revoked_roll_refuse_bare_name(const struct sl_journal *j, const struct 
         return SL_OK;
     return sl_fail_as(err, SL_E_BROKEN, SL_TAG("roll-name-shared", .roll = roll->name),
                       _("several rolls are called '%s', and a thief may have written one\n"
-                        "  name them as %s~1 and %s~2, and watch both"),
+                        "  restore %s~1, %s~2 and any others, and watch each\n"
+                        "  to see their names: safelight ls %s"),
                       roll->name, sl_shell_quoted(roll->name).text,
-                      sl_shell_quoted(roll->name).text);
+                      sl_shell_quoted(roll->name).text,
+                      sl_shell_quoted(j->vault->lockers[roll->locker].alias).text);
 }
 
 static bool find_namesake(const struct sl_journal *j, const struct sl_roll *roll,
