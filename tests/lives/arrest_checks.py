@@ -2,17 +2,24 @@
 """The invariants about consent and stolen keys, in both directions. None of them leaves a trace."""
 import re
 
-from checks import entitled, unlock_by_file
+from answer_events import follow_to_confirm
+from checks import entitled, none_left_out, unlock_by_file
 from life import content, event, require
 from trust import NO, UNSURE, YES
+from work_events import consent, is_withdrawn
 
 
 def tolerate_forgery(life, record, view):
     """For a thief's record that may be trusted."""
-    if life.model.trust.work[record].key in view.all("revoked"):
-        life.tolerate("wrong-yes")
-    else:
+    model, key = life.model, life.model.trust.work[record].key
+    if not model.trust.is_doubtful(model.hideouts[key].key, view.seen):
         life.tolerate("thief-before-news")
+    elif model.said_yes & {record, ("named", key)}:
+        life.tolerate("wrong-yes")
+    elif record[0] == "revoked":
+        life.tolerate("final-revocation")
+    else:
+        life.tolerate("kept-work")
 
 
 def reviews(model, kind, name, view):
@@ -25,79 +32,122 @@ def judge_exported(life, name, view, result, asked):
     """`asked` is the lost keepers about which somebody has asked the team."""
     model, work = life.model, life.model.trust.work
     consents = [one for one, standing in reviews(model, "consent", name, view).items()
-                if YES in standing]
-    life.expect(consents and YES in model.standing(("item", name), view), "consent-ignored",
-                f"{name} is exported without a trusted text and consent")
-    reviewers = {work[one].key for one in consents}
-    if consents and reviewers <= view.all("revoked"):
-        life.expect(any(f"'{key.replace('admin', 'maker')}'" in result.messages
-                        for key in reviewers), "reviewer-unnamed", f"{reviewers} allowed {name}")
+                if YES in standing and not model.trust.is_doubtful(work[one].key, view.seen)]
+    life.expect(consents, "blocked-consent-counts", f"{name} is exported without trusted consent")
+    life.expect(model.standing(("item", name), view) != {NO}, "consent-ignored",
+                f"{name} is exported, but was rejected")
+    forged = [one for one in consents if work[one].forged]
+    for record in forged:
+        tolerate_forgery(life, record, view)
+    rejected = {disk for disk in model.sets if NO in model.standing(("added", disk), view)}
     for record, standing in reviews(model, "withdrawn", name, view).items():
-        if work[record].forged:
+        if work[record].forged or forged:
             continue
-        if NO in standing:
+        if NO in standing or record not in view.seen and model.first_holders[record] & rejected:
             life.tolerate("wrong-no")
-        elif record in (model.unconfirmed - view.seen) | model.disclaimed:
-            life.tolerate("unfinished-withdrawal")
         elif record in model.warned - view.seen:
             life.tolerate("mistaken-loss")
-        elif model.is_at_unknown_keepers(record, view):
-            life.tolerate("unknown-keepers")
         elif record not in view.seen and model.first_holders[record] & asked:
             life.tolerate("lost-disks")
+        elif (record not in view.seen and model.first_holders[record] & model.blank
+              and "lost journal entries" in result.messages):
+            life.tolerate("emptied-keeper")
         elif record not in view.seen and set() < view.disks & model.servers <= model.rotten:
             life.tolerate("server-rollback")
-        elif any(work[one].forged and work[one].key not in view.all("revoked") for one in consents):
-            life.tolerate("thief-before-news")
         else:
             life.expect(False, "consent-ignored", f"{name} is exported, but was withdrawn")
 
 
-def is_allowed(life, name, view):
+def has_consent(model, name, view):
+    """Whether the witness has allowed an export, whatever has become of the keys since."""
+    return (("item", name) in view.seen and NO not in model.standing(("item", name), view)
+            and not is_withdrawn(model, name)
+            and any(record in view.seen and not model.trust.work[record].forged
+                    for record in reviews(model, "consent", name, view)))
+
+
+def needs_consent_again(life, name, view):
+    """Whether a key that may be blocked or unconfirmed had a part in it (ASK-5)."""
     model = life.model
-    if name not in view.all("consent") or ("item", name) not in view.seen:
-        return False
-    withdrawals = [one for one, standing in reviews(model, "withdrawn", name, view).items()
-                   if standing != {NO}]
-    if any(model.trust.work[one].forged for one in withdrawals):
+    reviewers = {model.trust.work[record].key for record in reviews(model, "consent", name, view)}
+    reviewers |= {key for one, key in model.annotated if one == name}
+    if any(standing != {NO} for standing in reviews(model, "withdrawn", name, view).values()):
         life.tolerate("pause")
-    if name not in view.all("item"):
+    elif any(model.trust.may_be_doubtful(key, view.seen) for key in reviewers):
+        life.tolerate("lost-consent")
+    elif name not in view.all("item"):
         life.tolerate("untrusted-work")
-    return name in view.all("item") and not withdrawals
+    else:
+        return False
+    return True
+
+
+def try_export(life, home, names):
+    """Judges what comes out. Returns its names, the result, and whether nothing can be missing."""
+    model, view = life.model, life.model.view(home)
+    command = ("record", "export", "--for", "court", "--out", life.machine.out / "court")
+    result = life.run(home, *command)
+    asked = result.json.get("error_kind") == "news-lost" and model.disks.keys() <= view.disks
+    if asked:
+        life.expect(len(model.dead) > 1 or model.dead & model.servers, "needless-question",
+                    f"{home} after the loss of {sorted(model.dead)}: {result}")
+        for disk in sorted(model.dead):
+            life.run(home, "keeper", "lost", disk, "--asked")
+        model.homes[home].asked |= model.dead
+        model.homes[home].marked_lost |= model.dead
+        result = life.run(home, *command)
+    output = b"".join(life.machine.output())
+    exported = {name for name in names if content(name) in output}
+    for name in sorted(exported):
+        judge_exported(life, name, view, result, model.homes[home].asked | model.closed_without)
+    if not result.ok and model.servers and not model.servers & view.disks:
+        life.tolerate("no-connection")
+    has_all = model.disks.keys() <= view.disks or (
+        model.servers and model.servers_have_all and not model.dead and not model.hideouts)
+    return exported, result, (
+        has_all and not model.may_miss_entries() and not model.new_servers(home)
+        and (asked or model.hears_news(home, view, half_suffices=True)))
+
+
+def export_after_confirming(life, home, names):
+    """While a keeper is unconfirmed, an export exits 6 and names `confirm` (ASK-4)."""
+    model = life.model
+    unconfirmed = model.unconfirmed_keepers(model.view(home))
+    exported, result, is_informed = try_export(life, home, names)
+    if unconfirmed:
+        life.expect(result.exit == 6 and not exported, "unconfirmed-keeper-ignored",
+                    f"{home} with {sorted(unconfirmed)} unconfirmed: {result}")
+    if unconfirmed and is_informed or "safelight confirm" in str(result) and result.exit == 6:
+        life.tolerate("unconfirmed-disks")
+        follow_to_confirm(life, result)
+        return try_export(life, home, names)
+    return exported, result, is_informed
 
 
 @event
 def export(life, home):
-    """Exactly the allowed testimony comes out. Only the loss of several disks raises a question."""
+    """Exactly the allowed testimony comes out, if need be after the step that a refusal names."""
     model = life.model
     life.member(home)
     names = sorted({one[1] for one in model.trust.work if one[0] in ("consent", "withdrawn")})
     require(names)
-    command = ("record", "export", "--for", "court", "--out", life.machine.out / "court")
     with life.trial():
-        view, readable = model.view(home), entitled(life, home, names)
-        result = life.run(home, *command)
-        asked = result.json.get("error_kind") == "news-lost" and model.disks.keys() <= view.disks
-        if asked:
-            life.expect(len(model.dead) > 1 or model.dead & model.servers, "needless-question",
-                        f"{home} after the loss of {sorted(model.dead)}: {result}")
-            for disk in sorted(model.dead):
-                life.run(home, "keeper", "lost", disk, "--asked")
-            result = life.run(home, *command)
-        exported = b"".join(life.machine.output())
-        has_all = model.disks.keys() <= view.disks or (
-            model.servers and model.servers_have_all and not model.dead and not model.hideouts)
-        is_informed = (has_all and not model.may_miss_entries() and not model.new_servers(home)
-                       and (asked or model.hears_news(home, view, half_suffices=True)))
-        if not result.ok and model.servers and not model.servers & view.disks:
-            life.tolerate("no-connection")
-        confirmed = model.dead if asked else model.homes[home].asked | model.closed_without
-        for name in names:
-            if content(name) in exported:
-                judge_exported(life, name, view, result, confirmed)
-            if is_informed and name in readable and is_allowed(life, name, view):
-                life.expect(content(name) in exported, "testimony-withheld",
-                            f"{home} does not export {name}: {result}")
+        readable = entitled(life, home, names)
+        exported, result, is_informed = export_after_confirming(life, home, names)
+        require(is_informed)
+        view = model.view(home)
+        held = [name for name in readable
+                if name not in exported and has_consent(model, name, view)]
+        for name in held:
+            life.expect(needs_consent_again(life, name, view), "testimony-withheld",
+                        f"{home} does not export {name}: {result}")
+            life.expect(model.items[name].number[:12] in str(result) + result.messages,
+                        "step-missing", f"{home} is not told to ask the author of {name}: {result}")
+            consent(life, home, name)
+        if held:
+            exported, result, _ = try_export(life, home, names)
+            life.expect(exported >= set(held), "step-fails",
+                        f"{home} has recorded consent for {held} again: {result}")
 
 
 def prepared(life, kind, view):
@@ -161,13 +211,53 @@ def distrust(life, home):
     with life.trial():
         trusted = b""
         if "roll" in due.values():
-            life.run(home, "restore", "camera*/*", life.machine.out)
-            trusted += b"".join(life.machine.output())
+            waiting = [name for name in due if due[name] == "roll" and not model.lockers_changed
+                       and model.standing(("item", name), view) == {UNSURE}
+                       and model.has_key(home, model.first_lockers["camera"])]
+            trusted += b"".join(none_left_out(life, home, waiting))
         if "testimony" in due.values():
             rows = life.run(home, "record", "list").json.get("told", [])
             trusted += "".join(row["text"] for row in rows if row["believed"]).encode()
         for name in due:
             life.expect(content(name) not in trusted, "forgery-trusted", f"{home} trusts {name}")
+
+
+@event
+def pick(life, home, roll):
+    """A name that a blocked key's roll shares never brings only the forgery (ASK-8)."""
+    model = life.model
+    life.member(home)
+    view = model.view(home)
+    forged = [name for name in model.namesakes if model.namesakes[name] == roll
+              and ("item", name) in view.seen
+              and model.trust.work["item", name].key in view.all("revoked")]
+    require(forged and roll in view.all("item") and len(model.holders(roll) & view.disks)
+            >= model.need and model.has_key(home, model.items[roll].locker))
+    with life.trial():
+        result = life.run(home, "restore", f"camera/{roll}", life.machine.out)
+        if result.exit == 4:
+            rows = life.run(home, "ls", "camera").json.get("entries", [])
+            names = [row["path"] if "~" in row["path"] else row["path"] + "~1" for row in rows
+                     if re.fullmatch(rf"camera/{roll}(~\d+)?", row["path"]) and not row["revoked"]]
+            life.expect("safelight ls" in str(result), "step-missing", str(result))
+            result = life.run(home, "restore", *names, life.machine.out)
+        life.expect(content(roll) in life.machine.output(), "namesake-restored",
+                    f"{home} does not get {roll}: {result}")
+
+
+@event
+def refuse(life, trustee):
+    """A trustee approves no stored request of a key that she knows as blocked or unconfirmed."""
+    model = life.model
+    require(life.member(trustee) and trustee in model.trustees)
+    view = model.view(trustee)
+    due = [one for one, key in model.forged_requests.items()
+           if model.trust.is_doubtful(key, view.seen)]
+    require(due)
+    with life.trial():
+        for request in due:
+            life.expect(not life.run(trustee, "approve", request, "--yes").ok, "thief-granted",
+                        f"{trustee} approves {model.forged_requests[request]}")
 
 
 @event

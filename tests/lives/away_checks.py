@@ -18,7 +18,6 @@ def judge_omission(life, name, roll, result):
     view, members = model.view(name), model.members(item.set)
     is_closed = item.set < model.first_open_set(model.depends)
     unread_by_closing = (len(members - model.dead) - 1) // 2  # at most (DEED-36)
-    silent = view.addresses.keys() - view.disks - home.marked_lost
     if NO in model.standing(("item", roll), view):
         life.tolerate("wrong-no")
     elif len(model.holders(roll)) < model.need and (is_closed or members & home.marked_lost):
@@ -27,8 +26,6 @@ def judge_omission(life, name, roll, result):
         life.tolerate("server-rollback")
     elif item.after_closing or is_closed and unread_by_closing > model.need:
         life.tolerate("closed-set")
-    elif item.first_at - view.addresses.keys() and not may_hide_rolls(model, silent):
-        life.tolerate("unknown-keepers")
     else:
         life.expect(False, "roll-left-out", f"{name} with {sorted(model.plugged)} gets {result} "
                     f"without {roll}, which is at {sorted(model.holders(roll))}")

@@ -3,7 +3,8 @@
 import re
 
 from life import content, event, require
-from trust import NO, YES
+from questions import open_questions
+from trust import NO, UNSURE, YES
 
 
 def unlock_by_file(life, home, locker, trustees):
@@ -46,12 +47,24 @@ def entitled(life, home, items):
 def fetch(life, home, rolls, *options):
     """Restores rolls. Returns those that did not come back, and the result."""
     everything = len(rolls) > 1 and set(rolls) == life.model.rolls().keys()
-    names = ["camera*/*"] if everything else [f"camera/{roll}" for roll in rolls]
+    names = ["camera*/*"] if everything else [
+        f"camera*/{roll}*" if roll in life.model.namesakes.values() else f"camera/{roll}"
+        for roll in rolls]
     result = life.run(home, "restore", *names, life.machine.out, *options)
     clips = {path.stem: path.read_bytes() for path in life.machine.out.rglob("*.BIN")}
     missing = [roll for roll in rolls if clips.get(roll) != content(roll)]
     life.expect(not (result.ok and missing), "wrong-bytes", f"exit 0 for {home} without {missing}")
     return missing, result
+
+
+def none_left_out(life, home, rolls):
+    """A restore of the locker that leaves out unconfirmed rolls says so, and exits 6 (ASK-7)."""
+    result = life.run(home, "restore", "camera*/*", life.machine.out)
+    restored = life.machine.output()
+    missing = [roll for roll in rolls if content(roll) not in restored]
+    life.expect(not missing or not result.ok and "--revoked" in str(result) + result.messages,
+                "unconfirmed-left-out", f"{home} gets {result} without {missing}")
+    return restored
 
 
 def comes_back(life, home, rolls, disks, kind):
@@ -61,9 +74,12 @@ def comes_back(life, home, rolls, disks, kind):
         life.name_disks(home)
         life.member(home)
         rolls, view = entitled(life, home, rolls), model.view(home)
+        standings = {roll: model.standing(("item", roll), view) for roll in rolls}
+        waiting = [roll for roll in rolls if standings[roll] & {UNSURE, NO} == {UNSURE}]
+        if waiting:
+            none_left_out(life, home, waiting)
         for options in ((), ("--revoked",)):
-            some = [roll for roll in rolls
-                    if (model.standing(("item", roll), view) != {YES}) == bool(options)]
+            some = [roll for roll in rolls if (standings[roll] != {YES}) == bool(options)]
             if not some:
                 continue
             if options:
@@ -187,9 +203,6 @@ def no_seized_key(life, view, lockers, what, result):
         if home.key in view.all("seized"):
             life.expect(not exposed, "seized-key-reused", f"{what} has a key that {name} holds")
         elif home.key in unheeded and exposed:
-            if model.is_at_unknown_keepers(("seized", home.key), view):
-                life.tolerate("unknown-keepers")
-                continue
             life.tolerate("warned-kit")
             life.expect(re.search("seiz|arrest", result.messages), "kit-unwarned",
                         f"{what} has a key that {name} holds")
@@ -199,7 +212,8 @@ def health_is_true(life, name, view, result):
     """If any m keepers may be lost, takes the dead ones, then holders of the weakest roll."""
     model, home, health = life.model, life.model.homes[name], result.json["health"]
     counted = {row["name"] for row in result.json["keepers"] if not row["lost"]}
-    counted -= model.untrusted_keepers(view)
+    untrusted = counted & model.untrusted_keepers(view)
+    life.expect(not untrusted, "false-keeper-counts", f"{name} counts {sorted(untrusted)}")
     unnamed = (counted - model.plugged.keys() - set(re.findall(r"'(\w)'", health["says"]))
                - {disk for disk in counted if model.standing(("added", disk), view) != {YES}})
     life.expect(not unnamed or model.first_of_sets, "missing-disk-unnamed",
@@ -208,13 +222,8 @@ def health_is_true(life, name, view, result):
         life.expect(health["level"] != "damaged", "false-damage", health["says"])
     if health["level"] != "good":
         return
-    notes = {model.first_lockers["notes"], *view.all("locker")}
-    for record, work in model.trust.undecided(view.seen).items():
-        if (work.topic == "testimony" and home.key != model.administrator
-                and not all(model.has_key(name, locker) for locker in notes)):
-            life.tolerate("unreadable-work")
-        else:
-            life.expect(False, "health-untrue", f"good, while {record} is undecided")
+    waiting = open_questions(model, view)
+    life.expect(not waiting, "health-untrue", f"good, while {sorted(waiting)} are unconfirmed")
     if home.unnoticed_rot:
         return life.tolerate("unnoticed-rot")
     if result.json["verb"] == "status":

@@ -1,13 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Events of disks, and their upkeep. Each disk is a letter, so `only:abc` names three."""
+import contextlib
 import os
 import shlex
 import string
 
+from answer_events import all_listed, confirm, decide
 from checks import health_is_true
 from life import event, require
 from model import Disk
-from questions import all_listed, decide
+from questions import open_questions
 
 ADVICE_STEPS = 30
 
@@ -108,6 +110,33 @@ def add(life, home, disk, replaced=""):
     model.learn(home)
     if result.ok:
         model.spread(home, view, disk, spare=0)
+    with enough_old_keepers(life, home, view) as more:
+        if more:
+            announce(life, home, disk, result)
+
+
+@contextlib.contextmanager
+def enough_old_keepers(life, home, view):
+    """Connects just enough others that more than half, and more than k, learn of new keepers."""
+    model = life.model
+    plugged, blank, more = model.plugged, model.blank, set()
+    known = model.trusted_keepers(view) - model.homes[home].marked_lost
+    for number in range(model.first_open_set(view.seen), max(model.sets.values()) + 1):
+        for old in (model.members(number) & known, model.members(number) & known - model.servers):
+            lacking = max(len(old) // 2, model.need) + 1 - len(old & (view.disks | more))
+            more |= set(sorted(old - view.disks - more - model.dead)[:max(lacking, 0)])
+    back(life, more)
+    try:
+        yield more
+    finally:
+        model.plugged, model.blank = plugged, blank
+
+
+def announce(life, home, disks, result):
+    """She runs `send`, as an addition advises when keepers are away."""
+    life.expect("safelight send" in result.messages, "step-missing", f"{home} adds {disks}")
+    for keeper in send(life, home):
+        life.model.disks[keeper].records |= {("added", disk) for disk in disks}
 
 
 @event
@@ -153,7 +182,7 @@ def status(life, home):
     if "health" in result.json:
         life.model.learn(home)
         life.model.supply_servers(home, view)
-        all_listed(life, view, result.json.get("undecided_work", []))
+        all_listed(life, view, result.json)
         health_is_true(life, home, view, result)
     return result
 
@@ -167,6 +196,8 @@ def repair(life, name):
         model.spread(name, view, view.writable, spare=int(silent))  # REPAIR-4
         model.learn(name)
         home.unnoticed_rot -= view.disks
+        untrusted = model.untrusted_keepers(view) & (result.got_shards | result.got_entries)
+        life.expect(not untrusted, "false-keeper-used", f"{name} repairs {sorted(untrusted)}")
         health_is_true(life, name, view, result)
     return result
 
@@ -181,8 +212,10 @@ def follow(life, home, health):
         if source and source.key not in model.stolen and send(life, model.items[name].home):
             return
         command = ["repair", "--lost", health["number"]]
-    if step == "decide" and decide(life, home):
-        return
+    if step == "decide":  # Only IDs can separate her rolls from a thief's in one question.
+        if confirm(life, home, "careful") or (open_questions(model, model.view(home))
+                                              and decide(life, home)):
+            return
     if step == "fill":
         fill(life, home, health["keeper"])
     elif step in ("add-keeper", "fix-keeper"):

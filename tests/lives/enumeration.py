@@ -4,7 +4,12 @@
 The disks are alike at first, so a split is just a number: the act reaches the first few. The later
 act has the other disks, or one of the first and k of the others, or all. It ends with a loss,
 because `restore` and `read` use only the disks that know least, and another key folder.
+
+A story in which somebody takes office without a policy is played twice: she presses Enter, or
+types yes exactly for what is hers.
 """
+import re
+
 PLANS = ((1, "abc"), (2, "abcde"))
 
 
@@ -29,6 +34,10 @@ ELECTION = "propose:reza vote:ana vote:bo settle:reza"
 NEW_TRUSTEES = ("propose:reza,trustees vote:ana vote:bo vote:ana vote:bo induct:reza,dara "
                 "induct:reza,eli induct:reza,fay")
 ADMINISTRATOR_ACTS = "invitation kit locker decision move,b keeper,z"
+INTRUDERS = forge("admin", "kit,kz invitation,mole keeper,z")
+NO_ACCESS = ("forge:kz,roll forge:mole,testimony forge:mole,request back:z offload:{0},R9 "
+             "distrust:{0} refuse:ana repair:{0}")
+SECOND_ELECTION = "steal:reza {} propose:ed vote:ana vote:bo settle:ed"
 REVOKE_ALL = forge("admin", "revocation,ed revocation,reza revocation,cam")
 RAID = "lose:admin dead:{first} advice:abroad"
 SEIZURE = "seized:admin,ed kit:admin,k1 offload:k1,R1 spy:ed"
@@ -81,12 +90,17 @@ WITH_TRUSTEES = (
 # The same for arrests. These rules do not depend on k, so only the first plan plays them.
 ARRESTS_WITHOUT_TRUSTEES = (
     ("steal:cam", forge("cam", "roll testimony"), (
-        "seized:admin,cam,truth all distrust:ed advice:abroad distrust:ed",)),
+        "seized:admin,cam all distrust:ed advice:abroad distrust:ed",
+        "seized:admin,cam,truth all distrust:ed advice:abroad distrust:ed")),
+    ("kit:admin,k1 offload:k1,R1 steal:cam", forge("cam", "namesake,R1 namesake,R1"), (
+        "seized:admin,cam all pick:ed,R1 restore:ed",)),
+    ("testify:cam,t0 consent:ed,t0", "annotate:reza,t0", (
+        "revoke:admin,ed all export:reza annotate:reza,t0 export:abroad",)),
     ("seized:admin,cam", forge("cam", "roll testimony"), (
-        "distrust:ed close:admin,cam forge:cam,roll advice:admin",)),
+        "distrust:ed confirm:admin distrust:ed close:admin,cam forge:cam,roll advice:admin",)),
     ("", "offload:cam,R1 testify:cam,t1 consent:ed,t1", (
-        "seized:admin,cam,click all export:ed repair:ed dead:{first} decide:admin restore:ed "
-        "read:ed export:ed",)),
+        "seized:admin,cam all export:ed restore:ed repair:ed dead:{first} confirm:admin "
+        "restore:ed read:ed export:ed",)),
     ("testify:cam,t0 consent:reza,t0 withdraw:reza,t0 steal:ed", "forge:ed,consent,t0", (
         "seized:admin,ed all decide:admin,yes export:reza",)),
     ("testify:cam,t0 steal:ed", "forge:ed,consent,t0", ("seized:admin,ed all export:reza",)),
@@ -103,27 +117,53 @@ ARRESTS_WITHOUT_TRUSTEES = (
 )
 ARRESTS_WITH_TRUSTEES = (
     ("signers:admin", "state:ed,s1 letter:ed,l1", (
-        "seized:admin,ed,click all status:reza hear:reza sign:ana decide:admin hear:reza",)),
+        "seized:admin,ed all status:reza hear:reza sign:ana decide:admin hear:reza",)),
     ("signers:admin seized:admin,ed", forge("ed", "statement text checkin request phrase motion"), (
         "status:admin quorum",)),
     (unlock("ed"), "seized:admin,ed", (
-        f"steal:admin {ELECTION} all kit:reza,k1 beg:ed,cy decide:reza seized:reza,admin "
+        f"steal:admin {ELECTION} all kit:reza,k1 beg:ed,cy confirm:reza seized:reza,admin "
         "kit:reza,k2 offload:k2,R1 spy:ed",
         f"{unlock('reza')} adopt:reza offload:reza,R1 spy:ed")),
     (unlock("ed"), "seized:admin,ed status:ana", (
         f"dead:{{first}} steal:admin {ELECTION} kit:reza,k1 beg:ed,cy",)),
     (unlock("admin") + " steal:admin", forge("admin", "grant,ed " + ADMINISTRATOR_ACTS), (
-        f"{ELECTION},truth all offload:ed,R1 advice:reza resume:reza,ed",)),
+        f"{ELECTION} all offload:ed,R1 advice:reza resume:reza,ed",
+        f"{ELECTION},truth all offload:ed,R1 advice:reza resume:reza,ed")),
+    ("steal:admin", INTRUDERS, (
+        f"back:z {ELECTION} all {NO_ACCESS.format('reza')} advice:reza distrust:reza",
+        f"back:z {ELECTION},gullible all {NO_ACCESS.format('reza')} advice:reza")),
+    (f"steal:admin {INTRUDERS}", f"{ELECTION},mine", (
+        f"{SECOND_ELECTION.format('forge:reza,answer,reza')} all {NO_ACCESS.format('ed')}",
+        f"confirm:reza,harsh {SECOND_ELECTION.format('')} all confirm:ed advice:ed")),
+    ("testify:cam,t0 consent:ed,t0", "offload:cam,R1 offload:ed,R2", (
+        f"steal:admin {ELECTION} all offload:cam,R3 restore:reza export:reza advice:reza",
+        f"steal:admin {ELECTION},harsh all restore:reza advice:reza")),
+    (f"{unlock('reza', 'notes')} testify:cam,t0 consent:reza,t0", "withdraw:admin,t0", (
+        "export:reza",)),
     ("signers:admin", "invite:admin,mo accept:mo state:mo,s1 letter:mo,l1", (
         f"steal:admin {ELECTION} all hear:reza sign:cy decide:reza sign:cy",)),
     ("steal:admin", REVOKE_ALL, ("quorum",)),
     (f"offload:cam,R0 steal:admin only:ab {ELECTION}", REVOKE_ALL + " forge:admin,locker", (
         "quorum restore:ed close:reza,admin forge:admin,locker resume:reza,ed",)),
     ("", "add:admin,x offload:admin,R1", (
-        f"steal:admin {ELECTION},keeper all offload:reza,R2 restore:reza,x",)),
+        f"back:x steal:admin {ELECTION} seized:reza,admin kit:reza,k1 offload:k1,R2 spy:admin",
+        f"steal:admin {ELECTION},keeper all offload:reza,R2 restore:reza,x")),
+)
+# The same with a second set of disks, which needs a mixed life.
+CONSENTED = f"{unlock('reza', 'notes')} testify:cam,t0 consent:reza,t0 offload:cam,R0"
+ARRESTS_WITH_SETS = (
+    (CONSENTED, "new_set:admin,def,k1 only:de offload:k1,R1", (
+        f"back:de steal:admin {ELECTION} seized:reza,admin kit:reza,k2 offload:k2,R2 all "
+        "restore_all:reza spy:admin",
+        f"back:de steal:admin {ELECTION} only:de withdraw:reza,t0 all export:reza",
+        f"only:de steal:admin {ELECTION} forge:admin,roll distrust:reza all export:reza "
+        "advice:reza")),
+    ("new_set:admin,def,k1,in_advance", "offload:k1,R1 only:de offload:k1,R2", (
+        "only:f seized:admin,k1 all restore:reza restore_all:reza confirm:admin restore:reza",)),
 )
 TABLES = ((PLANS, False, WITHOUT_TRUSTEES), (PLANS, True, WITH_TRUSTEES),
-          (PLANS[:1], False, ARRESTS_WITHOUT_TRUSTEES), (PLANS[:1], True, ARRESTS_WITH_TRUSTEES))
+          (PLANS[:1], False, ARRESTS_WITHOUT_TRUSTEES), (PLANS[:1], True, ARRESTS_WITH_TRUSTEES),
+          (PLANS[:1], True, ARRESTS_WITH_SETS))
 # Stories that have found a fault. The short form plays all of them.
 ALLOWED = "init:1,abc copy:admin,abroad testify:admin,t1 consent:admin,t1 "
 REGRESSIONS = (
@@ -132,13 +172,22 @@ REGRESSIONS = (
 )
 
 
+def with_each_policy(story):
+    for policy in ("enter", "mine"):
+        yield tuple(f"{one},{policy}" if re.fullmatch(r"settle:\w+", one) else one for one in story)
+
+
 def stories():
     for plans, trustees, table in TABLES:
         for need, disks in plans:
+            start = opening(need, disks, trustees)
+            if table is ARRESTS_WITH_SETS:
+                start = start.replace(f"init:{need},{disks}", f"setup:{need},{disks},")
             for before, act, later_acts in table:
                 for split in range(1, len(disks)):
                     first, others = disks[:split], disks[split:]
                     for side in sorted({others, first[-1] + others[:need], disks}):
                         for later in later_acts:
-                            yield (f"{opening(need, disks, trustees)} {before} only:{first} {act} "
-                                   f"only:{side} {later.format(first=first)}").split()
+                            story = (f"{start} {before} only:{first} {act} only:{side} "
+                                     + later.format(first=first)).split()
+                            yield from map(list, dict.fromkeys(with_each_policy(story)))

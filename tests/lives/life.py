@@ -10,6 +10,7 @@ from stored_rolls import find_name_keys, with_object
 from tolerated import TOLERATED
 
 EVENTS = {}
+WITH_WARNINGS = ("--progress", "json")  # adds them to the JSON
 
 
 class Impossible(Exception):
@@ -63,7 +64,7 @@ class Life:
     def expect(self, holds, kind, details):
         self.model.counts["checked: " + kind] += 1
         if not holds:
-            self.model.faults.append((kind, details))
+            self.model.faults.append((kind, " ".join(details.split())))
             if self.machine.verbose:
                 print(f"#   FAULT {kind}: {details}")
 
@@ -76,7 +77,7 @@ class Life:
         if key not in self.loot:
             self.loot[key] = (self.machine.snapshot(),) * 2
             self.model.hideouts[key] = Hideout(
-                {name: disk.address for name, disk in self.model.disks.items()})
+                key, {name: disk.address for name, disk in self.model.disks.items()})
 
     def run(self, home, *arguments, typed=""):
         if home in self.model.homes and self.model.homes[home].is_kit:
@@ -159,6 +160,9 @@ class Life:
         """The locker that a key folder or kit writes to."""
         rows = [row for row in self.lockers(home, first) if row["writable"]]
         return rows[-1]["recipient"] if rows else self.model.first_lockers[first]
+
+    def keepers_in(self, message):
+        return set(re.findall(r"'(\w)'", message)) & self.model.sets.keys()
 
     def name_disks(self, home):
         """The user points at each connected disk that the key folder cannot know of."""

@@ -19,7 +19,8 @@ import sys
 import tempfile
 
 import random_stories
-import arrest_checks  # noqa: F401 (the modules with this mark define events)
+import answer_events  # noqa: F401 (the modules with this mark define events)
+import arrest_checks  # noqa: F401
 import away_checks  # noqa: F401
 import disk_events  # noqa: F401
 import enumeration

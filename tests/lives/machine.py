@@ -14,6 +14,7 @@ import pathlib
 import shutil
 import subprocess
 
+import terminal
 from stored_rolls import of_kind
 
 DEADLINE = 600  # seconds, against hangs
@@ -32,6 +33,9 @@ class Result:
     @property
     def ok(self):
         return self.exit == 0
+
+    def warnings(self, kind):
+        return [one for one in self.json.get("warning_messages", []) if one.get("kind") == kind]
 
     def __str__(self):
         return f"exit {self.exit} " + " ".join(self.json.get("error", "").split())
@@ -121,6 +125,11 @@ class Machine:
 
     def execute(self, home, arguments, typed):
         """Returns the exit code, the output and the messages. The spoilers replace this."""
+        if isinstance(typed, terminal.Typist):
+            code, shown = terminal.run(
+                [*self.wrapper, self.program, "--home", self.home(home), *arguments], typed,
+                DEADLINE, cwd=self.files, env=self.environment)
+            return code, json.dumps({"exit": code}), shown
         try:
             done = subprocess.run(
                 [*self.wrapper, self.program, "--json", "--home", self.home(home), *arguments],

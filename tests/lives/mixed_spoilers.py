@@ -1,16 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The spoilers of the invariants that only mixed lives have. See spoilers.py."""
-import json
-
 from enumeration import HANDOVER, NEW_TRUSTEES
-from spoilers import amend, health, pretend
-
-
-def exit_with(code):
-    def spoiled(machine, run, arguments):
-        _, output, messages = run(arguments)
-        return code, json.dumps(json.loads(output) | {"exit": code}), messages
-    return spoiled
+from spoilers import amend, exit_with, health, pretend
 
 
 def every(rows, **fields):

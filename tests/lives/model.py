@@ -6,8 +6,8 @@ All knowledge is a lower bound: the program may know more, but never less. A rec
     ("added", disk)  ("moved", disk)  ("named", key)  ("revoked", key, n)  ("seized", person)
     ("grant", person, locker)  ("locker", locker)  ("phrase", person)  ("motion", step)
     ("item", roll or testimony)  ("consent", testimony, n)  ("withdrawn", testimony, n)
-    ("statement", name)  ("text", name)  ("signers",)  ("decided", n)  ("release",)
-    ("closed before", set)
+    ("statement", name)  ("text", name)  ("signers",)  ("release",)  ("closed before", set)
+    ("decided", whether a successor is asked again, n)
 
 A server is a `Disk` in set 0. A key is the name of a person or a kit.
 A locker is its public key, because names can repeat.
@@ -76,6 +76,7 @@ class Release:
 @dataclass
 class Hideout:
     """A thief's copy of the disks."""
+    key: str  # that was stolen. The kits and people that it adds share the hideout
     plugged: dict
     records: dict = empty(dict)  # that the thief wrote, with the disks that got them
     acts: int = 0
@@ -138,8 +139,10 @@ class Model:
     seized: set = empty(set)  # people for whom `seized` succeeded
     lockers_changed: bool = False
     newest_camera: str = ""  # a locker
-    unconfirmed: set = empty(set)  # withdrawals whose command reported a failure
-    disclaimed: set = empty(set)  # those of them that it said cannot work without the locker's key
+    said_yes: set = empty(set)  # the records about which somebody has answered yes
+    annotated: set = empty(set)  # (testimony, key)
+    namesakes: dict = empty(dict)  # forged roll: the roll whose name it has
+    forged_requests: dict = empty(dict)  # ID: key
     warned: set = empty(set)  # withdrawals that left out a server which is marked as lost
     first_holders: dict = empty(dict)  # record: the disks that it was written to
     writes: set = empty(set)  # for each command, the disks that got its entries
@@ -179,8 +182,11 @@ class Model:
     def hears_news(self, name, view, half_suffices=False):
         """Whether enough keepers answer: of the servers, or else of each open set (AWAY-3)."""
         ignored = self.homes[name].marked_lost | self.untrusted_keepers(view)
+        cancelled = {number for number in self.sets.values() if number > 1
+                     and self.members(number) - self.servers <= self.untrusted_keepers(view)}
+        first = self.first_open_set(one for one in view.seen if one[-1] not in cancelled)
         groups = [self.members(number) - ignored
-                  for number in range(self.first_open_set(view.seen), max(self.sets.values()) + 1)]
+                  for number in set(range(first, max(self.sets.values()) + 1)) - cancelled]
         return all(2 * len(group & view.writable) + half_suffices > len(group) > 0
                    for group in ([self.servers - ignored] if self.servers - ignored else groups))
 
@@ -202,9 +208,7 @@ class Model:
 
     def is_welcome(self, key, view):
         """Whether the owner has this key, and it is neither revoked nor unknown."""
-        return key not in self.stolen and (
-            key == self.administrator or not self.trust.revocations_of(key, view.seen)
-            and self.standing(("named", key), view) == {YES})
+        return key not in self.stolen and not self.trust.may_be_doubtful(key, view.seen)
 
     def trusted_keepers(self, view):
         return {disk for disk in view.addresses if self.standing(("added", disk), view)
@@ -214,10 +218,8 @@ class Model:
         return {disk for disk in self.disks.keys() | self.dead
                 if YES not in self.standing(("added", disk), view)}
 
-    def is_at_unknown_keepers(self, record, view):
-        """A withdrawal cannot hide in a later set: the earlier one leads there (DEED-36)."""
-        known = view.addresses.keys() | (self.first_of_sets if record[0] == "withdrawn" else ())
-        return record not in view.seen and self.first_holders[record] - known
+    def unconfirmed_keepers(self, view):
+        return {one[1] for one in self.trust.undecided(view.seen) if one[0] == "added"}
 
     def may_miss_entries(self):
         return any(disks <= self.dead | self.rotten for disks in self.writes)

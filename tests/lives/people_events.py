@@ -2,12 +2,14 @@
 """Events of people and keys. A person's first key folder has the person's name."""
 import copy
 
+from answer_events import (check_spread, follow_to_confirm, record_decisions, record_revocation,
+                           record_takeover, run_revocation, shown_answers)
 from checks import no_seized_key
 from disk_events import blank_disk
 from life import event, require
 from model import Home
-from questions import record_decision, record_revocation, run_revocation
-from trust import PROTECTIVE, YES
+from questions import alias
+from trust import PROTECTIVE, UNSURE, YES
 
 TRUSTEES = ("ana", "bo", "cy")
 SUCCESSORS = ("dara", "eli", "fay")
@@ -58,15 +60,33 @@ def copy_(life, home, name):
                                       asked=set(original.asked))
 
 
+def make_kit(life, home, name):
+    return life.run(home, "kit", "camera", "notes", "--out", f"{name}.kit", "--new-no-passphrase")
+
+
 @event
 def kit(life, home, name):
     model = life.model
     life.administrator(home)
     life.new_name(name)
     view = model.view(home)
-    result = life.run(home, "kit", "camera", "notes", "--out", f"{name}.kit", "--new-no-passphrase")
+    result = make_kit(life, home, name)
     if result.ok:
         record_kit(life, home, name, view, result)
+    elif len(view.writable) > model.need and result.json.get("error_kind") == "locker-paused":
+        end_pause(life, home, name, result)
+
+
+def end_pause(life, home, name, result):
+    """An unconfirmed replacement pauses a locker, until she makes another (ARREST-4)."""
+    with life.trial():
+        for _ in life.model.first_lockers:
+            if result.json.get("error_kind") == "locker-paused":
+                life.tolerate("pause")
+                life.run(home, "locker", "new", "--instead-of",
+                         result.json["error_message"]["values"]["locker"])
+                result = make_kit(life, home, name)
+        life.expect(result.json.get("error_kind") != "locker-paused", "step-fails", str(result))
 
 
 def record_kit(life, home, name, view, result):
@@ -231,28 +251,50 @@ def lose(life, home):
     del life.model.homes[home]
 
 
+def record_block(life, home, key, view, policy, result):
+    record_revocation(life, home, key, view, shown_answers(life, key, view, policy, result), result)
+    check_spread(life, home, key, result)
+
+
 @event
-def revoke(life, home, name, policy=YES):
-    """Revokes a kit that nobody has stolen; its crew may go on using it."""
+def revoke(life, home, name, policy="enter"):
+    """Revokes a kit or person whose key nobody has stolen; a crew may go on using it."""
     model = life.model
-    require(life.administrator(home) and ("named", name) in model.depends)
-    view, result = model.view(home), run_revocation(life, home, policy, "kit", "revoke", name)
+    require(life.administrator(home).key != name and ("named", name) in model.depends)
+    view, noun = model.view(home), "person" if name in model.invitations else "kit"
+    result, _ = run_revocation(life, home, policy, noun, "revoke", name)
     if result.ok:
-        record_revocation(life, home, name, view, policy, result)
+        record_block(life, home, name, view, policy, result)
 
 
 @event
-def seized(life, name, key, policy=YES):
+def seized(life, name, key, policy="enter"):
+    """If it is refused because her disks or that person are unconfirmed, she confirms them."""
     model, home = life.model, life.administrator(name)
     require(("named", key) in model.depends and key not in (home.key, *model.trustees))
-    view, is_person = model.view(name), key == "admin" or key in model.invitations
     life.steal(key)
+    view, result = model.view(name), report_seizure(life, name, key, policy)
+    waiting = {disk for disk in model.unconfirmed_keepers(view) & view.disks
+               if not model.trust.work["added", disk].forged}
+    is_named = key in view.all("named") or key in model.invitations and (
+        model.trust.undecided(view.seen).keys() & {("named", key)})
+    if not result.ok and is_named and len(view.writable | waiting) > model.need and (
+            waiting or model.standing(("named", key), view) == {UNSURE}):
+        if waiting:
+            life.tolerate("unconfirmed-disks")
+        follow_to_confirm(life, result, "mine")
+        report_seizure(life, name, key, policy)
+
+
+def report_seizure(life, name, key, policy):
+    model, home = life.model, life.model.homes[name]
+    view, is_person = model.view(name), key == "admin" or key in model.invitations
     model.lockers_changed |= is_person
-    result = run_revocation(life, name, policy, "seized", "maker" if key == "admin" else key)
+    result, _ = run_revocation(life, name, policy, "seized", alias(key))
     if len(view.writable) > model.need and key in view.all("named"):
         life.expect(result.ok, "seized-refused", f"with {sorted(view.disks)}: {result}")
     if result.json.get("revoked") and not result.json["again"]:
-        record_revocation(life, name, key, view, policy, result)
+        record_block(life, name, key, view, policy, result)
     replacements = {row["replacement"]: row["again"] for row in result.json.get("lockers", [])}
     records = set()
     for row in life.lockers(name) if replacements else ():
@@ -271,6 +313,7 @@ def seized(life, name, key, policy=YES):
             model.write(name, ("seized", key), result.got_entries, records, "seizure", False)
         model.seized.add(key)
         model.counts["seizures answered"] += 1
+    return result
 
 
 def motion_step(life, home, result):
@@ -329,19 +372,19 @@ def induct(life, home, trustee):
 
 
 @event
-def settle(life, name, policy=YES):
+def settle(life, name, policy="mine"):
     model, home = life.model, life.member(name)
     require(model.motion and home.key != model.administrator)
-    view, result = model.view(name), run_revocation(life, name, policy, "order", "settle")
+    view, former = model.view(name), model.administrator
+    result, replies = run_revocation(life, name, policy, "order", "settle")
     if result.ok:
         model.learn(name)
-        former = model.administrator
-        record_revocation(life, name, former, view, policy, result)
-        model.trust.administrator = home.key
+        record_takeover(life, name, view, policy, result, replies)
+        check_spread(life, name, former, result)
         if result.json.get("closed"):
             unread = model.trusted_keepers(view) & model.disks.keys() - model.plugged.keys()
             waiting = [work for work in model.trust.undecided(model.view(name).seen).values()
                        if work.key == former]
             life.expect(not unread and not waiting, "closed-blindly", f"{unread}, {waiting}")
-            record_decision(life, name, result, closes=former)
+            record_decisions(life, name, result, {}, closes=former)
         model.counts["administrators replaced"] += 1

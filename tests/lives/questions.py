@@ -1,19 +1,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The administrator is asked "Did NAME do this?" (ARREST-1 to ARREST-3, ARREST-5).
+"""What the administrator is asked after an arrest, and what she answers (ASK-1 to ASK-3). No I/O.
 
-A *policy* is how they answer: `yes`, `no` or `unsure` to everything; `click` for the suggested
-answers; `truth` for No to the thief's work only; or a topic such as `keeper` for No to only that.
+A *policy* is how she answers. Those in TYPED are a person at a terminal. Any other is a script:
+`yes`, `no` or `unsure` to everything; `truth` for No to the thief's work only; or a topic such as
+`keeper` for No to only that.
 """
 import collections
 import time
 
-from life import event, require
-from trust import NO, UNSURE, YES, Decision, Revocation
+from trust import NO, UNSURE, YES
 
+ENTER = ""
+TYPED = {  # the replies about what is hers, and about what is not
+    "enter": (ENTER, ENTER), "mine": (YES, ENTER), "careful": (YES, NO),
+    "gullible": (YES, YES), "harsh": (NO, NO),
+}
 TOPICS = {"revocation": "seizure", "locker": "seizure", "consent": "testimony",
           "withdrawal": "testimony", "statement": "testimony", "encrypted": "testimony"}
+ACCESS = {"added", "moved", "false move", "named", "revoked"}  # asked about on taking office
 CLOCK_TOLERANCE = 2 * 86400  # seconds; a testimony claims only a day
 DAYS_AT_ONCE, LAST_DAY = 10, 1000  # Honest clocks advance in these steps.
+
+
+def alias(key):
+    return "maker" if key == "admin" else key
 
 
 def group(item):
@@ -24,106 +34,83 @@ def group(item):
                 for day in range(0, LAST_DAY, DAYS_AT_ONCE)))
 
 
-def answer(policy, topic, forged):
+def count(works):
+    return collections.Counter((work.topic, work.forged) for work in works if work.is_item)
+
+
+def script_answer(policy, topic, forged):
     if policy in (YES, NO, UNSURE):
         return policy
     return NO if policy == topic or policy == "truth" and forged else YES
 
 
-def answer_item(policy, item):
-    return item["suggested"] if policy == "click" else answer(policy, *group(item))
+def needs_question(model, record, seen, administrator):
+    """No answer could change anything for the administrator's own key, or for a blocked one."""
+    if record[0] in ("named", "revoked"):
+        others = [one for one in model.trust.revocations_of(record[1], seen)
+                  if record[0] == "named" or one.record != record]
+        return record[1] != administrator and not others
+    work = model.trust.work[record]
+    if work.topic == "roll":  # The question about an unconfirmed key comes first.
+        return UNSURE not in model.trust.standing(("named", work.key), seen)
+    return record[0] in ACCESS
 
 
-def count(works):
-    return collections.Counter((work.topic, work.forged) for work in works if work.is_item)
+def open_questions(model, view):
+    """The records about which `confirm` must ask."""
+    return {record for record in model.trust.undecided(view.seen)
+            if needs_question(model, record, view.seen, model.administrator)}
 
 
-def all_listed(life, view, items):
-    missing = (count(life.model.trust.undecided(view.seen).values())
-               - collections.Counter(map(group, items)))
-    life.expect(not missing, "work-hidden", f"the undecided work lacks {dict(missing)}")
+class Question:
+    """One of the program's questions, and the records of the model that it is about."""
+
+    def __init__(self, model, asked, items):
+        self.id, self.about, self.name = asked["id"], asked["about"], asked["name"]
+        self.lines = asked["lines"]
+        self.items = [item for item in items if item["id"] in asked["work"]]
+        self.forged = {group(item)[1] for item in self.items}
+        self.records = {record for record, work in model.trust.work.items()
+                        if (work.forged in self.forged or record[0] in ("added", "named"))
+                        and self.covers(record, work)}
+        if self.about in ("keeper", "person", "kit"):  # The item may be an answer about them.
+            self.forged = {model.trust.work[record].forged for record in self.records}
+
+    def values(self, messages, name):
+        return {one.get("values", {}).get(name, "").partition("~")[0] for one in messages}
+
+    def covers(self, record, work):
+        if self.about == "keeper":
+            moves = self.lines[0]["kind"] == "ask-move"
+            return (record[0] in (("moved", "false move") if moves else ("added",))
+                    and record[1] in self.values(self.lines, "keeper"))
+        if self.about in ("person", "kit"):
+            return record == ("named", self.name)
+        if self.about == "revocation":
+            return record[0] in ("revoked", "seized") and record[1] == self.name
+        return any(group(item)[1] == work.forged and work.names & self.values(item["acts"], "roll")
+                   for item in self.items)
+
+    def is_hers(self, model):
+        """A stolen kit is no longer hers. A key is hers if only a thief has revoked it."""
+        if self.about == "revocation":
+            return self.name not in model.stolen and all(
+                model.trust.work[one.record].forged for one in model.trust.revocations
+                if one.record[1] == self.name and one.record in model.trust.work)
+        return True not in self.forged and not (self.about == "kit" and self.name in model.stolen)
+
+    def reply(self, model, policy):
+        """She does not say no to a group that also has her own rolls."""
+        reply = TYPED[policy][not self.is_hers(model)]
+        return ENTER if policy == "careful" and len(self.forged) > 1 else reply
+
+    def standing(self, reply, takes_office):
+        """Only a yes gives access, so it cancels a revocation (ASK-3)."""
+        if self.about == "revocation":
+            return {YES: NO, NO: YES, ENTER: YES if takes_office else UNSURE}[reply]
+        return reply or UNSURE
 
 
-def run_revocation(life, home, policy, *command):
-    options = ["--undo=0"] if "settle" in command else []
-    if policy != YES:
-        items = life.run(home, *command, "--dry-run").json.get("work", [])
-        options = [f"--answer={item['id']}={answer_item(policy, item)}" for item in items]
-    return life.run(home, *command, *options)
-
-
-def record_revocation(life, home, key, view, policy, result):
-    """Only work that was shown has an answer. Whatever else the key wrote is undecided."""
-    model, shown = life.model, collections.defaultdict(list)
-    for item in result.json.get("work", []):
-        shown[group(item)].append(answer_item(policy, item))
-    works = {record: work for record, work in model.trust.work.items() if work.key == key}
-    due = count(work for record, work in works.items() if model.trust.in_force(record, view.seen))
-    missing = [one for one in due if len(shown[one]) < due[one]]
-    life.expect(not missing, "work-not-shown", f"{key} is revoked with no question about {missing}")
-    answers = {}
-    for record, work in works.items():
-        given = shown[work.topic, work.forged]
-        if record in view.seen:
-            answers[record] = set(given) or {answer(policy, work.topic, work.forged)}
-        elif len(given) > due[work.topic, work.forged]:
-            answers[record] = {UNSURE, *given}
-    record = model.numbered("revoked", key)
-    model.write(home, record, result.got_entries, topic="seizure")
-    model.trust.revocations.append(Revocation(record, answers))
-
-
-def record_decision(life, home, result, **fields):
-    record = life.model.numbered("decided")
-    life.model.write(home, record, result.got_entries, topic="decision", is_item=False)
-    life.model.trust.decisions.append(Decision(record, **fields))
-
-
-def undecided_items(life, home):
-    life.administrator(home)
-    view = life.model.view(home)
-    require(view.writable and life.model.authority <= view.seen)
-    items = life.run(home, "kit", "believe").json.get("undecided_work", [])
-    all_listed(life, view, items)
-    return view, items
-
-
-def believe(life, home, items, *options):
-    result = life.run(home, "kit", "believe", *(item["id"] for item in items), *options)
-    life.expect(result.ok, "answer-refused", f"{home} with {options}: {result}")
-    require(result.ok)
-    return result
-
-
-@event
-def decide(life, home, policy="truth"):
-    """Answers the whole list of undecided work."""
-    trust = life.model.trust
-    view, items = undecided_items(life, home)
-    certain = trust.undecided(view.seen)
-    is_complete = view.disks == life.model.disks.keys()
-    possible = {record: work for record, work in trust.work.items()
-                if UNSURE in trust.standing(record, view.seen)}
-    for given, options in ((NO, ["--reject"]), (YES, [])):
-        chosen = [item for item in items if answer_item(policy, item) == given]
-        if chosen:
-            record_decision(life, home, believe(life, home, chosen, *options), answers={
-                record: {given} if record in certain or is_complete and record in view.seen
-                else {given, UNSURE} for record, work in possible.items()
-                if answer(policy, work.topic, work.forged) == given})
-            life.model.counts["answers: " + given] += len(chosen)
-    return items
-
-
-@event
-def close(life, home, key):
-    """Rejects all undecided and future work of a key."""
-    view, items = undecided_items(life, home)
-    items = [item for item in items if item["who"] == ("maker" if key == "admin" else key)]
-    require(items)
-    result = believe(life, home, items[:1], "--reject-all")
-    unnamed = (life.model.trusted_keepers(view) & life.model.disks.keys()
-               - life.model.plugged.keys() - set(result.json["silent"]))
-    life.expect(not unnamed, "closed-blindly", f"{sorted(unnamed)} are unread, and not named")
-    record_decision(life, home, result, closes=key)
-    life.model.counts["keys closed"] += 1
+def questions_in(model, report):
+    items = report.get("work", []) + report.get("undecided_work", [])
+    return [Question(model, asked, items) for asked in report.get("questions", [])]

@@ -8,12 +8,14 @@ import random
 import string
 
 from enumeration import ADMINISTRATOR_ACTS, ELECTION, HANDOVER, NEW_TRUSTEES, opening, unlock
+from questions import TYPED
 
 PLANS = ((1, "abc"), (1, "abc"), (2, "abc"), (2, "abcd"), (2, "abcde"), (3, "abcde"))
 EVERYDAY = "shoot new_kit upkeep new_home newcomer mishap"
-KIT_ACTS = "roll testimony"
+KIT_ACTS = "roll testimony namesake,R0"
 MEMBER_ACTS = KIT_ACTS + " checkin phrase"
-POLICIES = ("yes", "yes", "truth", "truth", "click", "unsure")
+# Most people press Enter, or type yes for what is theirs. Some are wrong, or use a script.
+POLICIES = ("enter",) * 4 + ("mine",) * 4 + ("gullible", "harsh", "yes", "truth", "unsure")
 THEMES = {  # the first episode is certain
     "years": "replace_disk replace_disk replace_disk mishap move_disk",
     "set": "kit_ends new_kit shoot raid",
@@ -81,7 +83,9 @@ class Dice:
         """The thief goes on writing, and the administrator may answer."""
         self.forge(thief, acts)
         office = self.office()
-        self.add(self.pick(["", f"decide:{office}", f"decide:{office},{self.pick(['yes', 'no'])}",
+        policy = self.pick(POLICIES)
+        answer = f"{'confirm' if policy in TYPED else 'decide'}:{office},{policy}"
+        self.add(self.pick(["", answer, answer,
                             f"close:{office},{thief} forge:{thief},{self.pick(acts.split())}"]))
 
     def shoot(self, writer=None):
@@ -177,16 +181,20 @@ class Dice:
             self.add(f"consent:{reviewer},{name}")
             if self.chance(0.6):
                 self.add(f"withdraw:{reviewer},{name}")
+            elif reviewer != "reza" and reviewer in self.members and self.chance(0.6):
+                self.members.remove(reviewer)
+                self.add(f"annotate:reza,{name} revoke:{self.office()},{reviewer}")
 
     def election(self):
         if self.administrator == "admin":
             votes = ELECTION.replace("ana", self.trustees[0]).replace("bo", self.trustees[1])
             acts = f"{ADMINISTRATOR_ACTS} roll motion revocation,ed revocation,cam"
             self.add("steal:admin")
-            self.forge("admin", acts)
+            self.forge("admin", acts + " kit,kz invitation,mole" * 2)
             self.add(f"{votes},{self.pick(POLICIES)} seized:reza,admin phrase:reza", 0.15)
             self.administrator, self.offices = "reza", ["reza"]
             self.thieves.append("admin")
+            self.add("forge:kz,roll forge:mole,request forge:mole,testimony refuse:cy", 0.1)
             self.aftermath("admin", acts + " revocation,reza")
             self.add(self.pick(["quorum", "resume:reza,ed"]), 0)
         self.new_kit()
@@ -204,7 +212,8 @@ class Dice:
             self.add(f"spy:{thief} handover:{self.person()},{thief}")
             if self.trustees:
                 self.add(f"beg:{thief},{self.trustees[0]}")
-        self.add(f"export:{self.person()} read:{self.person()} hear:reza distrust:reza")
+        self.add(f"export:{self.person()} read:{self.person()} hear:reza distrust:reza "
+                 "pick:reza,R0")
         self.add(f"restore:{self.pick(self.members)} restore:{self.office()} "
                  f"advice:{self.office()}", 0)
 

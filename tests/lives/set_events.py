@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Events that only mixed lives have: sets of disks, servers, and keepers that lose their data."""
-from disk_events import add, blank_disk, dead, never_added
+from disk_events import add, announce, blank_disk, dead, enough_old_keepers, never_added
 from life import event, require
 from people_events import init, record_kit
 
@@ -43,7 +43,7 @@ def new_set(life, home, disks, kit, in_advance=""):
         return never_added(life, disks)
     for disk in disks:
         model.sets[disk] = result.json["set"]
-        model.write(home, ("added", disk), disks, topic="keeper")
+        model.write(home, ("added", disk), disks, topic="keeper", is_item=disk == disks[0])
     model.first_of_sets |= set(disks)
     model.learn(home)
     model.counts["sets added"] += 1
@@ -52,6 +52,11 @@ def new_set(life, home, disks, kit, in_advance=""):
     record_closing(life, home, result)
     if (life.machine.files / f"{kit}.kit").exists():
         record_kit(life, home, kit, model.view(home), result)
+    with enough_old_keepers(life, home, view) as more:
+        if more and in_advance:
+            announce(life, home, disks, result)
+        elif more:  # The command has said that the old set is still open.
+            close_set(life, home)
 
 
 @event

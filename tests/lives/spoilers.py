@@ -4,6 +4,7 @@ import json
 import os
 
 from enumeration import ELECTION
+from life import content
 
 
 def pretend(code=0, **fields):
@@ -29,13 +30,6 @@ def alter_clips(machine, run, arguments):
     result = run(arguments)
     for clip in machine.out.rglob("*.BIN"):
         clip.write_bytes(clip.read_bytes()[::-1])
-    return result
-
-
-def without_disk(machine, run, arguments):
-    os.rename(machine.place("a"), machine.place("hidden"))
-    result = run(arguments)
-    os.rename(machine.place("hidden"), machine.place("a"))
     return result
 
 
@@ -65,14 +59,47 @@ def answer_yes(machine, run, arguments):
     return run([one.replace("=no", "=yes") for one in arguments])
 
 
+def keep_everything(machine, run, arguments):
+    """Enter counts as yes."""
+    return run(arguments if "--dry-run" in arguments else ["order", "settle", "--undo=0"])
+
+
+def hiding(disk):
+    """The command does not reach this disk."""
+    def spoiled(machine, run, arguments):
+        os.rename(machine.place(disk), machine.place("hidden"))
+        result = run(arguments)
+        os.rename(machine.place("hidden"), machine.place(disk))
+        return result
+    return spoiled
+
+
+def exit_with(code):
+    def spoiled(machine, run, arguments):
+        _, output, messages = run(arguments)
+        return code, json.dumps(json.loads(output) | {"exit": code}), messages
+    return spoiled
+
+
+def export_text(name):
+    def spoiled(machine, run, arguments):
+        (machine.out / "text").write_bytes(content(name))
+        return pretend()(machine, run, arguments)
+    return spoiled
+
+
 def keep_quiet(machine, run, arguments):
     return (*run(arguments)[:2], "")
 
 
 START = "init:1,ab phrase:admin invite:admin,ed accept:ed offload:admin,R1 testify:ed,t1 "
 VOTERS = "init:1,ab,trustees invite:admin,ed accept:ed invite:admin,reza accept:reza "
-FORGED = START + "seized:admin,ed forge:ed,testimony "
-STARTS = (FORGED, START, VOTERS)
+FORGED = START + "seized:admin,ed,yes forge:ed,roll "
+BLOCKED = START + "consent:ed,t1 seized:admin,ed,yes "
+INTRUDED = (VOTERS + "testify:ed,t1 withdraw:ed,t1 steal:admin forge:admin,keeper,z "
+            + ELECTION.removesuffix("settle:reza"))
+UNCONFIRMED = INTRUDED + "settle:reza,enter "
+STARTS = (FORGED, BLOCKED, START, UNCONFIRMED, INTRUDED, VOTERS)
 # The kind of fault: the story, the command, and its misbehaviour.
 SPOILERS = {
     "crash": (START + "status:ed", "status", pretend(-11)),
@@ -80,16 +107,17 @@ SPOILERS = {
     "wrong-bytes": (START + "restore:ed", "restore", alter_clips),
     "testimony-lost": (START + "read:admin", "record list", pretend(told=[])),
     "phrase-fails": (START + "recover:admin,new", "person restore", pretend(3)),
-    "keeper-left-out": (START + "offload:ed,R2", "offload", without_disk),
+    "keeper-left-out": (START + "offload:ed,R2", "offload", hiding("a")),
     "safe-too-early": (START + "only:a offload:ed,R2", "offload",
                        amend(lambda report: report.update(safe=True))),
-    "seized-refused": (START + "seized:admin,ed", "seized", pretend(6)),
-    "seized-key-reused": (START + "seized:admin,ed kit:admin,k1", "seized", claim_revocation),
-    "thief-reads-card": (START + "seized:admin,ed offload:admin,R2 spy:ed", "seized",
+    "seized-refused": (START + "seized:admin,ed,yes", "seized", pretend(6)),
+    "seized-key-reused": (START + "seized:admin,ed,yes kit:admin,k1", "seized", claim_revocation),
+    "thief-reads-card": (START + "seized:admin,ed,yes offload:admin,R2 spy:ed", "seized",
                          claim_revocation),
-    "thief-reads-testimony": (START + "seized:admin,ed testify:admin,t2 spy:ed", "seized",
+    "thief-reads-testimony": (START + "seized:admin,ed,yes testify:admin,t2 spy:ed", "seized",
                               claim_revocation),
-    "handed-to-thief": (START + "seized:admin,ed handover:admin,ed", "seized", claim_revocation),
+    "handed-to-thief": (START + "seized:admin,ed,yes handover:admin,ed", "seized",
+                        claim_revocation),
     "consent-ignored": (START + "consent:ed,t1 withdraw:ed,t1 export:admin", "record sort",
                         keep_consent),
     "health-untrue": (START + "repair:ed", "repair", health(may_be_lost=2)),
@@ -99,28 +127,47 @@ SPOILERS = {
     "card-not-packed": (START + "pack:ed", "send", pretend()),
     "card-not-received": (START + "pack:admin receive:ed", "receive", pretend()),
     "arrived-untrue": (START + "pack:admin damage:cut receive:ed", "receive", amend(claim_arrival)),
-    "work-not-shown": (START + "seized:admin,ed", "seized",
+    "work-not-shown": (START + "seized:admin,ed,yes", "seized",
                        amend(lambda report: report.update(work=[]))),
-    "work-hidden": (FORGED + "decide:admin", "kit believe", pretend()),
+    "work-hidden": (FORGED + "decide:admin", "confirm", pretend()),
     "answer-refused": (FORGED + "decide:admin", "kit believe ", pretend(5)),
     "closed-blindly": (FORGED + "only:a close:admin,ed", "kit believe ", pretend(silent=[])),
     "forgery-trusted": (START + "steal:ed forge:ed,roll seized:admin,ed,truth distrust:admin",
                         "seized", answer_yes),
-    "kit-unwarned": (START + "add:admin,x copy:admin,h only:ab seized:admin,ed only:x kit:h,k1",
+    "kit-unwarned": (START + "add:admin,x copy:admin,h only:ab seized:admin,ed,yes only:x kit:h,k1",
                      "kit", keep_quiet),
-    "reviewer-unnamed": (START + "consent:ed,t1 seized:admin,ed export:admin", "record export",
-                         keep_quiet),
     "testimony-withheld": (START + "consent:ed,t1 export:ed", "record export", pretend(5)),
     "needless-question": (START + "consent:ed,t1 export:ed", "record export",
                           pretend(6, error_kind="news-lost")),
-    "thief-approved": (VOTERS + "seized:admin,ed beg:ed,ana", "seized", claim_revocation),
+    "thief-approved": (VOTERS + "seized:admin,ed,yes beg:ed,ana", "seized", claim_revocation),
     "statement-lost": (VOTERS + "state:ed,s1 hear:reza", "record list", pretend()),
     "text-lost": (VOTERS + "signers:admin letter:ed,l1 sign:ana", "requests", pretend()),
     "quorum-blocked": (VOTERS + "quorum", "motion", pretend(5)),
     "pause-endless": (VOTERS + "resume:admin,ed", "kit", pretend(5)),
-    "false-keeper-used": (
-        VOTERS + f"steal:admin forge:admin,keeper,z {ELECTION},truth offload:reza,R1",
-        "order settle", answer_yes),
+    "false-keeper-used": (INTRUDED + "settle:reza,mine offload:reza,R1", "order settle",
+                          keep_everything),
+    "false-keeper-counts": (UNCONFIRMED + "status:reza", "status", amend(
+        lambda report: [row.update(lost=False) for row in report["keepers"]])),
+    "thief-granted": (VOTERS + "seized:admin,ed,yes forge:ed,request refuse:ana", "approve",
+                      pretend()),
+    "question-missing": (FORGED + "confirm:admin", "confirm",
+                         amend(lambda report: report.pop("questions", None))),
+    "terminal-differs": (FORGED + "confirm:admin", "confirm", lambda machine, run, arguments: run(
+        [*arguments, "--dry-run"])),
+    "revocation-lost": (START + "revoke:admin,ed,yes", "person revoke", hiding("a")),
+    "spread-untrue": (START + "only:a revoke:admin,ed,yes", "person revoke",
+                      amend(lambda report: report.pop("warning_messages", None))),
+    "step-fails": (START + "only:a revoke:admin,ed,yes", "status", pretend(
+        warning_messages=[{"kind": "block-not-spread", "values": {"name": "ed"}}])),
+    "step-missing": (BLOCKED + "export:admin", "record export", pretend()),
+    "yes-not-at-disk": (UNCONFIRMED + "confirm:reza,gullible", "confirm", hiding("z")),
+    "blocked-consent-counts": (BLOCKED + "export:admin", "record export", export_text("t1")),
+    "unconfirmed-keeper-ignored": (UNCONFIRMED + "export:reza", "record export", pretend()),
+    "unconfirmed-left-out": (
+        START + "kit:admin,cam revoke:admin,cam,yes offload:cam,R2 restore:admin", "restore",
+        exit_with(0)),
+    "namesake-restored": (START + "seized:admin,ed,yes forge:ed,namesake,R1 pick:admin,R1",
+                          "restore", pretend()),
 }
 
 

@@ -7,8 +7,8 @@ which never learns of a revocation. The new files are then planted on the connec
 import os
 
 from life import event, require
-from model import Disk
-from trust import UNSURE, YES, Revocation, Work
+from model import Disk, Home
+from trust import UNSURE, YES, Decision, Revocation, Work
 from work_events import new_card, new_letter, new_text
 
 FALSE_CLOCKS = (-400, 5, 4000, -5)  # days
@@ -24,6 +24,15 @@ def forgery(function):
 @forgery
 def roll(life, name):
     return (["offload", new_card(life, name), "--to", "camera", "--roll", name],
+            ("item", name), "roll")
+
+
+@forgery
+def namesake(life, roll):
+    """A roll with the name of another."""
+    name = f"F{len(life.model.trust.work)}{roll}"
+    life.model.namesakes[name] = roll
+    return (["offload", new_card(life, name), "--to", "camera", "--roll", roll],
             ("item", name), "roll")
 
 
@@ -110,7 +119,16 @@ def revocation(life, key):
 
 @forgery
 def decision(life, name):
-    return ["kit", "believe", "--reject-unknown"], life.model.numbered("decided"), "decision"
+    return ["kit", "believe", "--reject-unknown"], life.model.numbered("decided", True), "decision"
+
+
+@forgery
+def answer(life, home):
+    """A successor's stolen key trusts all that is unconfirmed: `forge:reza,answer,reza`."""
+    items = life.run(home, "kit", "believe").json.get("undecided_work")
+    require(items)
+    return (["kit", "believe", *(item["id"] for item in items)],
+            life.model.numbered("decided", True), "decision")
 
 
 @forgery
@@ -148,7 +166,7 @@ def steal(life, home):
 def act_in_hideout(life, home, act, target):
     model, machine, key = life.model, life.machine, life.model.homes[home].key
     hideout = model.hideouts[key]
-    at_theft, latest = life.loot[key]
+    at_theft, latest = life.loot[hideout.key]
     present, plugged, blank = machine.snapshot(), model.plugged, model.blank
     machine.roll_back(latest)
     model.plugged, model.blank = dict(hideout.plugged), set()
@@ -156,29 +174,45 @@ def act_in_hideout(life, home, act, target):
     try:
         command, record, topic = FORGERIES[act](life, target or f"F{key}{hideout.acts}")
         with machine.false_clock(FALSE_CLOCKS[(hideout.acts + len(plugged)) % len(FALSE_CLOCKS)]):
-            holders = life.run(home, *command).got_entries
-        require(holders)
-        life.loot[key] = at_theft, machine.snapshot()
+            result = life.run(home, *command)
+        require(result.got_entries)
+        if act == "invitation" and target:
+            life.run(target, "person", "accept", f"{target}.invite", "--yes")
+        life.loot[hideout.key] = at_theft, machine.snapshot()
         hideout.plugged = model.plugged
     finally:
         machine.roll_back(present)
         model.plugged, model.blank = plugged, blank
         life.find_rolls(model.disks if model.is_mixed else ())
-    return record, topic, holders
+    return record, topic, result
 
 
 @event
 def forge(life, home, act, target=""):
-    """`forge:ed,roll`, `forge:ed,consent,t1`, `forge:admin,keeper,z`: see FORGERIES."""
+    """`forge:ed,roll`, `forge:ed,consent,t1`, `forge:admin,keeper,z`: see FORGERIES.
+
+    A kit or person with a name can forge too: `forge:admin,kit,kz forge:kz,roll`.
+    """
     model = life.model
     require(home in model.homes and model.homes[home].key in model.hideouts)
     key = model.homes[home].key
-    record, topic, holders = act_in_hideout(life, home, act, target)
+    record, topic, result = act_in_hideout(life, home, act, target)
     model.counts["forged: " + act] += 1
     if record:
         model.trust.work[record] = Work(key, topic, forged=True)
         model.depends[record] = set() if record[0] == "item" else {("named", key)}
-        model.hideouts[key].records[record] = holders
+        model.hideouts[key].records[record] = result.got_entries
+    if topic == "roll":
+        model.trust.work[record].names = {model.namesakes.get(record[1], record[1]),
+                                          result.json.get("number")}
+    if act in ("kit", "invitation") and target:
+        model.homes[target] = Home(target, {}, is_kit=act == "kit")
+        model.hideouts[target] = model.hideouts[key]
+    if act == "request":
+        model.forged_requests[result.json["request"]] = key
+    if act == "answer":
+        model.trust.decisions.append(Decision(record, {
+            one: {YES, UNSURE} for one, work in model.trust.work.items() if work.key != key}))
     if act == "revocation":
         model.trust.revocations.append(
             Revocation(record, {one: {YES, UNSURE} for one in model.trust.work}))
@@ -187,6 +221,6 @@ def forge(life, home, act, target=""):
     disks = model.plugged.keys() & model.hideouts[key].plugged.keys()
     model.writes.add(frozenset(disks))
     for disk in disks:
-        life.machine.plant(disk, *life.loot[key])
+        life.machine.plant(disk, *life.loot[model.hideouts[key].key])
         model.disks[disk].records |= {one for one, at in model.hideouts[key].records.items()
                                       if disk in at}

@@ -11,16 +11,28 @@ TOLERATED = {
         "A stolen key acts as its owner for everybody who has not read of its revocation. "
         "A voted-out administrator's key works until `motion settle`.",
     "wrong-yes":
-        "Nothing proves who held a key, or when. A wrong Yes is permanent, and any copy of the "
-        "administrator's key folder can give it. A script answers Yes by default.",
+        "Nothing proves who held a key, or when. A thief chooses the names in the questions, and a "
+        "wrong yes is final. A script that takes office answers yes by default.",
+    "kept-work":
+        "What a thief stored before the revocation stays trusted, including statements.",
+    "final-revocation":
+        "Enter at `motion settle` makes a thief's revocation final, so that person needs a "
+        "new key.",
+    "unconfirmed-disks":
+        "Enter on your own disks stops writing to them, exports and `seized maker`, until "
+        "`confirm`.",
+    "lost-consent":
+        "A reviewer who is blocked, even one who leaves in peace, loses the consent that she "
+        "recorded. Another reviewer must ask again.",
     "wrong-no":
-        "A wrong No, or closing a key too early, cancels its owner's work, even a seizure or a "
+        "A wrong no, or `--reject-all` too early, cancels its owner's work, even a seizure or a "
         "withdrawal of consent.",
     "pause":
-        "Until a revoked key is closed, it can raise questions, and pause people, kits or exports.",
+        "A thief who can still write can raise questions, repeat withdrawals, and hold up people, "
+        "kits or exports, until `--reject-all`.",
     "untrusted-work":
-        "Until it gets a Yes, a roll of a revoked or unknown key is restored only with "
-        "`--revoked`, and may be left out of parcels. Such a key's testimony is not exported.",
+        "An unconfirmed roll is restored only with `--revoked`, and may be left out of parcels. "
+        "Unconfirmed testimony is not exported until a reviewer records consent.",
     "no-news":
         "Old kits, old pages and people without the news act as before, so the thief may read "
         "what they write. Call them.",
@@ -33,14 +45,8 @@ TOLERATED = {
     "lost-disks":
         "What only lost disks held is gone. Once you confirm that you have asked everybody, a "
         "withdrawal of consent on those disks no longer stops an export.",
-    "unfinished-withdrawal":
-        "A withdrawal of consent that ended with an error may not stop an export. It needs "
-        "enough keepers, and a key folder that can read the testimony.",
-    "unknown-keepers":
-        "A key folder does not count keepers that it has never heard of. It can miss, without a "
-        "warning, a seizure, a withdrawal of consent or a roll that relies on them.",
     "unknown-key":
-        "While a person's invitation is undecided, the trustees do not see that person's texts "
+        "While a person's invitation is unconfirmed, the trustees do not see that person's texts "
         "to sign.",
     "no-trustees":
         "Without trustees, nothing protects against a thief with the administrator's key.",
@@ -48,11 +54,12 @@ TOLERATED = {
         "If the reachable keepers lack a handover, a request may need the former trustees.",
     "unnoticed-rot":
         "The health does not show damage that no check or repair has read yet.",
-    "unreadable-work":
-        "Undecided testimony that a member cannot read does not lower the health that they see.",
     "courier":
         "A courier's disk omits the rolls that were reported as arrived. A second receiver is only "
         "told that they are absent.",
+    "emptied-keeper":
+        "A keeper that was emptied still counts for an export, with a warning. If the only other "
+        "keeper with a withdrawal of consent is away, the export misses that withdrawal.",
     "server-rollback":
         "A server that rolls back can hide a withdrawal of consent, a check-in or a roll from "
         "somebody who reads no other keeper that has it. Use two servers.",

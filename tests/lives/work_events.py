@@ -5,7 +5,9 @@ import re
 import subprocess
 import tarfile
 
+from answer_events import follow_to_confirm
 from checks import no_seized_key, unheeded_seizures
+from disk_events import back, lost
 from life import content, event, require
 from model import Item
 
@@ -63,6 +65,7 @@ def offload(life, home, name):
     model.items[name] = item
     model.write(home, ("item", name), result.got_shards if model.is_mixed else result.got_entries,
                 topic="roll")
+    model.trust.work["item", name].names = {name, item.number}
     model.learn(home, searches=False)
     for disk in result.got_shards:
         model.disks[disk].shards.add(name)
@@ -109,32 +112,71 @@ def page(life, home, name):
         no_seized_key(life, view, [locker], f"page {name}", result)
 
 
-def review(life, home, kind, name, *options):
+def review(life, home, name, *options):
     model = life.model
     require(life.member(home) and name in model.items)
-    require(all(work.forged for record, work in model.trust.work.items()
-                if record[:2] == ("withdrawn", name)))
-    result = life.run(home, "record", "sort", model.items[name].number, *options)
-    if result.ok or (result.got_entries or result.exit == 6) and kind == "withdrawn":
-        record = model.numbered(kind, name)
-        model.write(home, record, result.got_entries, topic="testimony")
-        if not result.ok:
-            model.unconfirmed.add(record)
-        if (model.homes[home].marked_lost & model.servers & model.disks.keys()
-                and "marked as lost" in result.messages):
-            model.warned.add(record)
-        if "locked here" in result.messages and not model.has_key(home, model.items[name].locker):
-            model.disclaimed.add(record)
+    return life.run(home, "record", "sort", model.items[name].number, *options)
+
+
+def is_withdrawn(model, name):
+    return any(not work.forged for record, work in model.trust.work.items()
+               if record[:2] == ("withdrawn", name))
 
 
 @event
 def consent(life, home, name):
-    review(life, home, "consent", name, "--heard", "self", "--may", "court")
+    model = life.model
+    require(not is_withdrawn(model, name))
+    result = review(life, home, name, "--heard", "self", "--may", "court")
+    if result.ok or (result.got_entries and model.has_key(home, model.items[name].locker)
+                     and ("item", name) in model.view(home).seen):
+        model.write(home, model.numbered("consent", name), result.got_entries, topic="testimony")
+
+
+@event
+def annotate(life, home, name):
+    """A review that does not ask the witness. It may copy consent, but gives none (ASK-5)."""
+    if review(life, home, name, "--heard", "self", "--act", "torture").got_entries:
+        life.model.annotated.add((name, life.model.homes[home].key))
+
+
+def next_step(life, home, result):
+    """Does what a refused withdrawal names. Returns whether anything was left to do."""
+    model = life.model
+    away = model.disks.keys() - model.plugged.keys()
+    if "safelight confirm" in str(result):
+        life.tolerate("unconfirmed-disks")
+        follow_to_confirm(life, result)
+    elif away:
+        back(life, min(away & life.keepers_in(str(result)) or away))
+    elif model.dead - model.homes[home].marked_lost:
+        lost(life, home, model.dead)
+    else:
+        return bool(model.new_servers(home))
+    return True
 
 
 @event
 def withdraw(life, home, name):
-    review(life, home, "withdrawn", name, "--may", "nobody")
+    """After exit 6, the reviewer takes the step that it names, and repeats the command."""
+    model = life.model
+    require(not is_withdrawn(model, name))
+    plugged, blank, record = model.plugged, model.blank, model.numbered("withdrawn", name)
+    for _ in range(len(model.sets) + 3):
+        result = review(life, home, name, "--may", "nobody")
+        if result.exit in (0, 6) or result.got_entries:
+            holders = result.got_entries | model.first_holders.get(record, set())
+            model.write(home, record, holders, topic="testimony")
+        if (model.homes[home].marked_lost & model.servers & model.disks.keys()
+                and "marked as lost" in result.messages):
+            model.warned.add(record)
+        # Without the locker's key, only a colleague can check the ID. It still counts (ASK-6).
+        is_done = result.exit != 6 or result.json.get("error_kind") == "id-unchecked"
+        if is_done or not next_step(life, home, result):
+            break
+        model.learn(home)
+    life.expect(is_done, "step-fails", f"{home} withdraws {name}: {result}")
+    model.plugged, model.blank = plugged, blank
 
 
 @event
