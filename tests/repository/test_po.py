@@ -38,7 +38,7 @@ DECIDING = (
     "src/programs/cli/rehearse_disks.c", "src/programs/disktest/",
     "src/programs/cli/signals.c", "src/programs/cli/text_to_sign.c",
     "src/programs/cli/unplug_prompt.c", "src/programs/cli/verdict.c",
-    "src/programs/cli/offload_queue.c",
+    "src/programs/cli/offload_queue.c", "src/jobs/members/question_lines.c",
     "src/programs/cli/clear_prompt.c", "src/programs/cli/rotation_output.c",
     "src/programs/web/", "src/storage/home/home.c", "src/storage/home/kit.c",
     "src/storage/home/passphrase.c", "src/storage/home/state", "src/storage/transfer/spool.c",

@@ -145,7 +145,7 @@ that "seized__only_revokes_a_kit" reports 0 lockers locker "" maker seized "$old
 that "  and_says_so" is "$(field role .json) $(field revoked .json)" "kit true"
 that "trustees__appoint_another" appoint reza ana bo
 that "seized__waits_for_settle" fails 5 "motion settle" as reza seized maker
-that "settle__names_the_next_commands" fails 0 "locker new --instead-of" \
+that "settle__names_the_next_command" fails 0 "seized maker" \
     as reza order settle --undo 0
 that "seized__replaces_what_the_administrator_read" reports 0 lockers "locker replacement" \
     "camera camera-4, camera-2 camera-4, camera-3 camera-4, sound sound-4, sound-2 sound-4, \

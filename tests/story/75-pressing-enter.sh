@@ -124,4 +124,10 @@ that her_yes__is_asked_again \
     questions "keeper:a2,b2,c2 kit:one revocation:two" fay motion settle --dry-run
 that "  and_her_no_afterwards" types fay "motion settle" yes yes "" "" ""
 that "  where_enter_gives_nothing" questions "person:spy rolls:two" fay confirm
+namesake() {
+    mkdir other && as twin person new --name spy --out other/spy.card --no-passphrase &&
+        as fay invite other/spy.card
+}
+that a_second_key__gets_the_same_name namesake
+that "  which_the_question_says" yields 0 "said('ask-same-name')" as fay confirm
 the_end

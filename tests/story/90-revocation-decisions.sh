@@ -41,7 +41,7 @@ that "  and_is_exported" exports 0 court "$one"
 
 that seized__may_run_again abroad seized on-set
 that repair__is_not_content leaves 7 abroad repair
-that "  and_says_how_to_decide" heard "kit believe"
+that "  and_says_how_to_decide" heard " confirm"
 that health__waits_for_the_decision health_is weak decide
 roll=$(health_field entry)
 exits 5 a_member__cannot_decide friend kit believe "$roll" --reject
@@ -81,6 +81,6 @@ plug 3
 that fill__copies_the_withdrawal abroad keeper fill k3
 that "  which_outlives_its_disk" held_back_without 2
 plug 4
-that repair__copies_it_too leaves 7 abroad repair
+that repair__copies_it_too abroad repair
 that "  and_it_still_counts" held_back_without 3
 the_end

@@ -84,6 +84,8 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("This folder does not have that keeper's data. Choose another disk.")],
     "place-taken": () => [_("This place already holds a keeper or your key. Choose another disk.")],
     "too-few-keepers": () => [_("Too few keepers remain. Add a keeper first.")],
+    "keepers-unconfirmed": () =>
+        [_("Some keepers are unconfirmed. First answer the questions under People.")],
     "no-keeper-reachable": () =>
         [_("No keeper is reachable. Plug in their disks, or check the network.")],
     "too-few-reachable": () =>

@@ -187,7 +187,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "ask-revocation": () =>
         [_("%s was blocked. Is that key still in safe hands, and needed?"), "name"],
     "ask-same-name": () =>
-        [_("Another key has the same name. This one begins with %s: compare that with the owner's key."), "name"],
+        [_("Two keys have this name, so one may be a thief's. Do not say yes: invite the person again, or make a new kit.")],
     "ask-rolls": () =>
         [_("More rolls came from %s. Did %s stay out of the thief's reach?"), "name", "keepers"],
     "ask-rolls-unknown": () =>

@@ -133,10 +133,10 @@ static sl_rc ask_about_key(const struct sl_journal *j, const struct sl_key_act *
     SL_TRY(add_key_question(j, act, about, name.text, q, err));
     if (!known.has_namesake)
         return SL_OK;
-    return add_line(q, err, SL_TAG("ask-same-name", .name = digits),
-                    _("  Another key has the same name. This one begins with %s: compare that with "
-                      "the owner's key."),
-                    digits);
+    return add_line(
+        q, err, SL_TAG("ask-same-name"), "  %s",
+        _("Two keys have this name, so one may be a thief's. Do not say yes: invite the "
+          "person again, or make a new kit."));
 }
 
 sl_rc sl_question_ask_about_act(struct sl_journal *j, const struct sl_key_act *act,

@@ -90,7 +90,7 @@ bool sl_key_work_needs_answer(const struct sl_journal *j, const struct sl_key_wo
 struct sl_key_invitation {
     const struct sl_author_body *author; /* NULL: no entry adds the key */
     bool undecided;                      /* the key is unknown until that entry gets a Yes */
-    bool has_namesake;                   /* another key, which is not revoked, has its name */
+    bool has_namesake;                   /* another key, which is not blocked, has its name */
 };
 /* Also finds an entry that is not trusted, whose name may be a thief's choice. */
 struct sl_key_invitation sl_key_work_find_invitation(const struct sl_journal *j,

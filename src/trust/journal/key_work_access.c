@@ -66,27 +66,40 @@ bool sl_key_work_needs_answer(const struct sl_journal *j, const struct sl_key_wo
     return false;
 }
 
+/* Returns false if no administrator wrote the entry. */
+static bool get_decision_on_invitation(const struct sl_journal *j, const struct authorisation *a,
+                                       unsigned *ret)
+{
+    const size_t index = sl_journal_find_entry(j, a->position.session, a->position.number);
+
+    if (index == j->entry_count ||
+        sl_journal_session_at(j, a->position.session).role != SL_ROLE_ADMIN)
+        return false;
+    *ret = sl_journal_entry_at(j, index).decision;
+    return true;
+}
+
 struct sl_key_invitation sl_key_work_find_invitation(const struct sl_journal *j,
                                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    const struct authorisation *all = j->tables->authors, *end = all + j->tables->author_count;
+    const struct authorisation *all = j->tables->authors;
+    const size_t count = j->tables->author_count;
     struct sl_key_invitation found = { 0 };
     char alias[SL_ALIAS_MAX + 1];
+    unsigned decision = 0;
 
-    for (const struct authorisation *a = all; a < end; a++) {
-        if (!sl_journal_same_key(a->author.key, key))
+    for (size_t i = 0; i < count; i++) {
+        if (!sl_journal_same_key(all[i].author.key, key) ||
+            !get_decision_on_invitation(j, &all[i], &decision))
             continue;
-        const size_t index = sl_journal_find_entry(j, a->position.session, a->position.number);
-        if (index == j->entry_count ||
-            sl_journal_session_at(j, a->position.session).role != SL_ROLE_ADMIN)
-            continue;
-        found.author = &a->author;
-        found.undecided |= sl_journal_entry_at(j, index).decision == SL_UNDECIDED &&
-                           sl_journal_role_of(j, key, alias) == 0;
+        found.author = &all[i].author;
+        found.undecided |= decision == SL_UNDECIDED && sl_journal_role_of(j, key, alias) == 0;
     }
-    for (const struct authorisation *a = all; found.author != NULL && a < end; a++)
-        found.has_namesake |= strcmp(a->author.alias, found.author->alias) == 0 &&
-                              !sl_journal_same_key(a->author.key, key) &&
-                              !sl_journal_is_key_revoked(j, a->author.key);
+    for (size_t i = 0; found.author != NULL && i < count && !found.has_namesake; i++)
+        found.has_namesake = strcmp(all[i].author.alias, found.author->alias) == 0 &&
+                             !sl_journal_same_key(all[i].author.key, key) &&
+                             get_decision_on_invitation(j, &all[i], &decision) &&
+                             decision != SL_REJECTED &&
+                             !sl_journal_is_key_revoked(j, all[i].author.key);
     return found;
 }
