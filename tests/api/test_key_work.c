@@ -173,6 +173,41 @@ static void closed_key__raises_no_question_nor_makes_entries_missing(void)
     scene_end(&s);
 }
 
+static sl_rc reply_to_all(void *who, struct sl_work_list *list, struct sl_err *err)
+{
+    (void)err;
+    for (size_t i = 0; i < list->question_count; i++)
+        list->questions[i].reply = *(const enum sl_work_answer *)who;
+    sl_work_list_apply_replies(list);
+    return SL_OK;
+}
+
+/* ASK-3. A No to "spy" also rejects the revocation, which must not leave "mole" trusted. */
+static void forged_session__gets_no_access_without_a_yes(void)
+{
+    static const struct sl_revocation_body of_mole = { .key = "mole" };
+    enum sl_work_answer replies[] = { SL_WORK_UNSURE, SL_WORK_NO, SL_WORK_YES };
+
+    for (size_t i = 0; i < sizeof replies / sizeof *replies; i++) {
+        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+        const struct sl_work_question question = { reply_to_all, &replies[i] };
+        struct scene s;
+        scene_begin(&s);
+        invite(&s, NULL, "mole");
+        SL_AUTO_FREE(session_writer) *w = open_session(&s);
+        CHECK_EQ(sl_revocation_body_write(&of_mole, &body, NULL), SL_OK);
+        forge(&s.thief, w, SL_ENTRY_REVOKED, sl_buf_view(&body), 1);
+        invite(&s, w, "spy");
+        struct sl *sl = world_start(&s.c.w, NULL);
+        const struct sl_order_settle job = { .at = world_at(&s.c.w, HEIR), .question = &question };
+        CHECK_EQ(world_finish(&s.c.w, sl, sl_order_settle(sl, &job, &s.settled, &s.c.w.err)),
+                 SL_OK);
+        CHECK_EQ(is_member(&s, "spy"), replies[i] == SL_WORK_YES);
+        CHECK(replies[i] == SL_WORK_YES || !is_member(&s, "mole"));
+        scene_end(&s);
+    }
+}
+
 /* ARREST-3 */
 static void flood__is_answered_at_once(void)
 {
@@ -283,6 +318,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(yes__covers_only_the_acts_that_were_shown),
         CASE(closed_key__raises_no_question_nor_makes_entries_missing),
+        CASE(forged_session__gets_no_access_without_a_yes),
         CASE(flood__is_answered_at_once),
         CASE(answers__survive_a_fault_at_any_write),
     };

@@ -29,7 +29,7 @@ types() { # WHO "ARGUMENTS" LINE...: it fails if it is asked more often
         "$SAFELIGHT" --home "$work/homes/$typist" $arguments >.typed
     typed=$?
     cat .typed
-    return $typed
+    return "$typed"
 }
 questions() { # "ABOUT:NAME ..." WHO ARGUMENT...
     wanted=$1 && shift
@@ -64,7 +64,8 @@ prepare() {
 that the_production__has_a_roll prepare
 only a1
 that revoking_a_member__asks_nothing types maker "person revoke mina"
-that "  and_one_disk_of_three_is_not_enough" warns maker mina
+that "  and_one_disk_of_three_is_not_enough" grep -q "'b1', 'c1'" .typed
+that "  as_status_repeats" warns maker mina
 only b1
 as maker send >/dev/null 2>&1
 only c1
@@ -75,7 +76,9 @@ second_set() {
     only a1 b1 c1 &&
         as maker keeper add --new-set "$(disk a2)" "$(disk b2)" "$(disk c2)" --out two.kit \
             --new-no-passphrase && only a2 b2 && shoot two A2 &&
-        for p in reza ana bo fay; do as $p keeper choose a2 "$work/keepers/a2" || return 1; done &&
+        for p in reza ana bo fay; do
+            as "$p" keeper choose a2 "$work/keepers/a2" || return 1
+        done &&
         member maker spy && appoint reza ana bo
 }
 that the_thief__invites_a_spy second_set

@@ -120,6 +120,13 @@ void sl_access_copies_warn(struct sl *sl, const struct sl_vault *v, uint32_t kin
 
 /* ---- revocations ---- */
 
+static uint32_t find_needed_keepers(const struct sl_journal *j, uint32_t lacking)
+{
+    const uint32_t holders = sl_session_slot_mask(j->vault->keeper_count) & ~lacking;
+
+    return sl_news_count_keepers(j->vault, j, holders & ~j->vault->lost, SL_NEWS_MAJORITY).lacking;
+}
+
 static bool is_first_revocation_of_key(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
     for (const struct sl_journal_entry *other = j->control.at; other < e; other++)
@@ -144,13 +151,10 @@ struct sl_unspread_revocations sl_access_copies_update_revocations(struct sl_hom
             memcmp(e->fields->author.key, own_key, sizeof own_key) != 0 ||
             !is_first_revocation_of_key(j, e))
             continue;
-        const uint32_t holders =
-            sl_session_slot_mask(j->vault->keeper_count) & ~update_lacking_keepers(home, j, e);
-        const struct sl_news_count count =
-            sl_news_count_keepers(j->vault, j, holders & ~j->vault->lost, SL_NEWS_MAJORITY);
-        if (count.lacking == 0 || sl_journal_role_of(j, e->fields->subject_key, alias) == 0)
+        const uint32_t needed = find_needed_keepers(j, update_lacking_keepers(home, j, e));
+        if (needed == 0 || sl_journal_role_of(j, e->fields->subject_key, alias) == 0)
             continue;
-        found.keepers |= count.lacking;
+        found.keepers |= needed;
         if (used < sizeof found.names)
             used += (size_t)snprintf(found.names + used, sizeof found.names - used, "%s%s",
                                      used > 0 ? ", " : "", sl_printable(alias).text);
@@ -159,17 +163,30 @@ struct sl_unspread_revocations sl_access_copies_update_revocations(struct sl_hom
     return found;
 }
 
-void sl_access_copies_warn_of_revocations(struct sl *sl, struct sl_home *home,
-                                          const struct sl_journal *j)
+static void warn_unspread(struct sl *sl, const struct sl_vault *v, const char *names,
+                          uint32_t needed)
 {
-    const struct sl_unspread_revocations found = sl_access_copies_update_revocations(home, j);
-    const struct sl_keeper_names keepers = sl_production_list_keeper_names(j->vault, found.keepers);
+    const struct sl_keeper_names keepers = sl_production_list_keeper_names(v, needed);
 
-    if (found.keepers != 0)
-        sl_warn(sl, SL_TAG("block-not-spread", .name = found.names, .keepers = keepers.text),
+    if (needed != 0)
+        sl_warn(sl, SL_TAG("block-not-spread", .name = names, .keepers = keepers.text),
                 _("the key of '%s', and any consent that it recorded, may still work until more "
                   "keepers know that it is blocked: %s\n"
                   "  connect them, together or one by one, and run: safelight send\n"
                   "  if one is gone: safelight keeper lost NAME"),
-                found.names, keepers.text);
+                names, keepers.text);
+}
+
+void sl_access_copies_warn_of_revocations(struct sl *sl, struct sl_home *home,
+                                          const struct sl_journal *j)
+{
+    const struct sl_unspread_revocations found = sl_access_copies_update_revocations(home, j);
+
+    warn_unspread(sl, j->vault, found.names, found.keepers);
+}
+
+void sl_access_copies_warn_of_new_revocation(struct sl *sl, const struct sl_journal *j,
+                                             const char *name, uint32_t lacking)
+{
+    warn_unspread(sl, j->vault, sl_printable(name).text, find_needed_keepers(j, lacking));
 }

@@ -31,3 +31,6 @@ struct sl_unspread_revocations sl_access_copies_update_revocations(struct sl_hom
 /* Calls that function, and warns if keepers are needed. */
 void sl_access_copies_warn_of_revocations(struct sl *sl, struct sl_home *home,
                                           const struct sl_journal *j);
+/* Warns likewise of a revocation that was written after `j` was loaded. */
+void sl_access_copies_warn_of_new_revocation(struct sl *sl, const struct sl_journal *j,
+                                             const char *name, uint32_t lacking);

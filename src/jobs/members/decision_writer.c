@@ -28,6 +28,7 @@ sl_rc sl_decision_writer_send(struct sl_decision_writer *w, struct sl_err *err)
     SL_TRY(sl_entry_writer_commit(w->session, err));
     SL_TRY(sl_entry_writer_send(w->session, err));
     SL_TRY(sl_entry_writer_check_delivered(w->session, err));
+    w->lacking = sl_entry_writer_lacking_keepers(w->session);
     sl_decision_writer_clear(w);
     return SL_OK;
 }

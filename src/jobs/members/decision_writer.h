@@ -14,6 +14,7 @@ struct sl_decision_writer {
     const struct sl_journal *journal;
     struct sl_entry_writer *session;
     unsigned entries; /* in that session */
+    uint32_t lacking; /* the keepers that did not take the last session that was sent */
 };
 void sl_decision_writer_clear(struct sl_decision_writer *w);
 

@@ -84,10 +84,7 @@ sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
     SL_TRY(sl_revoke_by_name(sl, &prod, j, job, key, &result, err));
     ret->sessions = result.sessions;
     ret->parts = result.parts;
-    SL_TRY(list_accessible_lockers(sl, j, key, ret, err));
-    if (!job->dry_run)
-        sl_revoke_finish(sl, &prod, &j);
-    return SL_OK;
+    return list_accessible_lockers(sl, j, key, ret, err);
 }
 
 sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *name, bool again,

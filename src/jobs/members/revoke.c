@@ -217,6 +217,7 @@ sl_rc sl_revoke_keys(struct sl *sl, struct sl_production *prod, struct sl_journa
         SL_TRY(add_revocation(&r, args->keys.at[i], err));
     /* The decisions get sessions of their own, so that a successor can cancel them alone. */
     SL_TRY(sl_decision_writer_send(&r.writer, err));
+    ret->lacking = r.writer.lacking;
     SL_TRY(keep_rolls_of_unconfirmed_keys(&r, err));
     for (size_t i = 0; ret->closed && i < args->keys.count; i++)
         SL_TRY(
@@ -224,17 +225,6 @@ sl_rc sl_revoke_keys(struct sl *sl, struct sl_production *prod, struct sl_journa
     if (!ret->closed)
         SL_TRY(add_rejections(&r, err));
     return sl_decision_writer_send(&r.writer, err);
-}
-
-void sl_revoke_finish(struct sl *sl, struct sl_production *prod, struct sl_journal **j)
-{
-    struct sl_err cause = { 0 };
-
-    sl_journal_free(SL_TAKE(*j));
-    if (sl_production_load_journal(sl, prod, false, j, &cause) == SL_OK)
-        sl_access_copies_warn_of_revocations(sl, prod->home, *j);
-    else
-        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
 }
 
 /* ---- keepers that were not read ---- */
@@ -307,6 +297,7 @@ sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_jou
     warn_of_unreachable_keepers(sl, j, sl_printable(alias).text);
     memcpy(args.keys.at[0], ret_key, SL_SIGN_PUBLIC_BYTES);
     SL_TRY(sl_revoke_keys(sl, prod, j, &args, &result, err));
+    sl_access_copies_warn_of_new_revocation(sl, j, alias, result.lacking);
     *ret = result.trusted;
     return SL_OK;
 }

@@ -25,15 +25,14 @@ struct sl_revoke_result {
     struct sl_kit_revoked trusted;
     uint64_t rejected, undecided; /* items */
     bool closed;
+    uint32_t lacking; /* the keepers that did not take the revocation */
 };
-/* Asks about the keys' work, revokes them, and records the answers. `j` needs a thorough load. */
+/* Asks about the keys' work, revokes them, and records the answers. `j` needs a thorough load.
+ * Every connected keeper gets the revocation; the next load cancels those that have lost their
+ * trust (ASK-4). */
 sl_rc sl_revoke_keys(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                      const struct sl_revoke_args *args, struct sl_revoke_result *ret,
                      struct sl_err *err);
-/* Call this after the revocation was written, also by sl_revoke_by_name(). It loads *j again, which
- * cancels the keepers that have lost their trust, and warns if too few keepers have the revocation
- * (ASK-4). If that load fails, it warns and *j is NULL: the next command does both. */
-void sl_revoke_finish(struct sl *sl, struct sl_production *prod, struct sl_journal **j);
 
 /* Names the keepers that may hold work which this journal lacks, and returns their number. */
 unsigned sl_revoke_list_silent_keepers(const struct sl_journal *j,

@@ -108,7 +108,7 @@ static sl_rc revoke_seized_key(struct seizure *s, struct sl_err *err)
         return SL_OK;
     SL_TRY(sl_revoke_by_name(s->sl, &s->prod, s->journal, &job, s->key, &revoked, err));
     result->revoked = !job.dry_run;
-    if (job.dry_run)
+    if (job.dry_run || s->exposed.count == 0)
         return SL_OK;
     /* Reload the journal, because the next steps must see the revocation. */
     sl_journal_free(SL_TAKE(s->journal));
@@ -273,6 +273,7 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
     SL_TRY(replace_exposed_lockers(&s, true, err));
     SL_TRY(replace_exposed_lockers(&s, false, err));
     warn_of_undecided_kits(&s);
-    sl_access_copies_warn_of_revocations(sl, s.prod.home, s.journal);
+    if (ret->again)
+        sl_access_copies_warn_of_revocations(sl, s.prod.home, s.journal);
     return fail_if_replacement_pending(&s, err);
 }

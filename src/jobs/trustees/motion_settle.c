@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/access_copies.h"
 #include "journal/motions.h"
 #include "journal/roles.h"
 #include "members/identity.h"
@@ -123,6 +124,18 @@ static sl_rc ask_about_changes(void *ctx, struct sl_work_list *list, struct sl_e
     return SL_OK;
 }
 
+/* The load cancels the keepers that have lost their trust. If it fails, the next command does. */
+static void read_own_revocation(struct sl *sl, struct takeover *takeover)
+{
+    struct sl_err cause = { 0 };
+
+    sl_journal_free(SL_TAKE(takeover->journal));
+    if (sl_production_load_journal(sl, &takeover->prod, false, &takeover->journal, &cause) == SL_OK)
+        sl_access_copies_warn_of_revocations(sl, takeover->prod.home, takeover->journal);
+    else
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
+}
+
 /* Implements `motion settle`. The keys are closed only if no work can still appear that their
  * owners did (ARREST-5). */
 sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
@@ -151,6 +164,6 @@ sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
     ret->undone = (unsigned)done.rejected;
     ret->makers = (unsigned)takeover.revoke.keys.count;
     ret->closed = done.closed;
-    sl_revoke_finish(sl, &takeover.prod, &takeover.journal);
+    read_own_revocation(sl, &takeover);
     return SL_OK;
 }
