@@ -40,7 +40,7 @@ from life import EVENTS, Impossible, Life
 from machine import Machine
 
 LIVES, MIXED_LIVES = 200, 100
-SHORT_LIVES, SHORT_MIXED_LIVES, SHORT_SPLITS = 2, 1, 8
+SHORT_LIVES, SHORT_MIXED_LIVES, SHORT_SPLITS = 2, 1, 4
 BATCH = 60  # stories that one job plays in a row
 
 
@@ -218,7 +218,7 @@ def main():
             print("# differs:", one)
         for table in (spoilers, *([mixed_spoilers] if can_mix and not options.short else [])):
             with new_player(options, table is mixed_spoilers) as player:
-                for kind in table.SPOILERS:
+                for kind in sorted(table.SPOILERS, key=lambda one: table.SPOILERS[one][0]):
                     report(spoilers.noticed(player, table, kind), f"model__notices_{kind}")
     for played, batch_counts in play_all(options, stories):
         counts += batch_counts

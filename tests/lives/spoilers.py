@@ -120,6 +120,7 @@ SPOILERS = {
                         claim_revocation),
     "consent-ignored": (START + "consent:ed,t1 withdraw:ed,t1 export:admin", "record sort",
                         keep_consent),
+    "withdrawal-refused": (START + "withdraw:ed,t1", "record sort", pretend(3)),
     "health-untrue": (START + "repair:ed", "repair", health(may_be_lost=2)),
     "missing-disk-unnamed": (START + "away:a status:ed", "status", health(says="")),
     "advice-endless": (START + "advice:admin", "repair", health(level="weak", next="repair")),

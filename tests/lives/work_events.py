@@ -176,6 +176,8 @@ def withdraw(life, home, name):
             break
         model.learn(home)
     life.expect(is_done, "step-fails", f"{home} withdraws {name}: {result}")
+    life.expect(result.exit in (0, 6) or ("item", name) not in model.view(home).seen,
+                "withdrawal-refused", f"{home} withdraws {name}: {result}")
     model.plugged, model.blank = plugged, blank
 
 
