@@ -201,6 +201,7 @@ def a_yes_gives_access_and_unknown_keys_are_blocked(laptop: Laptop) -> None:
     window.has("#old-key[data-closed=false]")
     window.reads("may hold more work: Oslo.")
     assert not any(holders(laptop)[name]["revoked"] for name in ("mina", "omid"))
+    assert window.count("#blocked") == 0, window.text()
     (laptop.top / "carried").rename(laptop.top / "Oslo")
     laptop.say("", "send")
     back_up(laptop, "X001")

@@ -178,6 +178,7 @@ export interface Question {
     name: string;
     key: string;
     lines: Message[];
+    state: "trusted" | "unconfirmed" | "blocked";
 }
 
 /** One roll, or what one run of another command wrote. */

@@ -22,8 +22,8 @@ import {
 import { type WorkItem } from "./answers";
 import { decisionColumns, explainFailure, tell } from "./parts";
 import {
-    adviceOnReplies, givenReplies, phoneWarning, questionRows, type Replies, replyFields,
-    silentKeepersWarning,
+    adviceOnReplies, givenReplies, notTrusted, phoneWarning, questionRows, type Replies,
+    replyFields, silentKeepersWarning,
 } from "./questions";
 
 type Listing = AnswerOf<"undecided-work">;
@@ -86,7 +86,8 @@ export async function showOpenQuestions(key: Key, again = false): Promise<undefi
     const list = await run(again ? "rejected-work" : "undecided-work", {}, key);
     if (list.exit !== 0)
         return explainFailure(() => _("The journal cannot be read"), list);
-    const { questions, administrator } = list, replies: Replies = new Map();
+    const { administrator } = list, questions = notTrusted(list.questions);
+    const replies: Replies = new Map();
     const save = () => runKeeperChange(again ? "reply-again" : "reply", replyFields(replies), key);
     // The other tasks would discard the replies that are not saved yet.
     const tasks = (start: (task: Task) => void) => givenReplies(replies).length > 0

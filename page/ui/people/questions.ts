@@ -18,6 +18,11 @@ const SHOWN_OF_A_KIND = 8;
 /** What the user has chosen, by the question's ID. */
 export type Replies = Map<string, Reply>;
 
+/** The list of rejected work also has each revocation that a Yes has lifted. */
+export function notTrusted(questions: Question[] = []) {
+    return questions.filter((one) => one.state !== "trusted");
+}
+
 export function givenReplies(replies: Replies) {
     return [...replies].filter(([, reply]) => reply !== "none").map((pair) => pair.join("="));
 }

@@ -21,6 +21,7 @@ import {
 } from "./answers";
 import { forgetJournalFile } from "./mail";
 import { failureBox, tell } from "./parts";
+import { notTrusted } from "./questions";
 import { restoreKey } from "./recovery_phrase";
 import { readLockers } from "./request";
 
@@ -91,7 +92,7 @@ async function withHolders(team: Team, fields: JobFields): Promise<Team> {
     const refused = people.some((one) => one.revoked && one.role === "maker")
         ? await run("rejected-work", fields, key) : undefined;
     return { ...team, people, kits, oldKits: status ?? {},
-        questions: work?.questions ?? [], refused: refused?.questions ?? [],
+        questions: work?.questions ?? [], refused: notTrusted(refused?.questions),
         me: people.find((one) => one.words === state.key_words),
         failedList: [persons, crews, status, work, refused].find((one) => one && one.exit !== 0) };
 }
