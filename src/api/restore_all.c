@@ -203,7 +203,8 @@ static sl_rc restore_and_judge(struct film_restore *run, struct sl_hidden_rolls 
     if (rc == SL_OK)
         rc = fail_if_film_incomplete(run->result, err);
     /* With --new, the next run brings what this one could not see (AWAY-6). */
-    if (rc == SL_OK && hidden.keepers != 0 && (hidden.whole_set || !run->job->only_new))
+    if (rc == SL_OK && sl_hidden_rolls_are_possible(hidden) &&
+        (hidden.whole_set || !run->job->only_new))
         return sl_hidden_rolls_fail(run->prod->vault, hidden, err);
     sl_hidden_rolls_warn(run->sl, run->prod->vault, hidden);
     return rc == SL_OK ? fail_if_rolls_may_be_unlisted(run, err) : rc;

@@ -92,10 +92,18 @@ that "  and_shows_no_id" eval '! grep -E "[0-9a-f]{32}" .typed'
 that the_revocations__stand blocked reza "maker mina"
 exits 5 "  at_the_unconfirmed_disks" as maker kit camera --out late.kit --new-no-passphrase
 that the_rest__is_unconfirmed questions "$open" reza confirm
-that "  but_keeps_its_rolls" yields 0 "len(j.rolls) == 2 and not j.revoked_rolls" as reza status
+that "  but_keeps_its_rolls" yields 0 \
+    "sorted(r.author for r in j.rolls) == ['one', 'two'] and not j.revoked_rolls" as reza status
 that the_trusted_disks__are_needed warns reza maker
 that "  but_the_advice_is_to_confirm" yields 0 "j.health.next == 'decide'" as reza status
 that "  also_in_seized" yields 6 "said('keepers-unconfirmed')" as reza seized maker
+that seized__names_confirm_for_an_unconfirmed_key \
+    yields 3 "'safelight confirm' in j.error" as reza seized spy
+only a1 b1 c1
+that the_unread_set__is_not_left_out \
+    yields 6 "said('keepers-unconfirmed')" as reza restore --all nothing
+that "  and_may_lack_the_revocation" yields 0 "said('keepers-unconfirmed')" as reza status
+only a2 b2
 that enter__changes_nothing_in_confirm types reza confirm "" "" "" "" ""
 that "  so_its_second_name_lists_the_same" questions "$open" reza kit believe
 that a_member__cannot_reply eval '! replies ana confirm spy=yes'

@@ -182,7 +182,8 @@ export const PEOPLE_SENTENCES: Sentences = {
     "ask-move": () => [_("Did your people move this keeper?")],
     "ask-keeper": () => [_("%s, at %s"), "keeper", "address"],
     "ask-keeper-connected": () => [_("%s, at %s (plugged in now)"), "keeper", "address"],
-    "ask-person": () => [_("Did %s invite %s before the arrest?"), "others", "name"],
+    "ask-person": () =>
+        [_("Did %s invite %s before the arrest? Say yes only if that key is still in safe hands."), "others", "name"],
     "ask-kit": () => [_("Does your crew have the kit “%s”?"), "name"],
     "ask-revocation": () =>
         [_("%s was blocked. Is that key still in safe hands, and needed?"), "name"],
@@ -190,10 +191,10 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("Two keys have this name, so one may be a thief's. Do not say yes: invite the person again, or make a new kit.")],
     "ask-rolls": () =>
         [_("More rolls came from %s. Did %s stay out of the thief's reach?"), "name", "keepers"],
-    "ask-rolls-unknown": () =>
-        [_("More rolls came from an unknown key. Did %s stay out of the thief's reach?"), "keepers"],
+    "ask-rolls-unknown": () => [_("Are these rolls from an unknown key your crew's?")],
+    "ask-rolls-crew": () => [_("Are these rolls from %s your crew's?"), "name"],
     "ask-roll-names": () =>
-        [_("Rolls: %s (%s in all). Also choose Yes if your crew recognises them all."), "roll", "count"],
+        [_("Rolls: %s (%s in all). Say yes if your crew recognises them all. Say no only if they are not your crew's."), "roll", "count"],
     "question-changed": () =>
         [_("A question has changed meanwhile, so your answer to it was not used. See Open questions, under People.")],
     "block-not-spread": () =>

@@ -12,6 +12,7 @@
 #include "base/message.h"
 #include "base/utf8.h"
 #include "context/production_state.h"
+#include "journal/decisions.h"
 #include "journal/disk_sets.h"
 #include "journal/news_count.h"
 #include "journal/roles.h"
@@ -151,6 +152,7 @@ struct sl_unspread_revocations sl_access_copies_update_revocations(struct sl_hom
             memcmp(e->fields->author.key, own_key, sizeof own_key) != 0 ||
             !is_first_revocation_of_key(j, e))
             continue;
+        found.cancelled |= j->vault->cancelled & ~find_holders(j, e);
         const uint32_t needed = find_needed_keepers(j, update_lacking_keepers(home, j, e));
         if (needed == 0 || sl_journal_role_of(j, e->fields->subject_key, alias) == 0)
             continue;
@@ -170,8 +172,8 @@ static void warn_unspread(struct sl *sl, const struct sl_vault *v, const char *n
 
     if (needed != 0)
         sl_warn(sl, SL_TAG("block-not-spread", .name = names, .keepers = keepers.text),
-                _("the key of '%s', and any consent that it recorded, may still work until more "
-                  "keepers know that it is blocked: %s\n"
+                _("a blocked key (%s), and any consent that it recorded, may still work until more "
+                  "keepers know of it: %s\n"
                   "  connect them, together or one by one, and run: safelight send\n"
                   "  if one is gone: safelight keeper lost NAME"),
                 names, keepers.text);
@@ -183,6 +185,11 @@ void sl_access_copies_warn_of_revocations(struct sl *sl, struct sl_home *home,
     const struct sl_unspread_revocations found = sl_access_copies_update_revocations(home, j);
 
     warn_unspread(sl, j->vault, found.names, found.keepers);
+    if (found.cancelled != 0 && sl_decision_is_keeper_undecided(j))
+        sl_warn(sl, SL_TAG("keepers-unconfirmed"),
+                _("a blocked key may still work at keepers that are not confirmed: %s\n"
+                  "  if they are yours, run: safelight confirm"),
+                sl_production_list_keeper_names(j->vault, found.cancelled).text);
 }
 
 void sl_access_copies_warn_of_new_revocation(struct sl *sl, const struct sl_journal *j,

@@ -23,7 +23,8 @@ void sl_access_copies_warn(struct sl *sl, const struct sl_vault *v, uint32_t kin
 
 struct sl_unspread_revocations {
     char names[200];
-    uint32_t keepers; /* those that are needed; 0: every revocation has reached enough */
+    uint32_t keepers;   /* those that are needed; 0: every revocation has reached enough */
+    uint32_t cancelled; /* the cancelled keepers at which one is not seen now */
 };
 /* Does the same as sl_access_copies_update() for this person's revocations (ASK-4). */
 struct sl_unspread_revocations sl_access_copies_update_revocations(struct sl_home *home,

@@ -12,6 +12,7 @@
 #include "base/amount.h"
 #include "base/hex.h"
 #include "base/message.h"
+#include "journal/key_work.h"
 
 /* This many bytes of a key are enough to distinguish a few keys, and to name the one to revoke. */
 #define KEY_BYTES_SHOWN 8u
@@ -79,6 +80,18 @@ sl_rc sl_duplicate_names_fail(const char *name, const struct sl_journal_author *
                       sl_printable(name).text, list);
 }
 
+sl_rc sl_duplicate_names_fail_if_unconfirmed(const struct sl_journal *j, const char *name,
+                                             struct sl_err *err)
+{
+    if (!sl_key_work_is_name_unconfirmed(j, name))
+        return SL_OK;
+    return sl_fail(err, SL_E_MISSING,
+                   _("'%s' is unconfirmed, so that key gets no new access\n"
+                     "  to block it, the administrator answers no in: safelight confirm\n"
+                     "  if it can read a locker: safelight locker new --instead-of LOCKER"),
+                   sl_printable(name).text);
+}
+
 sl_rc sl_duplicate_names_find_unique_key(const struct sl_journal *j, const char *name,
                                          enum sl_role role, uint8_t key[SL_SIGN_PUBLIC_BYTES],
                                          struct sl_err *err)
@@ -86,6 +99,8 @@ sl_rc sl_duplicate_names_find_unique_key(const struct sl_journal *j, const char 
     struct sl_journal_author all[LISTED_KEYS_MAX];
     size_t count = sl_journal_find_authors_by_name(j, name, role, all, LISTED_KEYS_MAX);
 
+    if (count == 0)
+        SL_TRY(sl_duplicate_names_fail_if_unconfirmed(j, name, err));
     if (count == 0)
         return sl_fail(err, SL_E_MISSING,
                        role == SL_ROLE_CAPTURE ? _("no kit is called '%s'")

@@ -21,3 +21,7 @@ sl_rc sl_duplicate_names_fail(const char *name, const struct sl_journal_author *
                               struct sl_err *err);
 /* Counts the keys that share a name with another key. */
 sl_rc sl_duplicate_names_count(const struct sl_journal *j, unsigned *ret, struct sl_err *err);
+/* For a name that no trusted entry gives: returns SL_E_MISSING, with advice, if `confirm` asks
+ * about it. */
+sl_rc sl_duplicate_names_fail_if_unconfirmed(const struct sl_journal *j, const char *name,
+                                             struct sl_err *err);

@@ -107,7 +107,9 @@ static sl_rc add_key_question(const struct sl_journal *j, const struct sl_key_ac
         return add_line(q, err, SL_TAG("ask-kit", .name = name),
                         _("Does your crew have the kit '%s'?"), name);
     return add_line(q, err, SL_TAG("ask-person", .name = name, .others = by.text),
-                    _("Did '%s' invite '%s' before the arrest?"), by.text, name);
+                    _("Did '%s' invite '%s' before the arrest? Say yes only if that key is still "
+                      "in safe hands."),
+                    by.text, name);
 }
 
 static sl_rc ask_about_key(const struct sl_journal *j, const struct sl_key_act *act,
@@ -148,12 +150,32 @@ sl_rc sl_question_ask_about_act(struct sl_journal *j, const struct sl_key_act *a
 
 /* ---- rolls ---- */
 
+/* A stolen key reaches every server, wherever that is. And the rolls of a key that is not revoked
+ * but unknown may be older than the arrest. The disks then prove nothing. */
+static sl_rc add_roll_question(const struct sl_journal *j, const struct sl_journal_entry *part,
+                               struct sl_access_question *q, struct sl_err *err)
+{
+    const struct sl_keeper_names keepers = sl_production_list_keeper_names(j->vault, part->held_by);
+    bool asks_about_disks = part->trust == SL_TRUST_REVOKED && part->held_by != 0;
+
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if ((part->held_by >> i & 1) != 0 && sl_keeper_is_server_url(j->keepers[i].info->url))
+            asks_about_disks = false;
+    if (q->name[0] == '\0')
+        return add_line(q, err, SL_TAG("ask-rolls-unknown"), "%s",
+                        _("Are these rolls from an unknown key your crew's?"));
+    if (!asks_about_disks)
+        return add_line(q, err, SL_TAG("ask-rolls-crew", .name = q->name),
+                        _("Are these rolls from '%s' your crew's?"), q->name);
+    return add_line(q, err, SL_TAG("ask-rolls", .name = q->name, .keepers = keepers.text),
+                    _("More rolls came from '%s'. Did %s stay out of the thief's reach?"), q->name,
+                    keepers.text);
+}
+
 sl_rc sl_question_ask_about_rolls(const struct sl_journal *j, const struct sl_key_work *work,
                                   struct sl_work_list *list, size_t question, struct sl_err *err)
 {
     struct sl_access_question *q = &list->questions[question];
-    const struct sl_keeper_names keepers =
-        sl_production_list_keeper_names(j->vault, work->items[q->first_item].last->entry.held_by);
     char names[120] = "";
     uintmax_t count = 0;
 
@@ -165,16 +187,9 @@ sl_rc sl_question_ask_about_rolls(const struct sl_journal *j, const struct sl_ke
         append_name(names, sizeof names,
                     sl_printable(roll.locker < 0 ? roll.number : roll.name).text);
     }
-    if (q->name[0] != '\0')
-        SL_TRY(add_line(q, err, SL_TAG("ask-rolls", .name = q->name, .keepers = keepers.text),
-                        _("More rolls came from '%s'. Did %s stay out of the thief's reach?"),
-                        q->name, keepers.text));
-    else
-        SL_TRY(add_line(
-            q, err, SL_TAG("ask-rolls-unknown", .keepers = keepers.text),
-            _("More rolls came from an unknown key. Did %s stay out of the thief's reach?"),
-            keepers.text));
+    SL_TRY(add_roll_question(j, &work->items[q->first_item].last->entry, q, err));
     return add_line(q, err, SL_TAG("ask-roll-names", .roll = names, .count = SL_NUMBER(count)),
-                    _("  Rolls: %s (%ju in all). Type yes also if your crew recognises them all."),
+                    _("  Rolls: %s (%ju in all). Say yes if your crew recognises them all. Say no "
+                      "only if they are not your crew's."),
                     names, count);
 }

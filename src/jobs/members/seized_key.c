@@ -55,6 +55,8 @@ static sl_rc select_unique_person(const struct sl_journal *j, const char *name,
 
     SL_TRY(sl_journal_io_status(j, err));
     if (matches == 0)
+        SL_TRY(sl_duplicate_names_fail_if_unconfirmed(j, name, err));
+    if (matches == 0)
         return sl_fail(err, SL_E_MISSING,
                        _("no person or kit is called '%s'\n"
                          "  to see the names: safelight person list, and safelight kit list"),

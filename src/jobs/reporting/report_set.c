@@ -158,15 +158,15 @@ static void warn_if_rolls_might_be_missing(struct set_report *r)
     const struct sl_hidden_rolls hidden =
         sl_hidden_rolls_find(&r->prod, r->journal, SL_HIDING_SETS_IN_USE);
 
-    if (!r->may_miss_rolls || (hidden.keepers == 0 && r->journal->missing == 0))
+    if (!r->may_miss_rolls || (!sl_hidden_rolls_are_possible(hidden) && r->journal->missing == 0))
         return;
     r->heading.complete = false;
+    sl_hidden_rolls_warn(r->sl, r->prod.vault, hidden);
     if (hidden.keepers != 0) {
         (void)snprintf(
             r->warning, sizeof r->warning,
             _("unreachable keepers: %u; a roll that only they hold is not in the report"),
             (unsigned)__builtin_popcount(hidden.keepers));
-        sl_hidden_rolls_warn(r->sl, r->prod.vault, hidden);
         return;
     }
     (void)snprintf(r->warning, sizeof r->warning, "%s",

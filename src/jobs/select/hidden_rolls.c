@@ -8,6 +8,7 @@
 #include "context/lost_news.h"
 #include "context/production_state.h"
 #include "journal/answered.h"
+#include "journal/decisions.h"
 #include "journal/disk_sets.h"
 #include "journal/news_count.h"
 
@@ -24,6 +25,20 @@ static uint32_t choose_sets(const struct sl_journal *j, enum sl_hiding_sets whic
            (is_current_lost ? sets.closed : 0);
 }
 
+/* The crew may have used them. This key folder need not have them, so their entries are counted. */
+static int count_unread_undecided_keepers(const struct sl_journal *j)
+{
+    const int count = (int)sl_decision_count_undecided_keepers(j) -
+                      __builtin_popcount(sl_disk_sets_answering_keepers(j) & j->vault->cancelled);
+
+    return count > 0 ? count : 0;
+}
+
+bool sl_hidden_rolls_are_possible(struct sl_hidden_rolls hidden)
+{
+    return hidden.keepers != 0 || hidden.unconfirmed;
+}
+
 struct sl_hidden_rolls sl_hidden_rolls_find(const struct sl_production *prod,
                                             const struct sl_journal *j, enum sl_hiding_sets which)
 {
@@ -33,7 +48,9 @@ struct sl_hidden_rolls sl_hidden_rolls_find(const struct sl_production *prod,
     /* The other copies of a card may have been on keepers that are now lost. */
     const uint32_t unread = v->lost != 0 ? sl_lost_news_find_unread_groups(prod, j) : 0;
     const uint32_t emptied = sl_news_count_emptied_keepers(j) & ~v->lost;
-    struct sl_hidden_rolls hidden = { 0 };
+    const int undecided = count_unread_undecided_keepers(j);
+    struct sl_hidden_rolls hidden = { .whole_set = undecided > v->need,
+                                      .unconfirmed = undecided > v->need };
 
     for (unsigned set = 1; set <= SL_SETS_MAX; set++) {
         const uint32_t members = sl_sets_members(v->keepers, j->keeper_count, set);
@@ -43,6 +60,7 @@ struct sl_hidden_rolls sl_hidden_rolls_find(const struct sl_production *prod,
             continue;
         const bool are_enough = __builtin_popcount(silent | (members & emptied)) > v->need;
         hidden.keepers |= none_answers || are_enough ? silent : silent & unread;
+        hidden.unconfirmed |= undecided > 0 && __builtin_popcount(silent) + undecided > v->need;
         hidden.whole_set |= none_answers;
     }
     return hidden;
@@ -59,6 +77,10 @@ struct sl_hidden_rolls sl_hidden_rolls_find_at_keepers(const struct sl_productio
 sl_rc sl_hidden_rolls_fail(const struct sl_vault *v, struct sl_hidden_rolls hidden,
                            struct sl_err *err)
 {
+    if (hidden.keepers == 0 && hidden.unconfirmed)
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("keepers-unconfirmed"),
+                          _("unconfirmed keepers were not read, and may hold more rolls\n"
+                            "  the administrator answers with: safelight confirm"));
     if (hidden.keepers == 0)
         return SL_OK;
     const struct sl_keeper_names names = sl_production_list_keeper_names(v, hidden.keepers);

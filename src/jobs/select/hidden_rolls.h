@@ -13,9 +13,11 @@ enum sl_hiding_sets {
 };
 
 struct sl_hidden_rolls {
-    uint32_t keepers; /* bit i: keeper i should be read; 0: no safe card can be hidden */
+    uint32_t keepers; /* bit i: keeper i should be read */
     bool whole_set;   /* no keeper of one of their sets answers */
+    bool unconfirmed; /* keepers that wait for `confirm`, and were not read, may hide rolls */
 };
+bool sl_hidden_rolls_are_possible(struct sl_hidden_rolls hidden);
 struct sl_hidden_rolls sl_hidden_rolls_find(const struct sl_production *prod,
                                             const struct sl_journal *j, enum sl_hiding_sets which);
 /* Does the same, but finds nothing in a journal from parcels alone: `receive` knows what is

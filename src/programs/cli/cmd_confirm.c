@@ -56,15 +56,29 @@ static sl_rc load_work(struct sl_cli *c, bool rejected, struct sl_work_list *ret
     return SL_OK;
 }
 
+static sl_rc ask_and_record(struct sl_cli_replies *replies, size_t *count, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(work_list) list = { 0 };
+
+    SL_TRY(load_work(replies->c, false, &list, NULL, err));
+    SL_TRY(sl_cli_replies_get(replies, &(struct sl_cli_reply_options){ 0 }, &list, count, err));
+    return sl_work_record_replies(replies->c->sl, &replies->c->at, &list, err);
+}
+
 /* A reply can raise a question: a disk that is confirmed may hold more work. */
 sl_rc sl_cli_confirm_ask_new_questions(struct sl_cli_replies *replies, struct sl_err *err)
 {
     for (size_t count = 1; count > 0;) {
-        SL_AUTO_CLEAR(work_list) list = { 0 };
-        SL_TRY(load_work(replies->c, false, &list, NULL, err));
-        SL_TRY(
-            sl_cli_replies_get(replies, &(struct sl_cli_reply_options){ 0 }, &list, &count, err));
-        SL_TRY(sl_work_record_replies(replies->c->sl, &replies->c->at, &list, err));
+        const struct sl_cli_replies before = *replies;
+        const sl_rc rc = ask_and_record(replies, &count, err);
+        if (rc == SL_OK)
+            continue;
+        for (size_t i = 0; i < sizeof before.names / sizeof *before.names; i++)
+            replies->names[i].len = before.names[i].len;
+        return rc != SL_E_CANCELLED ? rc
+                                    : sl_fail(err, rc,
+                                              _("interrupted: your first answers are recorded\n"
+                                                "  to answer the rest: safelight confirm"));
     }
     return SL_OK;
 }
@@ -183,8 +197,6 @@ static sl_rc confirm_decision(void *who, const struct sl_work_decided *plan, str
     if (run->job.decision == SL_DECISION_ACCEPT)
         return require_yes(c, _("Trust this work for ever? yes / no"),
                            _("if a thief did it, run this again with --reject"), err);
-    if (plan->silent_count == 0 && plan->also_rejected->count == 0)
-        return SL_OK;
     if (plan->silent_count == 0)
         return require_yes(c, _("Did a thief do all of this? yes / no"),
                            _("first answer for the work that may be genuine: safelight confirm"),

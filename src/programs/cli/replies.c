@@ -110,8 +110,8 @@ static sl_rc note_question(struct sl_cli_replies *r, const struct sl_access_ques
     return SL_OK;
 }
 
-static sl_rc ask_question(struct sl_cli *c, bool is_first, struct sl_access_question *q,
-                          struct sl_err *err)
+static sl_rc ask_question(struct sl_cli *c, bool is_first, bool enter_is_final,
+                          struct sl_access_question *q, struct sl_err *err)
 {
     char typed[SL_CLI_ANSWER_BYTES];
 
@@ -122,6 +122,8 @@ static sl_rc ask_question(struct sl_cli *c, bool is_first, struct sl_access_ques
               "If you do not know, press Enter. Never call an arrested person's phone.\n"));
     for (size_t i = 0; i < q->line_count; i++)
         sl_cli_print_wrapped_stderr(&c->out, "%s%s\n", i == 0 ? "\n" : "", q->lines[i].text);
+    if (enter_is_final)
+        sl_cli_print_wrapped_stderr(&c->out, "%s", _("  Enter leaves it blocked for ever.\n"));
     SL_TRY(sl_cli_ask(c, _("yes / no"), NULL, validate_reply, NULL, typed, err));
     if (typed[0] != '\0')
         q->reply = is_no(typed) ? SL_WORK_NO : SL_WORK_YES;
@@ -163,7 +165,8 @@ sl_rc sl_cli_replies_get(struct sl_cli_replies *r, const struct sl_cli_reply_opt
         if (options->count == 0)
             SL_TRY(note_question(r, q, &is_new, err));
         if (options->count == 0 && is_new)
-            SL_TRY(ask_question(r->c, is_first, q, err));
+            SL_TRY(ask_question(r->c, is_first, list->items[q->first_item].suggested == SL_WORK_YES,
+                                q, err));
         *count += q->reply != SL_WORK_UNSURE ? 1 : 0;
         if (is_new)
             SL_TRY(add_subject(&r->names[sl_work_list_state_of(list, i)], q, err));

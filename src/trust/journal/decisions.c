@@ -234,12 +234,19 @@ const struct sl_journal_entry *sl_decision_find_pause(const struct sl_journal *j
     return found != NULL && sl_decision_can_pause(j, key) ? found : NULL;
 }
 
+unsigned sl_decision_count_undecided_keepers(const struct sl_journal *j)
+{
+    unsigned count = 0;
+
+    for (size_t i = 0; i < j->control.count; i++)
+        if (j->control.at[i].kind == SL_ENTRY_KEEPER && j->control.at[i].decision == SL_UNDECIDED)
+            count++;
+    return count;
+}
+
 bool sl_decision_is_keeper_undecided(const struct sl_journal *j)
 {
-    for (size_t i = 0; j != NULL && j->vault->cancelled != 0 && i < j->control.count; i++)
-        if (j->control.at[i].kind == SL_ENTRY_KEEPER && j->control.at[i].decision == SL_UNDECIDED)
-            return true;
-    return false;
+    return j != NULL && j->vault->cancelled != 0 && sl_decision_count_undecided_keepers(j) > 0;
 }
 
 /* ---- rolls ---- */

@@ -21,6 +21,7 @@ bool sl_decision_is_cancellable_change(const struct sl_journal *j,
                                        const struct sl_journal_entry *e);
 /* Returns whether a decision rejects all of this key's work that has no Yes (ARREST-5). */
 bool sl_decision_is_key_closed(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+unsigned sl_decision_count_undecided_keepers(const struct sl_journal *j);
 /* Returns whether a keeper that this key folder has cancelled may still get a Yes. Advice must then
  * name `confirm` before it counts that keeper as lost. `j` may be NULL. */
 bool sl_decision_is_keeper_undecided(const struct sl_journal *j);

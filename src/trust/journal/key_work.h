@@ -96,6 +96,9 @@ struct sl_key_invitation {
 struct sl_key_invitation sl_key_work_find_invitation(const struct sl_journal *j,
                                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 
+/* Returns whether an undecided entry adds a key with this name. */
+bool sl_key_work_is_name_unconfirmed(const struct sl_journal *j, const char *name);
+
 /* ---- for key_work.c (key_work_testimony.c) ---- */
 
 /* Fills in the kind and the last members of an act that has a testimony entry. */

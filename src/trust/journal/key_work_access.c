@@ -5,6 +5,7 @@
  */
 #include <string.h>
 
+#include "journal/duplicate_names.h"
 #include "journal/internal.h"
 #include "journal/key_work.h"
 
@@ -102,4 +103,15 @@ struct sl_key_invitation sl_key_work_find_invitation(const struct sl_journal *j,
                              decision != SL_REJECTED &&
                              !sl_journal_is_key_revoked(j, all[i].author.key);
     return found;
+}
+
+bool sl_key_work_is_name_unconfirmed(const struct sl_journal *j, const char *name)
+{
+    for (size_t i = 0; i < j->tables->author_count; i++) {
+        const struct sl_author_body *author = &j->tables->authors[i].author;
+        if (sl_journal_name_matches_author(name, author->alias, author->key) &&
+            sl_key_work_find_invitation(j, author->key).undecided)
+            return true;
+    }
+    return false;
 }

@@ -59,6 +59,20 @@ static sl_rc session_matches_head(const struct sl_journal *j, size_t session,
     return *ret ? SL_OK : sl_journal_entry_has_hash(j, last, head->hash, ret, err);
 }
 
+/* The administrator who added the key chose its name, even if that entry is no longer trusted. */
+static sl_rc name_unknown_author(struct sl_journal *j, struct sl_journal_session *s,
+                                 struct sl_err *err)
+{
+    for (size_t i = 0; i < j->tables->author_count; i++) {
+        const struct authorisation *a = &j->tables->authors[i];
+        if (sl_journal_same_key(a->author.key, s->summary.author) &&
+            sl_journal_session_at(j, a->position.session).role == SL_ROLE_ADMIN)
+            return sl_intern_string(&j->tables->interned, sl_view_of(a->author.alias), &s->author,
+                                    err);
+    }
+    return SL_OK;
+}
+
 static sl_rc trust_revoked_session_up_to_head(struct sl_journal *j,
                                               const struct trusted_range *range,
                                               struct sl_journal_session s, bool *changed,
@@ -73,6 +87,7 @@ static sl_rc trust_revoked_session_up_to_head(struct sl_journal *j,
         s.revoked = true;
         s.trusted = !s.convicted;
         s.trusted_below = 0;
+        SL_TRY(name_unknown_author(j, &s, err));
     }
     if (s.revoked && sl_journal_same_key(range->key, s.summary.author) &&
         range->head.number > s.trusted_below)
