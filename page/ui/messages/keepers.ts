@@ -53,9 +53,9 @@ export const KEEPERS_SENTENCES: Sentences = {
     "keepers-changed": () =>
         [_("Keepers were added or moved. If you expected this, try again. If not, call the administrator.")],
     "keeper-cancelled": () =>
-        [_("%s is cancelled and gets no more data: a thief may have added it."), "keeper"],
+        [_("%s is unconfirmed or blocked, and gets no data: a thief may have added it."), "keeper"],
     "keeper-cancelled-kits": () =>
-        [_("%s is cancelled: a thief may have added it. Kits that have it still write to it, so replace them."), "keeper"],
+        [_("%s is unconfirmed or blocked: a thief may have added it. If it is not yours, replace the kits that still write to it."), "keeper"],
     "cancelled-keeper-unused": () =>
         [_("It gets no data and is not counted. Kits that have it must be replaced.")],
     "keeper-move-cancelled": () =>
@@ -84,8 +84,6 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("This folder does not have that keeper's data. Choose another disk.")],
     "place-taken": () => [_("This place already holds a keeper or your key. Choose another disk.")],
     "too-few-keepers": () => [_("Too few keepers remain. Add a keeper first.")],
-    "keepers-unconfirmed": () =>
-        [_("Some keepers are unconfirmed. First answer the questions under People.")],
     "no-keeper-reachable": () =>
         [_("No keeper is reachable. Plug in their disks, or check the network.")],
     "too-few-reachable": () =>
