@@ -219,7 +219,7 @@ def doubtful_rolls_are_labelled_and_can_be_saved(top):
         assert list(one.rglob("C0001.MP4"))
         page.click("read")
         page.click("save-film")
-        page.drop_folders(out := film.empty("out"))
+        page.drop_folders(out := film.empty("all"))
         page.has("[data-outcome=untrusted]")
         assert not list(out.rglob("A005"))
         page.click("save-unconfirmed")
