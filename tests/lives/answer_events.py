@@ -153,11 +153,11 @@ def record_takeover(life, name, view, policy, result, replies):
         answers |= unasked_answers(life, home, view, replies)
         for record, given in typed_answers(life, view, replies, takes_office=True).items():
             (answers if model.trust.work[record].key == former else decisions)[record] = given
-        decisions |= kept_rolls(model, view, answers)
     else:
         model.said_yes |= {record for record, given in answers.items() if YES in given}
+    rolls = kept_rolls(model, view, answers)
     record_revocation(life, name, former, view, answers, result, topic="")
-    record_decisions(life, name, result, decisions)
+    record_decisions(life, name, result, decisions | rolls)
     model.trust.former_administrators.add(former)
     model.trust.administrator = home.key
 

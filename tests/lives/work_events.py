@@ -54,6 +54,8 @@ def offload(life, home, name):
     model.counts["safe cards" if safe else "unsafe cards"] += 1
     members = model.members(max((model.sets[disk] for disk in result.got_shards), default=1))
     due = view.writable & members if safe or not model.is_mixed else set()
+    if key in model.invitations:  # An invitation gives no right to store footage at a server.
+        due -= model.servers
     life.expect(due <= result.got_shards <= members, "keeper-left-out",
                 f"{home} writes {name} to {sorted(result.got_shards)} of {sorted(view.writable)}")
     untrusted = model.untrusted_keepers(view) & (result.got_shards | result.got_entries)
