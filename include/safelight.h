@@ -24,8 +24,8 @@
 #include <safelight/unplug.h>
 
 /* the build checks this against the newest heading of CHANGELOG.md */
-#define SL_VERSION_TEXT "0.2.0"
-#define SL_FORMAT_TEXT  "1"
+#define SL_VERSION_TEXT "0.3.0"
+#define SL_FORMAT_TEXT  "1, 2"
 
 #define SL_WORDS_TEXT 64u /* a verification code: six words of up to 8 letters, spaces, NUL */
 

@@ -8,9 +8,9 @@
 as() { "$SAFELIGHT" --home "$@"; }
 names_version() { # HOME ARGUMENT...
     if [ "$form" = json ]; then
-        as "$@" --json >said && grep '"needs_version":"0.2.0"' said
+        as "$@" --json >said && grep '"needs_version":"0.3.0"' said
     else
-        as "$@" >said && grep 'Safelight 0.2.0 or newer' said
+        as "$@" >said && grep 'Safelight 0.3.0 or newer' said
     fi
 }
 disk() { mkdir "$1" && echo "$1=$PWD/$1,device=$1"; }

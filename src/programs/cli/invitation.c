@@ -8,9 +8,9 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-/* Raise this with each new format of vault or invitation. Some builds of 0.1.0 read today's, but
- * users cannot distinguish them by their version (docs/reference/compatibility.md). */
-#define NEEDED_VERSION "0.2.0"
+/* The oldest version that reads both a new kit or invitation and the rolls of its production.
+ * Raise this with each new format of either (docs/reference/compatibility.md). */
+#define NEEDED_VERSION "0.3.0"
 
 void sl_cli_print_needed_version(struct sl_cli_out *o)
 {
