@@ -46,16 +46,16 @@ static inline void again_comes_back(struct world *w, const char *what, const cha
         printf("# %s: %s\n# %s\n", what, w->err.text, w->heard);
 }
 
-/* Once the card is read each look at the clock finds a minute gone, so that parts end all the time
- * and inside of files. Not before: what earlier rolls hold is not looked for that long. */
-static inline void again_minute(struct world_os *os, int dir, const char *path, int flags)
+/* Makes every pack end a part, also inside a file. The clock jumps only once the card is being
+ * read, because the search of earlier rolls has a time limit. */
+static inline void again_short_parts(struct world_os *os, int dir, const char *path, int flags)
 {
     const char *end = strrchr(path, '/');
 
     (void)dir;
     (void)flags;
     if (end != NULL && strcmp(end, "/spool") == 0)
-        os->jump_ns = UINT64_C(61000000000);
+        os->jump_ns = WORLD_PART_NS;
 }
 
 /* ---- a FAT card of which more is in use than its names lead to, mounted for itself ---- */

@@ -111,7 +111,7 @@ static void hand_over__joins_what_parts_cut_and_earlier_rolls_hold(void)
     const struct sl_os *with = world_os_start(&os);
 
     w.home = "abroad"; /* which can read what it offloaded */
-    os.jump_ns = UINT64_C(61000000000);
+    os.jump_ns = WORLD_PART_NS;
     CHECK_EQ(world_offload(&w, with, "A001", &v), SL_OK);
     CHECK(v.parts >= 4);
     CHECK_EQ(world_offload(&w, NULL, "A002", &v), SL_OK);

@@ -176,7 +176,7 @@ static void offload__refers_to_files_that_parts_have_cut(void)
 
     again_new(&w, 3, 2);
     const struct sl_os *with = world_os_start(&os);
-    os.opening = again_minute;
+    os.opening = again_short_parts;
     CHECK_EQ(world_offload(&w, with, "A001", &v), SL_OK);
     CHECK(v.parts > 2);
     again_offload(&w, "A001", &v); /* one part that refers to several */
@@ -184,7 +184,7 @@ static void offload__refers_to_files_that_parts_have_cut(void)
     CHECK_EQ(v.referred_bytes, CLIPS);
     again_comes_back(&w, "camera/A001~2", "card");
     with = world_os_start(&os);
-    os.opening = again_minute;
+    os.opening = again_short_parts;
     CHECK_EQ(world_offload(&w, with, "A001", &v), SL_OK); /* and several that refer */
     CHECK(v.parts > 2);
     CHECK_EQ(v.referred_bytes, CLIPS);

@@ -33,7 +33,7 @@ static void offload__ends_a_part_that_refers_to_too_much(void)
         world_file(&w, name, i, CLIP_BYTES);
     }
     const struct sl_os *with = world_os_start(&os);
-    os.opening = again_minute; /* a part for each clip */
+    os.opening = again_short_parts; /* a part for each clip */
     CHECK_EQ(world_offload(&w, with, "A001", &v), SL_OK);
     CHECK(v.parts >= CLIPS);
     w.threads = true;

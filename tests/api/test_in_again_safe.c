@@ -400,7 +400,7 @@ static void offload_and_die(void *who)
     const struct sl_os *os = world_os_start(&r->os);
 
     r->os.dies_at = r->dies_at;
-    r->os.opening = again_minute;
+    r->os.opening = again_short_parts;
     (void)world_offload(r->w, os, "A001", NULL);
 }
 

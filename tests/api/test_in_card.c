@@ -367,7 +367,7 @@ static void offload__knows_a_full_disk(void)
         const struct sl_os *with = world_os_start(&os);
         os.full[0] = "keepers/3";
         os.full[1] = "/spool/";
-        os.jump_ns = UINT64_C(61000000000);
+        os.jump_ns = WORLD_PART_NS;
         if (full == 1)
             os.fault.os.space = no_space_at_home;
         CHECK_EQ(world_offload(&w, with, "A001", &v), SL_E_SYSTEM);
@@ -460,7 +460,7 @@ static void offload__cuts_files_between_parts_and_joins_them(void)
     world_file(&w, "card/CLIP/b.bin", 2, 0);
     world_file(&w, "card/CLIP/c.bin", 3, 9000001);
     const struct sl_os *with = world_os_start(&os);
-    os.jump_ns = UINT64_C(61000000000);
+    os.jump_ns = WORLD_PART_NS;
     CHECK_EQ(world_offload(&w, with, "A001", &v), SL_OK);
     CHECK(v.parts >= 4);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
@@ -493,7 +493,7 @@ static sl_rc offload_until(struct world *w, uint64_t at_bytes, struct sl_verdict
     struct sl_offload job = world_offload_job(w, "A001");
 
     (void)world_os_start(&os);
-    os.jump_ns = UINT64_C(61000000000);
+    os.jump_ns = WORLD_PART_NS;
     w->err = (struct sl_err){ 0 };
     CHECK_EQ(sl_library_start_with_os(&os.fault.os, &talk, &s.sl, &w->err), SL_OK);
     sl_rc rc = sl_offload_card(s.sl, &job, v, &w->err);

@@ -43,7 +43,6 @@
 #define CALLS_ABOUT 600u
 #define ON_SET      1u /* who has not read what rotted */
 #define ABROAD      2u
-#define A_MINUTE    UINT64_C(61000000000)
 #define NEVER       (LIVES + 1)
 
 static const char *const PATHS[DISKS] = {
@@ -289,7 +288,7 @@ static void make_card(struct hunt *h)
     disk_sync_all(card);
     hunt_card_spoil(card, h->seed);
     hunt_second_fill(&h->m.disks[SECOND], h->seed);
-    h->m.jump_ns = large ? A_MINUTE : 0;
+    h->m.jump_ns = large ? WORLD_PART_NS : 0;
     h->m.epoch_s = draw(h, 4) == 0 ? 315532800 : FAULT_EPOCH; /* 1980 */
 }
 

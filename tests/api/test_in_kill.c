@@ -118,7 +118,7 @@ static void offload__killed_before_any_change_goes_on(void)
     world_end(&w);
 }
 
-/* Each look at the clock finds a minute gone, so that every pack ends a part: the file is cut. */
+/* The clock jumps, so that every pack ends a part: the file is cut. */
 static void offload__killed_between_parts_goes_on(void)
 {
     struct world w;
@@ -126,7 +126,7 @@ static void offload__killed_between_parts_goes_on(void)
     world_new(&w, 3, 2);
     world_file(&w, "card/CLIP/a.bin", 1, 20000000);
     world_file(&w, "card/CLIP/b.bin", 2, 5000);
-    die_everywhere(&w, CUTS_EVERY, 61, UINT64_C(61000000000));
+    die_everywhere(&w, CUTS_EVERY, 61, WORLD_PART_NS);
     world_end(&w);
 }
 

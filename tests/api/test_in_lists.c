@@ -650,7 +650,7 @@ static void recover__brings_the_cards_own_list_where_ours_is_lost(void)
     small_card(&w, "card");
     one_generation(&w);
     const struct sl_os *with = world_os_start(&os);
-    os.opening = again_minute;
+    os.opening = again_short_parts;
     CHECK_EQ(world_offload(&w, with, "A001", NULL), SL_OK);
     insider_enter(&in, &w);
     insider_look(&in);

@@ -527,7 +527,7 @@ static void offload__stops_where_nothing_has_room_and_goes_on(size_t most_bytes)
     os.full[0] = "keepers/3";
     os.full[1] = "/spool/";
     os.full_bytes = most_bytes;
-    os.jump_ns = UINT64_C(61000000000);
+    os.jump_ns = WORLD_PART_NS;
     CHECK_EQ(world_offload(&w, with, "A001", &v), SL_E_SYSTEM);
     CHECK(world_said(
         &w, "the data for keeper 'k3' can be stored neither at the keeper nor in the spool"));

@@ -8,7 +8,6 @@
 #include "api/guided_offload_fixture.h"
 
 #define TWO_PACKS 9000000u
-#define A_MINUTE  UINT64_C(61000000000)
 
 static struct sl_rotation rotation;
 
@@ -99,7 +98,7 @@ static void disk_that_fails_midway__gets_the_rest_by_an_update(void)
 {
     desk_reset();
     desk_card(1, (size_t)2 * TWO_PACKS);
-    desk.m.jump_ns = A_MINUTE; /* Each pack ends a part. */
+    desk.m.jump_ns = WORLD_PART_NS; /* Each pack ends a part. */
     desk.m.reads = fail_disk_after_its_first_shard;
     CHECK_EQ(offload("A001"), SL_E_RETRY);
     desk.m.reads = desk_count_read;

@@ -5,7 +5,7 @@
  */
 #include "fake/world.h"
 
-#define MINUTE_NS UINT64_C(61000000000) /* at each look at the clock: every pack ends a part */
+#define MINUTE_NS UINT64_C(61000000000)
 
 struct attempt {
     struct world *w;
@@ -22,7 +22,7 @@ static void dying(void *who)
     (void)world_os_start(&os);
     os.dies_at = a->at;
     os.chosen = FAULT_BIT(CALL_RENAMEAT);
-    os.jump_ns = MINUTE_NS;
+    os.jump_ns = WORLD_PART_NS;
     job.at.low_memory = true;
     CHECK_EQ(world_offload_as(a->w, &os.fault.os, &job, NULL), SL_OK);
 }
@@ -91,7 +91,7 @@ static void report__of_clips_is_not_cut_by_the_end_of_a_part(void)
     }
     (void)close(dir);
     (void)world_os_start(&os);
-    os.jump_ns = MINUTE_NS;
+    os.jump_ns = WORLD_PART_NS;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_OK);
     world_must(rename(world_path(&w, "card/C0001.MP4"), world_path(&w, "card/C0001.TXT")) == 0,
                "no clip");

@@ -7,8 +7,7 @@
 #include "api/guided_offload_fixture.h"
 #include "base/verdict_line.h"
 
-#define LARGE    9000000u /* two packs */
-#define A_MINUTE UINT64_C(61000000000)
+#define LARGE 9000000u /* two packs */
 
 static bool last_line_is(const char *text)
 {
@@ -593,7 +592,7 @@ static void resumed_offload__also_reads_back_what_the_killed_run_sent(void)
     for (unsigned damaged = 0; damaged < 2; damaged++) {
         desk_reset();
         desk_card(1, LARGE);
-        desk.m.jump_ns = A_MINUTE; /* each pack ends a part */
+        desk.m.jump_ns = WORLD_PART_NS; /* each pack ends a part */
         desk.m.trouble = dies_at_the_second_pack;
         CHECK(desk_offload("A001") != SL_OK);
         desk_plug_all();

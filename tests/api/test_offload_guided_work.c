@@ -8,7 +8,6 @@
 #include "sample.h"
 
 #define TWO_PACKS 9000000u
-#define A_MINUTE  UINT64_C(61000000000)
 
 static struct counts {
     uint64_t hashed, hashed_at_return; /* bytes given to SHA-256 */
@@ -205,7 +204,7 @@ static int die_at_a_change(struct machine *m, struct disk *, enum fault_call cal
 static bool copy_until_change(bool browser, unsigned at)
 {
     begin(browser, TWO_PACKS);
-    desk.m.jump_ns = A_MINUTE;
+    desk.m.jump_ns = WORLD_PART_NS;
     desk.m.trouble = die_at_a_change;
     desk.user.refuses = 1u << SL_UNPLUG_PULL_CARD;
     changes = 0;

@@ -130,7 +130,7 @@ static void restore__counts_what_was_asked_for_also_inside_a_clip(void)
     begin();
     world_file(&w, "card/b.bin", 2, 6000000);
     slow_folder = "/card/"; /* Parts end by the clock, so a clip is split between them. */
-    folder_sync_ns = 10 * SECOND;
+    folder_sync_ns = WORLD_PART_NS / 6;
     offload("A001");
     CHECK(verdict.parts > 1);
     w.card = "other";

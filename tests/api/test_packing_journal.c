@@ -8,8 +8,7 @@
 #include "api/reuse.h"
 #include "packing/source.h"
 
-#define A_MINUTE  UINT64_C(61000000000) /* if the clock jumps this far, each pack ends a part */
-#define TWO_PACKS 4500000u              /* with k = 1 */
+#define TWO_PACKS 4500000u /* with k = 1 */
 
 static struct world w;
 static struct world_os os;
@@ -79,7 +78,7 @@ static void begin(void)
     world_new(&w, 2, 1);
     world_file(&w, "card/a.bin", 1, TWO_PACKS);
     (void)world_os_start(&os);
-    os.jump_ns = A_MINUTE;
+    os.jump_ns = WORLD_PART_NS;
 }
 
 static void resumed_roll__is_one_roll_in_the_cards_order_even_if_revoked_halfway(void)

@@ -9,8 +9,7 @@
 #include "packing/source.h"
 #include "update/update.h"
 
-#define A_MINUTE  UINT64_C(61000000000) /* if the clock jumps this far, each pack ends a part */
-#define TWO_PACKS 4500000u              /* with k = 1 */
+#define TWO_PACKS 4500000u /* with k = 1 */
 
 static struct world w;
 static struct world_os os;
@@ -260,7 +259,7 @@ static int rename_or_die(void *self, int dir, const char *from, int to_dir, cons
 
 static void offload_until_killed(void *)
 {
-    os.jump_ns = A_MINUTE;
+    os.jump_ns = WORLD_PART_NS;
     os.fault.os.renameat = rename_or_die;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_OK);
 }
@@ -311,7 +310,7 @@ static void offload__is_safe_without_a_list_and_the_source_says_so(void)
 static void source__never_takes_a_roll_with_a_damaged_list_for_whole(void)
 {
     begin(2, 1, TWO_PACKS);
-    os.jump_ns = A_MINUTE;
+    os.jump_ns = WORLD_PART_NS;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &verdict), SL_OK);
     CHECK(verdict.parts >= 2);
     for (size_t i = 0; i < verdict.parts; i++) {

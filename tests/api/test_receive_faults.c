@@ -134,7 +134,7 @@ static void offload_until_killed(void *)
 {
     const struct sl_os *os = world_os_start(&faulty);
 
-    faulty.jump_ns = (uint64_t)SL_PART_MS_MAX * 1000000u; /* each pack ends a part */
+    faulty.jump_ns = WORLD_PART_NS; /* each pack ends a part */
     faulty.fault.os.renameat = die_at_second_pack;
     (void)world_offload(&world, os, "A001", NULL);
 }

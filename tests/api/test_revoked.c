@@ -149,7 +149,7 @@ static void dying(void *who)
     (void)world_os_start(&os);
     os.dies_at = a->at;
     os.chosen = FAULT_WRITES;
-    os.jump_ns = UINT64_C(61000000000); /* every pack ends a part */
+    os.jump_ns = WORLD_PART_NS; /* every pack ends a part */
     (void)world_offload(a->w, &os.fault.os, "A001", NULL);
 }
 

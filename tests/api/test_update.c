@@ -13,7 +13,6 @@
 #include "fake/world.h"
 #include "sample.h"
 
-#define A_MINUTE    UINT64_C(61000000000) /* if the clock jumps this far, each pack ends a part */
 #define LISTS       "on-set/productions/film/packing"
 #define SUPPLEMENTS LISTS "/*/*.????????"
 #define SHARDS(k)   "keepers/" #k "/*/f/*/*"
@@ -52,7 +51,7 @@ static void begin(unsigned keepers, unsigned need, bool several_parts)
     world_new(&w, keepers, need);
     world_file(&w, "card/a.bin", 1, 1000);
     (void)world_os_start(&os);
-    os.jump_ns = several_parts ? A_MINUTE : 0;
+    os.jump_ns = several_parts ? WORLD_PART_NS : 0;
     offload_without_first("A001");
 }
 

@@ -44,6 +44,7 @@ struct world {
     const char *reader; /* home that restores, lists, tells the status; NULL: "abroad" */
     const char *locker; /* that is offloaded to; NULL: "camera" */
     bool revoked;       /* restore what was written with a revoked key, too */
+    struct sl *running; /* of the journey that is under way, for sl_stop() */
 };
 
 /* ---- places ---- */
@@ -346,11 +347,13 @@ static inline struct sl *world_start(struct world *w, const struct sl_os *os)
     w->heard[0] = '\0';
     w->err = (struct sl_err){ 0 };
     w->rc = sl_library_start_with_os(os, &talk, &sl, &w->err);
+    w->running = sl;
     return sl;
 }
 
 static inline sl_rc world_finish(struct world *w, struct sl *sl, sl_rc rc)
 {
+    w->running = NULL;
     sl_end(sl);
     w->rc = rc;
     CHECK(rc == SL_OK || w->err.text[0] != '\0'); /* no failure without words */

@@ -10,9 +10,13 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
+#include "base/limits.h"
 #include "fake/os_fault.h"
 
 #define WORLD_KILLED 77 /* exit status of a child that died at its call */
+
+/* Longer than a part may take. As `jump_ns`, it makes every pack end a part. */
+#define WORLD_PART_NS ((SL_PART_MS_MAX + UINT64_C(1000)) * 1000000u)
 
 /* Who dies on purpose leaves threads behind: in these programs alone that is no leak. */
 #if defined(__has_feature)
