@@ -34,6 +34,12 @@ that "tar_and_sha256sum__give_no_warning" test ! -s .heard
 that "recover__reads_the_unpacked_parcels" recover unpacked back
 that "recover__restores_every_byte" same card back/A001
 
+# The entries of a roll arrive long before its packs.
+rm unpacked/*/f/*/*
+that "recover__fails_for_clips_that_have_not_arrived" leaves 1 recover unpacked early
+that "recover__names_them" heard second.MXF
+that "recover__writes_no_file_for_them" is "$(find early -type f)" ""
+
 flip "$(find parcels -size +4M | head -n 1)" 2000000
 that "sha256sum__reports_a_damaged_parcel" says FAILED unpack damaged
 

@@ -11,7 +11,7 @@
 mkdir page
 block python 1 >page/recover.py
 block sh 1 >page/commands
-that "the_page__has_a_script_of_at_most_100_lines" test "$(wc -l <page/recover.py)" -le 100
+that "the_page__has_a_script_of_at_most_120_lines" test "$(wc -l <page/recover.py)" -le 120
 that "the_page__has_commands" test -s page/commands
 half=$(sed '/^## When only trustees/,$d' "$SL_SOURCE/docs/editor/recover.md" | wc -l)
 that "the_half_page__is_no_longer_than_a_page_besides_the_script" test \
@@ -58,6 +58,7 @@ too_few() {
     grep -q 'fewer than 3 right shards' .said
 }
 that "recover__says_when_too_few_keepers_are_left" too_few
+that "recover__writes_no_file_of_which_nothing_is_left" is "$(find back-3 -type f -size +0)" ""
 
 one_pack_lost() { # three keepers are left, and one of them lacks the third shard of the first roll
     rm -rf keepers && cp -a all-keepers keepers && rm -rf keepers/1 keepers/2
@@ -74,7 +75,9 @@ sys.exit(len(a) != len(b) or not 20 <= same)
 END
 }
 that "recover__says_when_one_pack_is_lost" one_pack_lost
-that "recover__leaves_the_rest_of_a_clip_where_it_was" alike card/long.MXF back-4/A001/long.MXF
+that "recover__leaves_the_rest_of_a_clip_where_it_was" \
+    alike card/long.MXF back-4/A001/long.MXF.incomplete
+that "recover__gives_an_incomplete_clip_not_its_real_name" test ! -e back-4/A001/long.MXF
 
 # A keeper that was added later has a random shard number, and no seat in the old rolls (DEED-18).
 rm -rf keepers && cp -a all-keepers keepers && mkdir keepers/6
@@ -91,5 +94,30 @@ that "the_story__updates_that_disk" on_set send
 rm -rf keepers/1 keepers/2
 that "recover__uses_an_updated_disk" back_to back-6
 that "recover__brings_every_byte_from_it" same later back-6/D004
+
+# Long names fill part 0, so the last clip is in a part of version 2, and runs through its packs.
+rm -rf keepers all-keepers abroad on-set back-*
+long=$(printf '%0250d' 0) && deep=parts/M/$long/$long/$long/$long/$long/$long/$long/$long
+clip parts/A.MXF 1 && clip parts/Z/Z.MXF 10 && mkdir -p "$deep"
+(cd "$deep" && seq -f "%g-${long#0000000000}" 2000 | xargs touch)
+that "the_story__has_another_production" found 2 1
+that "the_story__has_a_roll_of_several_parts" offload parts
+that "the_story__has_a_roll_that_reuses_them" abroad offload parts --to camera --roll B002
+rm -rf keepers/2
+that "recover__reads_later_parts" back_to back-7
+that "recover__follows_a_clip_through_their_packs" same parts back-7/A001
+that "recover__follows_it_through_the_packs_of_a_reused_part" same parts back-7/B002
+
+first_parts_lost() { # in its session, part 0 is the entry after the one that opens the session
+    grep -o 'AGE-SECRET-KEY-1[A-Z0-9]*' abroad/productions/film/vault.txt >keys
+    for entry in keepers/1/*/s/*/*; do
+        age -d -i keys "$entry" >plain || return 1
+        [ $(($(od -An -tu4 -j28 -N4 plain))):$(($(od -An -tu4 -j96 -N4 plain))) != 4:1 ] ||
+            flip "$entry" 300
+    done
+    ! back_to back-8 && grep -q "A001': not whole" .said && test ! -e back-8/A001/A.MXF
+}
+that "recover__says_when_a_part_is_lost" first_parts_lost
+that "recover__brings_the_files_of_the_other_parts" cmp parts/Z/Z.MXF back-8/A001/Z/Z.MXF
 
 the_end
