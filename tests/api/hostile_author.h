@@ -19,7 +19,7 @@
 #include "fake/keeper_address.h"
 #include "format/manifest.h"
 #include "journal/session_writer.h"
-#include "pack/pack.h"
+#include "pack/part_keys.h"
 
 #define HOSTILE_PACKS_MAX 8u
 
@@ -107,6 +107,8 @@ static inline void hostile_shard(struct hostile *h, size_t keeper_slot, const st
 static inline void hostile_pack(struct hostile *h, const uint8_t *bytes, size_t count)
 {
     SL_AUTO_FREE(pack) *p = NULL;
+    SL_AUTO_FREE(part_keys) *keys = NULL;
+    struct sl_part part = { .pack_count = 1 };
     const struct sl_locker_info *locker = &h->in.vault->lockers[0];
     struct sl_pack_header head = { .locker = locker->id,
                                    .epoch = locker->epoch,
@@ -119,14 +121,16 @@ static inline void hostile_pack(struct hostile *h, const uint8_t *bytes, size_t 
     insider_must(&h->in, sl_pack_new(h->writing->session.need, &p, &h->in.err), "pack");
     sl_pack_begin(p, &head);
     sl_pack_append(p, (struct sl_view){ bytes, count });
-    insider_must(&h->in, sl_pack_encrypt(p, &locker->recipient, &h->in.err), "seal");
+    insider_must(&h->in, sl_part_keys_new(&locker->recipient, i, 1, &keys, &h->in.err), "keys");
+    insider_must(&h->in, sl_part_keys_move_next(keys, p, &h->in.err), "key");
+    insider_must(&h->in, sl_pack_encrypt(p, &h->in.err), "seal");
+    insider_must(&h->in, sl_part_keys_describe_packs(keys, &part, &h->in.err), "part");
     for (size_t keeper_slot = 0; keeper_slot < h->writing->session.slot_count; keeper_slot++)
         hostile_shard(h, keeper_slot, p);
     h->headers[i] = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
-    insider_must(&h->in, sl_buf_put(&h->headers[i], sl_buf_view(&p->age_header), &h->in.err),
-                 "head");
+    insider_must(&h->in, sl_buf_put(&h->headers[i], part.packs[0].header, &h->in.err), "head");
     h->packs[i] = (struct sl_part_pack){ .number = i, .header = sl_buf_view(&h->headers[i]) };
-    memcpy(h->packs[i].nonce, p->nonce, sizeof p->nonce);
+    memcpy(h->packs[i].nonce, part.packs[0].nonce, SL_AGE_NONCE_BYTES);
 }
 
 /* ---- manifests, as text ---- */

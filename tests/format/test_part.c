@@ -98,7 +98,7 @@ static void part__names_65_packs_at_most(void)
     struct sl_part p, back = { .epoch = 77 };
 
     good_part(&p);
-    p.pack_count = SL_PART_PACKS_MAX + 1;
+    p.pack_count = SL_PART_SHORT_PACKS_MAX + 1;
     for (size_t i = 0; i < p.pack_count; i++)
         p.packs[i] = (struct sl_part_pack){ .number = i, .header = sl_buf_view(&header) };
     SL_AUTO_CLEAR(buf) b = written(&p);
@@ -135,7 +135,7 @@ static void part__refuses_each_damaged_field(void)
         const char *says;
     } damage[] = {
         { "PART-1 magic", 1, 0, "begin" },
-        { "PART-1 version", 8, 2, "version 2" },
+        { "PART-1 version", 8, 3, "version 3" },
         { "PART-3 a flag not known", AT_FLAGS, 5, "unknown flags: 0x5" },
         { "PART-3 a flag not known, far up", AT_FLAGS + 3, 0x80, "flags" },
         { "PART-10 counts without being last", AT_FLAGS, 0, "only the roll's last entry" },
@@ -191,7 +191,7 @@ static void part__is_not_written_where_no_reader_would_take_it(void)
     p.packs[1].number = p.packs[0].number;
     CHECK_EQ(sl_part_write(&p, &b, NULL), SL_E_BROKEN);
     good_part(&p);
-    p.packs[2].number = p.packs[0].number + SL_PART_SPAN_MAX;
+    p.packs[2].number = p.packs[0].number + SL_PART_SHORT_SPAN_MAX;
     CHECK_EQ(sl_part_write(&p, &b, NULL), SL_E_BROKEN);
     p.packs[2].number--; /* the edge */
     CHECK_EQ(sl_part_write(&p, &b, NULL), SL_OK);
@@ -242,11 +242,40 @@ static void part__roll_name_is_64_bytes_at_most(void)
     CHECK_EQ(sl_part_write(&p, &b, NULL), SL_E_BROKEN);
 }
 
+/* PART-5, PART-21 */
+static void long_part__has_one_header_for_4097_packs(void)
+{
+    static const uint8_t WRAPPED[SL_AGE_NONCE_BYTES] = { 0x63, 0x10 }; /* 100 + 4096 - 1 */
+    struct sl_part p, back;
+    SL_AUTO_CLEAR(buf) refused = sl_buf_upto(1u << 20);
+
+    good_part(&p);
+    p.is_long = true;
+    p.pack_count = 4097;
+    memset(p.packs[0].nonce, 0xff, sizeof p.packs[0].nonce);
+    SL_AUTO_CLEAR(buf) b = written(&p);
+    CHECK_EQ(b.len, AT_NAME + 4 + 8 + 16 + 2 + header.len);
+    CHECK_EQ(b.at[8], 2);
+    for (size_t len = 0; len < b.len; len++)
+        CHECK_EQ(sl_part_read(view_of(b.at, len), 1, &back, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_part_read(sl_buf_view(&b), 1, &back, NULL), SL_OK);
+    const struct sl_part_pack last = sl_part_pack_at(&back, 4096);
+    CHECK(last.number == 4196 && last.header.len == header.len);
+    CHECK(memcmp(last.nonce, WRAPPED, sizeof WRAPPED) == 0);
+    CHECK_EQ(sl_part_find_pack(&back, 4196), 4096);
+    CHECK_EQ(sl_part_find_pack(&back, 4197), 4097);
+    CHECK_EQ(sl_part_find_pack(&back, 99), 4097);
+    b.at[AT_PACK_COUNT]++;
+    CHECK_EQ(sl_part_read(sl_buf_view(&b), 1, &back, NULL), SL_E_BROKEN);
+    p.packs[0].number = UINT64_MAX - 4000;
+    CHECK_EQ(sl_part_write(&p, &refused, NULL), SL_E_BROKEN);
+}
+
 /* PART-11, PART-12 */
 static void part_care__reads_what_it_writes_and_nothing_else(void)
 {
     struct sl_part_journal_body care = { .first_pack = 100,
-                                         .pack_count = 1024,
+                                         .pack_count = 8192,
                                          .verified = 0x80000005 };
     struct sl_part_journal_body back = { .verified = 77 };
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(64);
@@ -257,8 +286,8 @@ static void part_care__reads_what_it_writes_and_nothing_else(void)
         CHECK_EQ(sl_part_journal_body_read(view_of(b.at, len), &back, NULL), SL_E_BROKEN);
     CHECK_EQ(back.verified, 77);
     CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_OK);
-    CHECK(back.first_pack == 100 && back.pack_count == 1024 && back.verified == 0x80000005);
-    b.at[24]++; /* 1025 packs */
+    CHECK(back.first_pack == 100 && back.pack_count == 8192 && back.verified == 0x80000005);
+    b.at[24]++; /* 8193 packs */
     CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
     b.at[24]--;
     memset(b.at + 16, 0xff, 8); /* the last number wraps */
@@ -281,6 +310,7 @@ int main(void)
         CASE(part__is_not_written_where_no_reader_would_take_it),
         CASE(part__manifest_ends_inside_the_pack),
         CASE(part__roll_name_is_64_bytes_at_most),
+        CASE(long_part__has_one_header_for_4097_packs),
         CASE(part_care__reads_what_it_writes_and_nothing_else),
     };
 

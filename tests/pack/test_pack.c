@@ -3,7 +3,7 @@
  * Packs: filled straight into their places, sealed, opened again; a real age file in two pieces;
  * each damage refused.
  */
-#include "pack/pack.h"
+#include "pack/part_keys.h"
 
 #include <fcntl.h>
 #include <sys/wait.h>
@@ -63,11 +63,24 @@ static struct sl_pack *filled(unsigned need, uint64_t content)
     return p;
 }
 
+/* These describe the pack that was encrypted last. */
+static struct sl_part_keys *keys;
+static struct sl_part part = { .pack_count = 1 };
+
+static void encrypt_in_new_part(struct sl_pack *p)
+{
+    sl_part_keys_free(keys);
+    CHECK_EQ(sl_part_keys_new(&recipient, p->header.number, 1, &keys, NULL), SL_OK);
+    CHECK_EQ(sl_part_keys_move_next(keys, p, NULL), SL_OK);
+    CHECK_EQ(sl_pack_encrypt(p, NULL), SL_OK);
+    CHECK_EQ(sl_part_keys_describe_packs(keys, &part, NULL), SL_OK);
+}
+
 static struct sl_pack *sealed(unsigned need, uint64_t content)
 {
     struct sl_pack *p = filled(need, content);
 
-    CHECK_EQ(sl_pack_encrypt(p, &recipient, NULL), SL_OK);
+    encrypt_in_new_part(p);
     return p;
 }
 
@@ -86,7 +99,10 @@ static sl_rc fetch(void *who, uint64_t at, size_t len, uint8_t *scratch, struct 
 static sl_rc opened(struct sl_pack *p, const struct sl_pack_header *head,
                     struct sl_pack_decryptor **ret, struct sl_err *err)
 {
-    return sl_pack_decryptor_new(p->need, &p->key, p->nonce, head, fetch, p, ret, err);
+    struct sl_pack described = *p;
+
+    described.header = *head;
+    return sl_pack_decryptor_for_check(&described, fetch, p, ret, err);
 }
 
 static sl_rc compare(void *who, uint64_t offset, struct sl_view plain, struct sl_err *err)
@@ -237,8 +253,8 @@ static struct sl_buf age_file(const struct sl_pack *p)
 {
     struct sl_buf file = sl_buf_upto(SIZE_MAX / 2);
 
-    put(&file, p->age_header.at, p->age_header.len);
-    put(&file, p->nonce, sizeof p->nonce);
+    put(&file, part.packs[0].header.at, part.packs[0].header.len);
+    put(&file, part.packs[0].nonce, SL_AGE_NONCE_BYTES);
     put(&file, p->payload, p->payload_bytes);
     return file;
 }
@@ -312,11 +328,48 @@ static void pack__draws_key_and_nonce_for_every_sealing(void)
     SL_AUTO_FREE(pack) *b = sealed(1, 1000);
     size_t equal = 0;
 
-    CHECK(memcmp(a->nonce, b->nonce, sizeof a->nonce) != 0);
-    CHECK(!sl_secret_equal(a->key.bytes, b->key.bytes));
+    CHECK(!sl_secret_equal(a->key, b->key));
     for (size_t i = 0; i < 4096; i++)
         equal += a->payload[i] == b->payload[i];
     CHECK(equal < 100);
+}
+
+/* PART-22: a reader finds each pack's key from the one header, in both versions. */
+static void part_keys__give_each_pack_its_own_key(void)
+{
+    SL_AUTO_FREE(part_keys) *shared = NULL;
+    SL_AUTO_FREE(pack) *p = NULL;
+    uint8_t seen[3][SL_AGE_PAYLOAD_KEY_BYTES], derived[SL_AGE_PAYLOAD_KEY_BYTES];
+
+    CHECK_EQ(sl_pack_new(1, &p, NULL), SL_OK);
+    CHECK_EQ(sl_part_keys_new(&recipient, 255, SL_PART_PACKS_MAX + 1, &shared, NULL), SL_OK);
+    for (size_t i = 0; i < 3; i++) {
+        const struct sl_pack_header head = head_of(255 + i);
+        sl_pack_begin(p, &head);
+        CHECK_EQ(sl_part_keys_move_next(shared, p, NULL), SL_OK);
+        memcpy(seen[i], sl_secret_expose(p->key).at, sizeof seen[i]);
+        CHECK(i == 0 || memcmp(seen[i], seen[i - 1], sizeof seen[i]) != 0);
+    }
+    sl_part_keys_wipe_unused(shared);
+    for (size_t i = 0; i < 6; i++) {
+        struct sl_part described = { .is_long = i >= 3, .pack_count = 3 };
+        struct sl_age_key key = { 0 };
+        CHECK_EQ(sl_part_keys_describe_packs(shared, &described, NULL), SL_OK);
+        const struct sl_part_pack pack = sl_part_pack_at(&described, i % 3);
+        CHECK_EQ(pack.number, 255 + i % 3);
+        CHECK_EQ(sl_age_header_unwrap_key(pack.header, &reader, 1, &key, NULL), SL_OK);
+        sl_age_derive_payload_key(&key, pack.nonce, derived);
+        CHECK(memcmp(derived, seen[i % 3], sizeof derived) == 0);
+        sl_secret_free(key.bytes);
+    }
+}
+
+static void part_keys__notice_a_header_that_changed_in_memory(void)
+{
+    SL_AUTO_FREE(pack) *p = sealed(1, 1000);
+
+    ((uint8_t *)(uintptr_t)part.packs[0].header.at)[40] ^= 1;
+    CHECK_EQ(sl_part_keys_describe_packs(keys, &part, NULL), SL_E_BROKEN);
 }
 
 /* Used again for the next pack, nothing of the last one is left in it. */
@@ -329,14 +382,14 @@ static void pack__begun_again_is_another_pack(void)
     uint64_t next = 0;
 
     sl_pack_begin(p, &head);
-    CHECK(p->key.bytes == NULL && !p->encrypted);
+    CHECK(p->key == NULL && !p->encrypted);
     sl_pack_append(p, (struct sl_view){ &one, 1 });
-    CHECK_EQ(sl_pack_encrypt(p, &recipient, NULL), SL_OK);
+    encrypt_in_new_part(p);
     CHECK_EQ(opened(p, &head, &o, NULL), SL_OK);
     CHECK_EQ(sl_pack_decrypt_range(o, 0, 1, compare, &next, NULL), SL_OK);
     CHECK_EQ(sl_pack_verify_padding(o, 1, NULL), SL_OK);
     sl_pack_wipe_key(p);
-    CHECK(p->key.bytes == NULL);
+    CHECK(p->key == NULL);
 }
 
 /* ---- damage ---- */
@@ -386,9 +439,9 @@ static void pack__refuses_any_altered_byte(void)
     p->payload[last] ^= 128;
     CHECK_EQ(read_all(p), SL_E_BROKEN);
     p->payload[last] ^= 128;
-    p->nonce[3] ^= 1;
+    sl_secret_fill(p->key)[3] ^= 1;
     CHECK_EQ(read_all(p), SL_E_BROKEN);
-    p->nonce[3] ^= 1;
+    sl_secret_fill(p->key)[3] ^= 1;
     CHECK_EQ(read_all(p), SL_OK);
 }
 
@@ -423,6 +476,8 @@ int main(void)
         CASE(pack__is_an_age_file_in_pieces),
         CASE(pack__is_opened_by_debians_age),
         CASE(pack__draws_key_and_nonce_for_every_sealing),
+        CASE(part_keys__give_each_pack_its_own_key),
+        CASE(part_keys__notice_a_header_that_changed_in_memory),
         CASE(pack__begun_again_is_another_pack),
         CASE(pack__refuses_to_be_another_than_its_entry_says),
         CASE(pack__refuses_any_altered_byte),
@@ -433,6 +488,7 @@ int main(void)
         return EXIT_FAILURE;
     sl_age_identity_to_recipient(reader, &recipient);
     int rc = check_run(cases, sizeof cases / sizeof *cases);
+    sl_part_keys_free(keys);
     sl_age_identity_free(reader);
     return rc;
 }

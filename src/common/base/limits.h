@@ -31,8 +31,9 @@
 #define SL_ROLL_FILES_MAX UINT64_C(10000000)
 
 /* Parts of a roll (docs/format/part.md). */
-#define SL_PART_PACKS_MAX 64u
-#define SL_PART_MS_MAX    60000u
+#define SL_PART_SHORT_PACKS_MAX 64u /* in version 1; a manifest may add one pack to each limit */
+#define SL_PART_PACKS_MAX       4096u
+#define SL_PART_MS_MAX          300000u
 
 /* Names that users choose: production alias, locker, keeper, roll. */
 #define SL_ALIAS_MAX      64u

@@ -130,6 +130,13 @@ sl_rc sl_age_header_unwrap_scrypt(struct sl_view header, struct sl_view passphra
 struct sl_age_payload;
 sl_rc sl_age_payload_new(const struct sl_age_key *key, const uint8_t nonce[SL_AGE_NONCE_BYTES],
                          struct sl_age_payload **ret, struct sl_err *err);
+/* The same in two steps, so that the file key can be wiped early. `ret` must be guarded memory. */
+#define SL_AGE_PAYLOAD_KEY_BYTES 32u
+void sl_age_derive_payload_key(const struct sl_age_key *key,
+                               const uint8_t nonce[SL_AGE_NONCE_BYTES],
+                               uint8_t ret[SL_AGE_PAYLOAD_KEY_BYTES]);
+sl_rc sl_age_payload_from_key(const uint8_t payload_key[SL_AGE_PAYLOAD_KEY_BYTES],
+                              struct sl_age_payload **ret, struct sl_err *err);
 void sl_age_payload_free(struct sl_age_payload *p);
 SL_OWNED(age_payload)
 

@@ -14,23 +14,41 @@ struct sl_age_payload {
     struct sl_aead *aead;
 };
 
-sl_rc sl_age_payload_new(const struct sl_age_key *key, const uint8_t nonce[SL_AGE_NONCE_BYTES],
-                         struct sl_age_payload **ret, struct sl_err *err)
+_Static_assert(SL_AGE_PAYLOAD_KEY_BYTES == SL_AEAD_KEY_BYTES, "it is the cipher's key");
+
+void sl_age_derive_payload_key(const struct sl_age_key *key,
+                               const uint8_t nonce[SL_AGE_NONCE_BYTES],
+                               uint8_t ret[SL_AGE_PAYLOAD_KEY_BYTES])
 {
     static const uint8_t info[] = { 'p', 'a', 'y', 'l', 'o', 'a', 'd' };
+
+    sl_hkdf_sha256(sl_secret_expose(key->bytes), (struct sl_view){ nonce, SL_AGE_NONCE_BYTES },
+                   (struct sl_view){ info, sizeof info }, ret, SL_AGE_PAYLOAD_KEY_BYTES);
+}
+
+sl_rc sl_age_payload_from_key(const uint8_t payload_key[SL_AGE_PAYLOAD_KEY_BYTES],
+                              struct sl_age_payload **ret, struct sl_err *err)
+{
     SL_AUTO_FREE(age_payload) *p = calloc(1, sizeof *p);
-    uint8_t payload_key[SL_AEAD_KEY_BYTES];
 
     if (p == NULL)
         return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
                           _("out of memory: cannot allocate a cipher"));
     SL_TRY(sl_aead_new_for_chunks(&p->aead, err));
-    sl_hkdf_sha256(sl_secret_expose(key->bytes), (struct sl_view){ nonce, SL_AGE_NONCE_BYTES },
-                   (struct sl_view){ info, sizeof info }, payload_key, sizeof payload_key);
     sl_aead_set_key(p->aead, payload_key);
-    sl_wipe(payload_key, sizeof payload_key);
     *ret = SL_TAKE(p);
     return SL_OK;
+}
+
+sl_rc sl_age_payload_new(const struct sl_age_key *key, const uint8_t nonce[SL_AGE_NONCE_BYTES],
+                         struct sl_age_payload **ret, struct sl_err *err)
+{
+    uint8_t payload_key[SL_AGE_PAYLOAD_KEY_BYTES];
+
+    sl_age_derive_payload_key(key, nonce, payload_key);
+    const sl_rc rc = sl_age_payload_from_key(payload_key, ret, err);
+    sl_wipe(payload_key, sizeof payload_key);
+    return rc;
 }
 
 void sl_age_payload_free(struct sl_age_payload *p)

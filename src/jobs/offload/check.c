@@ -189,9 +189,8 @@ static sl_rc verify_pack_against_card(struct offload *o, struct pack_buffer *buf
     if (buffer->card_hash != NULL)
         SL_TRY(take_card_hash(buffer, as_read, err));
     SL_TRY(choose_shards_to_decode(o, buffer, &c.slices, err));
-    SL_TRY(sl_pack_decryptor_new(buffer->pack->need, &buffer->pack->key, buffer->pack->nonce,
-                                 &buffer->pack->header, read_ciphertext_from_shards, &c, &decryptor,
-                                 err));
+    SL_TRY(sl_pack_decryptor_for_check(buffer->pack, read_ciphertext_from_shards, &c, &decryptor,
+                                       err));
     for (size_t i = 0; i < buffer->ranges.count; i++) {
         const struct pack_range *range = &buffer->ranges.at[i];
         if (range->generated != NULL && range->generated->rescue != NULL)

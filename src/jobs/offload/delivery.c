@@ -88,8 +88,7 @@ sl_rc sl_offload_await_entries_stored(struct offload *o, struct sl_err *err)
 
 static void free_pending_part(struct pending_part *p)
 {
-    for (size_t i = 0; i <= SL_PART_PACKS_MAX; i++)
-        sl_buf_clear(&p->packs[i].header);
+    sl_part_keys_free(p->keys);
     sl_buf_clear(&p->manifest);
     free(p->heads);
     free(p);

@@ -58,7 +58,7 @@ sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeli
     sl_hashing_wait_for_pieces(o, buffer->pieces_to_hash);
     if (*cipher == NULL)
         SL_TRY(sl_aead_new(cipher, err));
-    SL_TRY(sl_pack_encrypt(buffer->pack, &o->args->vault->lockers[o->args->locker].recipient, err));
+    SL_TRY(sl_pack_encrypt(buffer->pack, err));
     for (size_t i = 0; i < o->parity_count; i++)
         parity[i] = buffer->parity + SL_SLICE_BYTES * i;
     assign_slices_to_slots(o, buffer);

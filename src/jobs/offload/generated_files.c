@@ -56,7 +56,7 @@ bool sl_generated_forbids_part_end(const struct offload *o)
     const struct reader *r = &o->reader;
 
     return r->generated_item != NULL && r->generated_item->varies &&
-           r->part->pack_count < SL_PART_PACKS_MAX;
+           r->part->pack_count < sl_offload_max_packs(r->part);
 }
 
 bool sl_generated_needs_new_part(const struct offload *o)
@@ -69,7 +69,7 @@ bool sl_generated_needs_new_part(const struct offload *o)
     return file->varies &&
            r->part->pack_count + 2 +
                    sl_scratch_bytes(file->content) / sl_pack_content_bytes(o->args->vault->need) >
-               SL_PART_PACKS_MAX;
+               sl_offload_max_packs(r->part);
 }
 
 void sl_generated_fill_manifest_line(const struct generated_file *file,

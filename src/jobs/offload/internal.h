@@ -39,6 +39,7 @@
 #include "offload/unplug.h"
 #include "offload/unreadable.h"
 #include "pack/pack.h"
+#include "pack/part_keys.h"
 #include "pipeline/pipeline.h"
 #include "reuse/reuse.h"
 #include "shard/shard.h"
@@ -77,11 +78,9 @@ struct pending_part { /* one part of the roll, from its first pack until its ent
     size_t pack_count, packs_queued;
     unsigned shards_pending; /* queued shards whose result is not known yet */
     uint64_t first_pack;
-    struct {
-        struct sl_buf header;
-        uint8_t nonce[SL_AGE_NONCE_BYTES];
-    } packs[SL_PART_PACKS_MAX + 1];
-    struct sl_buf manifest; /* zstd-compressed */
+    struct sl_part_keys *keys;
+    size_t reused_pack_count; /* how often its files moved on to another pack of an earlier part */
+    struct sl_buf manifest;   /* zstd-compressed */
     bool manifest_in_pack;
     uint64_t manifest_offset, manifest_raw_bytes;
     uint8_t manifest_hash[SL_SHA256_BYTES];
@@ -99,6 +98,17 @@ struct pending_part { /* one part of the roll, from its first pack until its ent
     /* for each pack, one for each slot and absent disk; complete once no shard is pending */
     struct sl_listed_shard listed[];
 };
+
+/* PART-20: earlier releases can read part 0, and so know that the roll exists. */
+static inline bool sl_offload_is_long_part(const struct pending_part *p)
+{
+    return p->number == UINT64_MAX;
+}
+
+static inline size_t sl_offload_max_packs(const struct pending_part *p)
+{
+    return sl_offload_is_long_part(p) ? SL_PART_PACKS_MAX : SL_PART_SHORT_PACKS_MAX;
+}
 
 struct pack_buffer {
     struct sl_pack *pack;
@@ -154,6 +164,7 @@ struct reader { /* state of the first stage: its position on the card */
     const struct sl_reuse_file *reused_file;
     size_t extent, next_reused;
     uint64_t extent_from, reused_files, reused_bytes;
+    struct sl_extent last_reused; /* the piece that was reused last */
 };
 
 struct spooled_object { /* an object in the spool, in the layout of home/state.h */

@@ -65,8 +65,8 @@ static sl_rc create_session_writer(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-/* Computes how many bytes of a stored entry remain for the manifest if the part has the maximum
- * number of packs. */
+/* Computes how many bytes of a stored entry remain for the manifest if the part lists the
+ * maximum number of packs. */
 static sl_rc compute_manifest_capacity(struct offload *o, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
@@ -76,7 +76,7 @@ static sl_rc compute_manifest_capacity(struct offload *o, struct sl_err *err)
                                              &header, &key, err));
     sl_secret_free(key.bytes);
     size_t capacity = sl_session_writer_body_capacity(o->session);
-    size_t fixed = 1024u + header.len + (SL_PART_PACKS_MAX + 1u) * (header.len + 64u);
+    size_t fixed = 1024u + header.len + (SL_PART_SHORT_PACKS_MAX + 1u) * (header.len + 64u);
     o->reader.manifest_capacity = capacity > fixed ? capacity - fixed : 0;
     return SL_OK;
 }

@@ -21,13 +21,13 @@ sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err)
     p->number = r->next_part++;
     p->first_pack = r->next_pack;
     p->manifest = sl_buf_upto(SL_MANIFEST_RAW_MAX);
-    for (size_t i = 0; i <= SL_PART_PACKS_MAX; i++)
-        p->packs[i].header = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
     p->stored_slots = UINT32_MAX;
     p->verified_slots = sl_session_slot_mask(o->slot_count);
     r->part = p;
+    r->last_reused = (struct sl_extent){ 0 };
     r->part_start_ns = o->os->monotonic_ns(o->os->self);
-    return SL_OK;
+    return sl_part_keys_new(&o->args->vault->lockers[o->args->locker].recipient, p->first_pack,
+                            sl_offload_max_packs(p) + 1, &p->keys, err);
 }
 
 /* Acquires a pack buffer, and starts the current part's next pack in it. */
@@ -48,6 +48,7 @@ sl_rc sl_offload_begin_pack(struct offload *o, struct sl_pipeline *pipeline, str
     buffer->index_in_part = r->part->pack_count++;
     sl_offload_wipe_pack_ranges(buffer);
     sl_pack_begin(buffer->pack, &header);
+    SL_TRY(sl_part_keys_move_next(r->part->keys, buffer->pack, err));
     return buffer->card_hash != NULL
                ? sl_digest_set_start(buffer->card_hash, SL_HASH_BIT(SL_HASH_XXH128), err)
                : SL_OK;
@@ -171,6 +172,7 @@ sl_rc sl_offload_end_part(struct offload *o, struct sl_pipeline *pipeline, bool 
     SL_TRY(put_large_manifest_in_pack(o, pipeline, err));
     if (r->buffer == NULL)
         SL_TRY(acquire_buffer_without_pack(o, pipeline, err));
+    sl_part_keys_wipe_unused(p->keys);
     r->buffer->closes_part = true;
     r->part = NULL;
     return sl_offload_push_pack_to_pipeline(o, pipeline, err);

@@ -14,6 +14,7 @@
 /* A batch is also stored once it takes this much scratch space in the key folder. */
 #define BATCH_BYTES_MAX (256u << 20)
 /* Each batch ends with a padded pack and several entries, which parcels must carry. */
+#define BATCH_MS        60000u
 #define SHRINK_BATCH_MS 1800000u
 #define FAILURES_SHOWN  5u
 
@@ -144,8 +145,7 @@ static sl_rc store_proxy_batch(struct generator *gen, bool more_follow, struct s
 static bool is_proxy_batch_due(const struct generator *gen)
 {
     const struct sl_os *os = gen->proxies->args.os;
-    const uint64_t limit_ms =
-        gen->proxies->mode == SL_PROXY_SHRINK ? SHRINK_BATCH_MS : SL_PART_MS_MAX;
+    const uint64_t limit_ms = gen->proxies->mode == SL_PROXY_SHRINK ? SHRINK_BATCH_MS : BATCH_MS;
 
     return gen->batch_count > 0 &&
            (gen->batch_count == BATCH_FILES_MAX || gen->batch_bytes >= BATCH_BYTES_MAX ||

@@ -90,27 +90,14 @@ static void start_manifest_line(struct offload *o)
     l->size = item->type == SL_CARD_FILE ? item->stamp.size : 0;
     l->from = l->until = 0;
     l->extent_count = 0;
+    l->pack_bytes =
+        sl_offload_is_long_part(r->part) ? sl_pack_content_bytes(o->args->vault->need) : 0;
     l->generated_kind[0] = '\0';
     l->replaces = false;
     l->chain = (struct sl_manifest_chain){ 0 };
     l->replaced = sl_offload_item_is_old_mhl_chain(o);
     if (r->generated_item != NULL)
         sl_generated_fill_manifest_line(r->generated_item, l);
-}
-
-/* Records in the manifest line that `bytes` bytes of the file are at `offset` in the current
- * pack. */
-static void add_extent_to_line(struct reader *r, uint64_t offset, uint64_t bytes)
-{
-    struct sl_manifest_line *l = r->line;
-    uint64_t pack = r->buffer->pack->header.number;
-    struct sl_extent *last = l->extent_count > 0 ? &l->extents[l->extent_count - 1] : NULL;
-
-    if (last != NULL && last->pack == pack && last->offset + last->bytes == offset)
-        last->bytes += bytes;
-    else
-        l->extents[l->extent_count++] =
-            (struct sl_extent){ .pack = pack, .offset = offset, .bytes = bytes };
 }
 
 /* Adds the file's line to the manifest. The line covers only the range of the file that this part
@@ -266,7 +253,9 @@ static sl_rc read_piece_into_pack(struct offload *o, struct sl_err *err)
                                 .offset = offset,
                                 .bytes = got };
     SL_TRY(sl_offload_add_pack_range(r->buffer, sl_card_item_path(r->item), &range, err));
-    add_extent_to_line(r, offset, got);
+    sl_manifest_line_add_extent(
+        r->line, &(struct sl_extent){
+                     .pack = r->buffer->pack->header.number, .offset = offset, .bytes = got });
     r->file_offset += got;
     return SL_OK;
 }
@@ -290,8 +279,10 @@ static bool is_part_at_limit(const struct offload *o)
 {
     const struct reader *r = &o->reader;
     uint64_t ms = (o->os->monotonic_ns(o->os->self) - r->part_start_ns) / 1000000u;
+    const size_t max_packs = sl_offload_max_packs(r->part);
 
-    return ms >= SL_PART_MS_MAX || r->part->pack_count >= SL_PART_PACKS_MAX;
+    return ms >= SL_PART_MS_MAX || r->part->pack_count >= max_packs ||
+           r->part->reused_pack_count >= max_packs;
 }
 
 static bool is_manifest_full(const struct reader *r)

@@ -155,30 +155,23 @@ static const struct sl_reuse_extent *seek_current_extent(struct offload *o)
     return &x[r->extent];
 }
 
-/* Returns whether `x` begins exactly where the manifest line's last extent ends. */
-static bool continues_last_extent(const struct sl_manifest_line *l, const struct sl_extent *x)
-{
-    const struct sl_extent *last = l->extent_count > 0 ? &l->extents[l->extent_count - 1] : NULL;
-
-    return last != NULL && last->pack == x->pack && last->offset + last->bytes == x->offset &&
-           memcmp(last->entry, x->entry, sizeof x->entry) == 0;
-}
-
-/* Records where in an old pack the next bytes are. Returns false if the manifest line or the part
- * cannot take another reference, or if the part should end. */
-static bool try_add_reused_extent(struct offload *o, const struct sl_extent *x)
+/* Records in the part that the next bytes are in this old pack. Returns false if the manifest line
+ * or the part cannot take another reference, or if the part should end. */
+static bool try_refer_to_old_pack(struct offload *o, const struct sl_extent *x)
 {
     struct reader *r = &o->reader;
-    struct sl_manifest_line *l = r->line;
+    const bool continues = sl_manifest_line_continues_with(r->line, x);
+    const bool is_same_pack = x->pack == r->last_reused.pack &&
+                              memcmp(x->entry, r->last_reused.entry, sizeof x->entry) == 0;
 
-    if (continues_last_extent(l, x)) {
-        l->extents[l->extent_count - 1].bytes += x->bytes;
+    if (continues && is_same_pack)
         return true;
-    }
-    if (l->extent_count == SL_MANIFEST_EXTENTS_MAX || sl_offload_should_end_part(o) ||
+    if ((!continues && r->line->extent_count == SL_MANIFEST_EXTENTS_MAX) ||
+        sl_offload_should_end_part(o) ||
         !sl_part_add_reused_pack(&r->part->journal_body, x->entry, x->pack))
         return false;
-    l->extents[l->extent_count++] = *x;
+    r->part->reused_pack_count += !is_same_pack;
+    r->last_reused = *x;
     return true;
 }
 
@@ -192,7 +185,7 @@ sl_rc sl_offload_add_reused_piece(struct offload *o, bool *must_end_part, struct
     size_t got = 0;
 
     memcpy(x.entry, o->reuse->parts[source->part], sizeof x.entry);
-    *must_end_part = !try_add_reused_extent(o, &x);
+    *must_end_part = !try_refer_to_old_pack(o, &x);
     if (*must_end_part)
         return SL_OK;
     SL_TRY(sl_second_read_range(o->second_reads[CHECK_WORKERS], sl_card_item_path(r->item),
@@ -200,7 +193,8 @@ sl_rc sl_offload_add_reused_piece(struct offload *o, bool *must_end_part, struct
                                 &piece, &got, err));
     sl_content_hash_update(r->hash, (struct sl_view){ piece, got });
     sl_offload_mhl_update_extra_hashes(o, (struct sl_view){ piece, got });
-    r->line->extents[r->line->extent_count - 1].bytes += got;
+    x.bytes = got;
+    sl_manifest_line_add_extent(r->line, &x);
     r->file_offset += got;
     r->reused_bytes += got;
     sl_offload_count_reused_bytes(o, got, false);

@@ -3,22 +3,9 @@
  * Fourth pipeline stage: passes a checked pack to the keepers' upload queues, one shard each. The
  * pack buffer becomes free again when no queue needs its memory.
  */
-#include <string.h>
-
 #include "base/message.h"
 #include "card/digests.h"
 #include "offload/internal.h"
-
-/* The part's entry needs each pack's header and nonce, so they are copied before the buffer is
- * reused. */
-static sl_rc save_pack_header_in_part(struct pending_part *p, const struct pack_buffer *buffer,
-                                      struct sl_err *err)
-{
-    SL_TRY(sl_buf_put(&p->packs[buffer->index_in_part].header,
-                      sl_buf_view(&buffer->pack->age_header), err));
-    memcpy(p->packs[buffer->index_in_part].nonce, buffer->pack->nonce, sizeof buffer->pack->nonce);
-    return SL_OK;
-}
 
 /* For each of its packs, the part waits for one upload result from every keeper. */
 static void register_pack_with_part(struct offload *o, struct pack_buffer *buffer,
@@ -88,10 +75,8 @@ sl_rc sl_offload_queue_upload_stage(void *ctx, void *item, struct sl_pipeline *p
     (void)pipeline;
     SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
     SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
-    if (!is_empty) {
-        SL_TRY(save_pack_header_in_part(p, buffer, err));
+    if (!is_empty)
         sl_offload_list_shards_of_absent_disks(o, buffer, p);
-    }
     register_pack_with_part(o, buffer, p);
     if (!is_empty)
         SL_TRY(queue_pack_shards(o, buffer, p, err));

@@ -198,6 +198,7 @@ static void fill_part_fields(const struct offload *o, const struct pending_part 
         .last = p->last,
         .files = p->last ? p->files : 0,
         .bytes = p->last ? p->bytes : 0,
+        .is_long = sl_offload_is_long_part(p),
         .pack_count = p->pack_count,
         .manifest_raw_bytes = p->manifest_raw_bytes,
         .manifest_bytes = p->manifest.len,
@@ -208,11 +209,6 @@ static void fill_part_fields(const struct offload *o, const struct pending_part 
     if (!p->manifest_in_pack) {
         part->inline_manifest = sl_buf_view(&p->manifest);
         part->manifest_offset = 0;
-    }
-    for (size_t i = 0; i < p->pack_count; i++) {
-        part->packs[i].number = p->first_pack + i;
-        part->packs[i].header = sl_buf_view(&p->packs[i].header);
-        memcpy(part->packs[i].nonce, p->packs[i].nonce, sizeof part->packs[i].nonce);
     }
 }
 
@@ -230,6 +226,7 @@ static sl_rc build_part_entry(struct offload *o, const struct pending_part *p,
     fields.pack_count = p->pack_count;
     fields.verified = p->verified_slots;
     fill_part_fields(o, p, &part);
+    SL_TRY(sl_part_keys_describe_packs(p->keys, &part, err));
     SL_TRY(sl_part_write(&part, &body, err));
     SL_TRY(sl_stored_entry_encrypt_body(sl_buf_view(&body),
                                         &o->args->vault->lockers[o->args->locker].recipient, 1,

@@ -125,8 +125,8 @@ static sl_rc decrypt_from_shards(struct pack_fetch *fetch, const unsigned *chose
 {
     SL_AUTO_FREE(pack_decryptor) *decryptor = NULL;
     const struct sl_part *part = &fetch->plan->part;
-    const struct sl_restore_pack p = { fetch->r->args->vault, &fetch->pack.session, part,
-                                       &part->packs[fetch->pack_index] };
+    const struct sl_part_pack pack = sl_part_pack_at(part, fetch->pack_index);
+    const struct sl_restore_pack p = { fetch->r->args->vault, &fetch->pack.session, part, &pack };
     const uint8_t *from[SL_NEED_MAX];
     uint8_t shard_numbers[SL_NEED_MAX];
     struct sl_shard_slices slices;
@@ -454,7 +454,8 @@ sl_rc sl_restore_load_pack(struct restore *r, const struct plan_step *step,
                                 .pipeline = pipeline,
                                 .wanted = step->wanted,
                                 .pack = sl_journal_make_pack_ref(
-                                    &p->session, p->part.packs[step->pack_index].number) };
+                                    &p->session,
+                                    sl_part_pack_at(&p->part, step->pack_index).number) };
     bool done = false;
 
     fetch.pack.sequence = pipeline != NULL ? pack_job->step : r->finished_steps;

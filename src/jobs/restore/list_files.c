@@ -16,19 +16,29 @@ struct file_walk {
     struct sl_manifest_line *line;
 };
 
-static void copy_line_extents(const struct file_walk *walk, const struct plan *p,
-                              const struct plan_line *l)
+/* A file in a long part may have more pieces than a line holds. It then takes several lines. */
+static sl_rc report_line_with_extents(const struct file_walk *walk, const struct plan *p,
+                                      const struct plan_line *l, struct sl_err *err)
 {
+    struct sl_manifest_line *line = walk->line;
+
+    line->from = line->until = l->from;
+    line->extent_count = 0;
     for (size_t i = 0; i < l->extent_count; i++) {
         const struct plan_extent *x = &p->extents[l->first_extent + i];
-        struct sl_extent *to = &walk->line->extents[i];
+        if (line->extent_count == SL_MANIFEST_EXTENTS_MAX) {
+            SL_TRY(walk->callback(walk->ctx, line, err));
+            line->from = line->until;
+            line->extent_count = 0;
+        }
+        struct sl_extent *to = &line->extents[line->extent_count++];
         *to = (struct sl_extent){ .pack = x->pack, .offset = x->offset, .bytes = x->bytes };
         memcpy(to->entry,
                x->other_part > 0 ? p->other_parts[x->other_part - 1].entry : walk->part_hash,
                sizeof to->entry);
+        line->until += x->bytes;
     }
-    walk->line->extent_count = l->extent_count;
-    walk->line->from = l->from;
+    return walk->callback(walk->ctx, line, err);
 }
 
 static sl_rc walk_part_manifest_lines(struct restore *r, const struct file_walk *walk,
@@ -58,9 +68,8 @@ static sl_rc walk_part_manifest_lines(struct restore *r, const struct file_walk 
                sizeof line->generated_kind);
         line->chain = sl_restore_get_generated_file_info(p, l)->chain_head;
         line->replaced = sl_restore_get_generated_file_info(p, l)->replaced;
-        if (walk->with_extents)
-            copy_line_extents(walk, p, l);
-        SL_TRY(walk->callback(walk->ctx, line, err));
+        SL_TRY(walk->with_extents ? report_line_with_extents(walk, p, l, err)
+                                  : walk->callback(walk->ctx, line, err));
     }
     return sl_restore_path_index_io_status(r, err);
 }

@@ -23,7 +23,8 @@ static sl_rc append_needed_pack(struct restore *r, struct needed_pack pack, stru
 
 static struct needed_pack pack_of_step(const struct plan_step *step)
 {
-    return (struct needed_pack){ .number = step->owner->part.packs[step->pack_index].number,
+    return (struct needed_pack){ .number =
+                                     sl_part_pack_at(&step->owner->part, step->pack_index).number,
                                  .session = (uint32_t)step->owner->session.index };
 }
 

@@ -154,21 +154,19 @@ static sl_rc add_manifest_line(void *plan, const struct sl_manifest_line *source
                            .size = source->size,
                            .from = source->from,
                            .until = source->until,
-                           .first_extent = p->extent_count,
-                           .extent_count = source->extent_count };
+                           .first_extent = p->extent_count };
+    struct sl_manifest_cursor cursor = { 0 };
 
     memcpy(l.sha256, source->sha256, sizeof l.sha256);
     SL_TRY(add_generated_file_fields(p, source, &l.extra, err));
-    SL_TRY(
-        sl_restore_plan_add_line(p, &l, (struct sl_view){ source->path, source->path_bytes }, err));
-    for (size_t i = 0; i < source->extent_count; i++) {
-        const struct sl_extent *x = &source->extents[i];
-        struct plan_extent extent = { .pack = x->pack, .offset = x->offset, .bytes = x->bytes };
-        if (sl_extent_is_in_earlier_part(x))
-            SL_TRY(sl_restore_plan_find_or_add_part(p, x->entry, &extent.other_part, err));
+    for (struct sl_extent x; sl_manifest_next_piece(source, &cursor, &x); l.extent_count++) {
+        struct plan_extent extent = { .pack = x.pack, .offset = x.offset, .bytes = x.bytes };
+        if (sl_extent_is_in_earlier_part(&x))
+            SL_TRY(sl_restore_plan_find_or_add_part(p, x.entry, &extent.other_part, err));
         SL_TRY(sl_restore_plan_add_extent(p, &extent, err));
     }
-    return SL_OK;
+    return sl_restore_plan_add_line(p, &l, (struct sl_view){ source->path, source->path_bytes },
+                                    err);
 }
 
 /* Fetches a manifest that is stored at the end of the part's last pack. *ret is valid until the

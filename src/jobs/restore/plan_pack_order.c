@@ -70,8 +70,7 @@ sl_rc sl_restore_find_extent_pack(struct restore *r, const struct plan_extent *x
         step.owner = other->plan;
     }
     const struct sl_part *part = &step.owner->part;
-    while (step.pack_index < part->pack_count && part->packs[step.pack_index].number != x->pack)
-        step.pack_index++;
+    step.pack_index = sl_part_find_pack(part, x->pack);
     uint64_t usable_bytes =
         step.pack_index < part->pack_count ? file_bytes_in_pack(step.owner, step.pack_index) : 0;
     /* An extent must be within the file data of a pack that the part lists (MANIFEST-15,

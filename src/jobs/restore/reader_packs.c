@@ -125,10 +125,8 @@ static sl_rc init_pack_slot(struct reader_pack *p, const struct reader_part *fro
 {
     const struct sl_journal_session *s = &from->session;
     const struct sl_part *part = &from->part;
-    size_t i = 0;
+    const size_t i = sl_part_find_pack(part, number);
 
-    while (i < part->pack_count && part->packs[i].number != number)
-        i++;
     if (i == part->pack_count)
         return sl_fail(err, SL_E_BROKEN,
                        _("the roll's file list is invalid: it refers to a pack that does not match "
@@ -137,10 +135,10 @@ static sl_rc init_pack_slot(struct reader_pack *p, const struct reader_part *fro
     p->usable_bytes =
         holds_manifest ? part->manifest_offset : sl_pack_content_bytes(s->summary.need);
     p->header = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
-    SL_TRY(sl_buf_put(&p->header, part->packs[i].header, err));
+    p->part.packs[0] = sl_part_pack_at(part, i);
+    SL_TRY(sl_buf_put(&p->header, p->part.packs[0].header, err));
     p->part.locker = part->locker;
     p->part.epoch = part->epoch;
-    p->part.packs[0] = part->packs[i];
     p->part.packs[0].header = sl_buf_view(&p->header);
     p->session = s->index + 1;
     p->ref = sl_journal_make_pack_ref(s, number);

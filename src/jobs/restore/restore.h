@@ -84,9 +84,9 @@ typedef sl_rc sl_restore_line_fn(void *ctx, const struct sl_manifest_line *line,
 sl_rc sl_restore_list_files(const struct sl_restore_args *args, sl_restore_line_fn *callback,
                             void *ctx, struct sl_err *err);
 
-/* Like sl_restore_list_files(), but passes the lines as the parts store them. A split file appears
- * once per part, with its extents. Every extent names the entry of the part that has its pack, even
- * if that is its own part. */
+/* Like sl_restore_list_files(), but with extents. A large file appears in several lines, each with
+ * a range of it, and only the last has the file's hash. Every extent is in one pack, and names the
+ * entry of the part that has this pack, even if that is its own part. */
 sl_rc sl_restore_list_lines_with_extents(const struct sl_restore_args *args,
                                          sl_restore_line_fn *callback, void *ctx,
                                          struct sl_err *err);

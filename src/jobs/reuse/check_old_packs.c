@@ -46,15 +46,15 @@ static sl_rc create_pack_decryptor(const struct part_check *check, const struct 
     struct sl_restore_pack pack = { .vault = check->search->args->vault,
                                     .session = &check->session.summary,
                                     .part = &check->part };
+    const size_t index = sl_part_find_pack(&check->part, p->pack);
 
-    for (size_t i = 0; i < check->part.pack_count; i++)
-        if (check->part.packs[i].number == p->pack)
-            pack.pack = &check->part.packs[i];
     /* MANIFEST-21: the part that an extent refers to must list the pack as its own. */
-    if (pack.pack == NULL)
+    if (index == check->part.pack_count)
         return sl_fail(err, SL_E_BROKEN,
                        _("the roll's file list is invalid: it refers to a pack that does not match "
                          "its description"));
+    const struct sl_part_pack found = sl_part_pack_at(&check->part, index);
+    pack.pack = &found;
     return sl_restore_decryptor_for_shards(&pack, p->shard_numbers, p->slices, slices, ret, err);
 }
 

@@ -13,7 +13,7 @@
 #include "format/part.h"
 
 #define SL_MANIFEST_LINE_MAX           (1u << 20) /* bytes per line */
-#define SL_MANIFEST_EXTENTS_MAX        130u       /* per line: two in every pack of a part */
+#define SL_MANIFEST_EXTENTS_MAX        130u       /* per line */
 #define SL_MANIFEST_WINDOW_LOG         23         /* zstd windows up to 8 MiB */
 #define SL_XXH128_BYTES                16u
 #define SL_MANIFEST_REPORT             "report" /* value of `generated_kind` for a roll's report */
@@ -21,7 +21,8 @@
 #define SL_MANIFEST_PARTLY_READ        "partly"
 #define SL_MANIFEST_GENERATED_KIND_MAX 16u /* maximum length of `generated_kind` */
 
-_Static_assert(SL_MANIFEST_EXTENTS_MAX == 2u * (SL_PART_PACKS_MAX + 1u), "two in every pack");
+_Static_assert(SL_MANIFEST_EXTENTS_MAX == 2u * (SL_PART_SHORT_PACKS_MAX + 1u),
+               "two in every pack of a short part");
 
 enum sl_manifest_type { SL_MANIFEST_FILE, SL_MANIFEST_FOLDER };
 
@@ -58,6 +59,9 @@ struct sl_manifest_line {
     uint8_t xxh128[SL_XXH128_BYTES];
     size_t extent_count; /* their sizes add up to until - from */
     struct sl_extent extents[SL_MANIFEST_EXTENTS_MAX];
+    /* In a long part, the size of a pack's content: an extent may run on through the following
+     * packs. If this is 0, each extent is in one pack. */
+    uint64_t pack_bytes;
     /* Kind of a file that Safelight generated and added to the roll, such as "mhl". Empty for the
      * card's own files. Its JSON key is "made". */
     char generated_kind[SL_MANIFEST_GENERATED_KIND_MAX + 1];
@@ -66,6 +70,20 @@ struct sl_manifest_line {
     uint8_t replaced_hash[SL_SHA256_BYTES];
     struct sl_manifest_chain chain; /* for a generated file */
 };
+
+/* Returns whether `piece`, which is in one pack, directly follows the line's last extent. */
+bool sl_manifest_line_continues_with(const struct sl_manifest_line *l,
+                                     const struct sl_extent *piece);
+/* Adds such a piece to the last extent if it can, and otherwise as a new one, which must fit. */
+void sl_manifest_line_add_extent(struct sl_manifest_line *l, const struct sl_extent *piece);
+
+/* Gives a line's extents pack by pack. Start with a zeroed cursor. Returns false at the end. */
+struct sl_manifest_cursor {
+    size_t extent;
+    uint64_t done; /* bytes of that extent */
+};
+bool sl_manifest_next_piece(const struct sl_manifest_line *l, struct sl_manifest_cursor *cursor,
+                            struct sl_extent *ret);
 
 /* ---- writing: lines are collected, then compressed at the end ---- */
 struct sl_manifest_writer;

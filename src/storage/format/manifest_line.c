@@ -130,11 +130,6 @@ static sl_rc validate_line(const struct sl_manifest_line *l, struct sl_err *err)
     return l->type == SL_MANIFEST_FILE ? validate_file_extents(l, err) : SL_OK;
 }
 
-bool sl_extent_is_in_earlier_part(const struct sl_extent *x)
-{
-    return !sl_view_is_all_zero((struct sl_view){ x->entry, sizeof x->entry });
-}
-
 /* ---- writing ---- */
 
 static void write_extents(struct sl_json_writer *writer, const struct sl_manifest_line *l)

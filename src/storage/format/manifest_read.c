@@ -25,7 +25,8 @@ struct sl_manifest_walk {
     struct sl_buf partial_line; /* the start of a line that continues in the next chunk */
     uint64_t decompressed_bytes;
     uint64_t line_count; /* number of complete lines so far */
-    size_t pack_index;   /* index in part->packs of the previous extent's pack */
+    size_t pack_index;   /* index in the part of the previous extent's pack */
+    size_t ends_crossed; /* how often an extent has run on into the next pack */
     uint64_t extent_end; /* offset in that pack where the previous extent ends */
     /* `file_continues` means that the last file seen continues in the next part. */
     bool seen_file, file_continues;
@@ -61,13 +62,10 @@ static bool are_in_same_part(const struct sl_extent *a, const struct sl_extent *
 }
 
 /* A line's extents in one earlier part must be listed consecutively, and in ascending order
- * (MANIFEST-22). */
-static bool is_reused_extent_in_order(const struct sl_manifest_line *l, size_t index)
+ * (MANIFEST-22). `x` is a piece of extent `index`, and `previous` the piece before it. */
+static bool is_reused_extent_in_order(const struct sl_manifest_line *l, size_t index,
+                                      const struct sl_extent *x, const struct sl_extent *previous)
 {
-    const struct sl_extent *x = &l->extents[index], *previous = x - 1;
-
-    if (index == 0)
-        return true;
     if (are_in_same_part(previous, x))
         return x->pack > previous->pack ||
                (x->pack == previous->pack && x->offset >= previous->offset + previous->bytes);
@@ -93,19 +91,21 @@ static sl_rc record_earlier_part(struct sl_manifest_walk *w, const struct sl_ext
     return SL_OK;
 }
 
-/* Validates an extent in a pack of an earlier part. That part's k is unknown here, so the limit is
- * the size of the largest possible pack. */
-static sl_rc validate_reused_extent(struct sl_manifest_walk *w, size_t index, struct sl_err *err)
+/* Validates a piece in a pack of an earlier part. That part's k is unknown here, so the limit is
+ * the size of the largest pack that this part can refer to. */
+static sl_rc validate_reused_extent(struct sl_manifest_walk *w, size_t index,
+                                    const struct sl_extent *x, const struct sl_extent *previous,
+                                    struct sl_err *err)
 {
-    const struct sl_extent *x = &w->line.extents[index];
-    uint64_t capacity = sl_pack_content_bytes(SL_NEED_MAX);
+    uint64_t capacity =
+        w->part->is_long ? w->pack_content_bytes : sl_pack_content_bytes(SL_NEED_MAX);
 
     /* The extent must end within the pack's content (MANIFEST-15). */
     if (x->offset > capacity || x->bytes > capacity - x->offset)
         return sl_fail(
             err, SL_E_BROKEN,
             _("a roll's file list is invalid: a piece of a file ends beyond the end of its pack"));
-    if (!is_reused_extent_in_order(&w->line, index))
+    if (!is_reused_extent_in_order(&w->line, index, x, previous))
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is invalid: a file reuses pieces from an earlier "
                          "offload, and they are out of order"));
@@ -117,12 +117,13 @@ static sl_rc validate_own_extent(struct sl_manifest_walk *w, const struct sl_ext
 {
     const struct sl_part *part = w->part;
 
-    while (w->pack_index < part->pack_count && part->packs[w->pack_index].number < x->pack) {
+    while (w->pack_index < part->pack_count &&
+           sl_part_pack_at(part, w->pack_index).number < x->pack) {
         w->pack_index++;
         w->extent_end = 0;
     }
     /* Extents must be in this part's packs, in ascending order of pack (MANIFEST-14). */
-    if (w->pack_index == part->pack_count || part->packs[w->pack_index].number != x->pack)
+    if (w->pack_index == part->pack_count || sl_part_pack_at(part, w->pack_index).number != x->pack)
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's file list is invalid: a piece of a file is in pack %llu, which "
                          "is out of order or not in this part of the roll"),
@@ -173,16 +174,33 @@ static sl_rc check_generated_files_last(struct sl_manifest_walk *w, struct sl_er
     return SL_OK;
 }
 
+static sl_rc validate_extents(struct sl_manifest_walk *w, struct sl_err *err)
+{
+    struct sl_manifest_cursor cursor = { 0 };
+    struct sl_extent x, previous = { 0 };
+
+    for (size_t index = 0; sl_manifest_next_piece(&w->line, &cursor, &x); index = cursor.extent) {
+        /* The limit keeps a short manifest from standing for endless pieces (MANIFEST-26). */
+        w->ends_crossed += cursor.done > 0;
+        if (w->ends_crossed > SL_PART_SPAN_MAX)
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("a roll's file list is invalid: a piece of a file is empty or too large"));
+        SL_TRY(sl_extent_is_in_earlier_part(&x)
+                   ? validate_reused_extent(w, index, &x, &previous, err)
+                   : validate_own_extent(w, &x, err));
+        previous = x;
+    }
+    return SL_OK;
+}
+
 static sl_rc accept_line(struct sl_manifest_walk *w, struct sl_view text, struct sl_err *err)
 {
     SL_TRY(sl_manifest_line_read(text, &w->line, err));
+    w->line.pack_bytes = w->part->is_long ? w->pack_content_bytes : 0;
     SL_TRY(check_generated_files_last(w, err));
     SL_TRY(validate_split_file(w, err));
-    for (size_t i = 0; i < w->line.extent_count; i++)
-        SL_TRY(sl_extent_is_in_earlier_part(&w->line.extents[i])
-                   ? validate_reused_extent(w, i, err)
-                   : validate_own_extent(w, &w->line.extents[i], err));
-    return SL_OK;
+    return validate_extents(w, err);
 }
 
 static sl_rc deliver_line(struct sl_manifest_walk *w, struct sl_view text, struct sl_err *err)

@@ -14,6 +14,7 @@ sources = files(
   'keep_protocol.c',
   'locker_name.c',
   'mail_file.c',
+  'manifest_extents.c',
   'manifest_line.c',
   'manifest_read.c',
   'manifest_write.c',

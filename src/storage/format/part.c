@@ -20,15 +20,65 @@
 #define FLAG_LAST   1u
 #define FLAG_INLINE 2u
 
+#define VERSION_SHORT 1u
+#define VERSION_LONG  2u
+
+/* PART-21: the sum is little-endian, and wraps at 2^128. */
+void sl_part_pack_nonce(const uint8_t base[SL_AGE_NONCE_BYTES], uint64_t number,
+                        uint8_t ret[SL_AGE_NONCE_BYTES])
+{
+    unsigned carry = 0;
+
+    for (size_t i = 0; i < SL_AGE_NONCE_BYTES; i++, number >>= 8, carry >>= 8) {
+        carry += base[i] + (unsigned)(number & 0xff);
+        ret[i] = (uint8_t)carry;
+    }
+}
+
+struct sl_part_pack sl_part_pack_at(const struct sl_part *p, size_t index)
+{
+    assert(index < p->pack_count);
+    if (!p->is_long)
+        return p->packs[index];
+    struct sl_part_pack pack = { .number = p->packs[0].number + index,
+                                 .header = p->packs[0].header };
+    sl_part_pack_nonce(p->packs[0].nonce, pack.number, pack.nonce);
+    return pack;
+}
+
+size_t sl_part_find_pack(const struct sl_part *p, uint64_t number)
+{
+    size_t i = 0;
+
+    if (p->is_long) {
+        const uint64_t index = number - p->packs[0].number;
+        return index < p->pack_count ? (size_t)index : p->pack_count;
+    }
+    while (i < p->pack_count && p->packs[i].number != number)
+        i++;
+    return i;
+}
+
+static size_t listed_pack_count(const struct sl_part *p)
+{
+    return p->is_long ? 1 : p->pack_count;
+}
+
+static unsigned max_pack_count(const struct sl_part *p)
+{
+    return (p->is_long ? SL_PART_PACKS_MAX : SL_PART_SHORT_PACKS_MAX) + 1;
+}
+
 /* Validates a part's list of packs, for both the reader and the writer. */
 static sl_rc validate_packs(const struct sl_part *p, struct sl_err *err)
 {
-    /* A part has at most 64 packs, and one more that the manifest may need (PART-5). */
-    if (p->pack_count > SL_PART_PACKS_MAX + 1)
+    /* The number of packs is limited, and their numbers are below 2^64 (PART-5). */
+    if (p->pack_count > max_pack_count(p) ||
+        (p->is_long && p->packs[0].number > UINT64_MAX - p->pack_count))
         return sl_fail(err, SL_E_BROKEN,
                        _("a roll's journal entry lists %zu packs, over the limit of %u"),
-                       p->pack_count, SL_PART_PACKS_MAX + 1);
-    for (size_t i = 0; i < p->pack_count; i++) {
+                       p->pack_count, max_pack_count(p));
+    for (size_t i = 0; i < listed_pack_count(p); i++) {
         const struct sl_part_pack *pack = &p->packs[i];
         size_t header_len = 0;
         /* Pack numbers must be in ascending order (PART-6). */
@@ -37,11 +87,11 @@ static sl_rc validate_packs(const struct sl_part *p, struct sl_err *err)
                 err, SL_E_BROKEN,
                 _("a roll's journal entry is invalid: its packs are not in ascending order"));
         /* A part's pack numbers must be within 1024 of one another (PART-6). */
-        if (pack->number - p->packs[0].number >= SL_PART_SPAN_MAX)
+        if (pack->number - p->packs[0].number >= SL_PART_SHORT_SPAN_MAX)
             return sl_fail(err, SL_E_BROKEN,
                            _("a roll's journal entry is invalid: its pack numbers span a range of "
                              "more than %u"),
-                           SL_PART_SPAN_MAX);
+                           SL_PART_SHORT_SPAN_MAX);
         /* Each pack must have exactly one complete age header of at most 8192 bytes (PART-7). */
         if (pack->header.len > SL_PART_PACK_HEADER_MAX ||
             sl_age_header_length(pack->header, &header_len, NULL) != SL_OK ||
@@ -107,7 +157,7 @@ static sl_rc validate_part(const struct sl_part *p, struct sl_err *err)
 
 static void write_packs(const struct sl_part *part, struct sl_writer *writer)
 {
-    for (size_t i = 0; i < part->pack_count; i++) {
+    for (size_t i = 0; i < listed_pack_count(part); i++) {
         const struct sl_part_pack *pack = &part->packs[i];
         sl_writer_u64(writer, pack->number);
         sl_writer_bytes(writer, pack->nonce, sizeof pack->nonce);
@@ -124,7 +174,7 @@ sl_rc sl_part_write(const struct sl_part *part, struct sl_buf *out, struct sl_er
     /* The session's k is unknown here, so this assumes the largest pack. The caller knows the real
      * limit. */
     SL_TRY(validate_manifest_location(part, SL_NEED_MAX, err));
-    sl_writer_magic(&writer, MAGIC);
+    sl_writer_versioned_magic(&writer, MAGIC, part->is_long ? VERSION_LONG : VERSION_SHORT);
     sl_writer_u32(&writer, (part->last ? FLAG_LAST : 0u) | (is_inline ? FLAG_INLINE : 0u));
     sl_writer_bytes(&writer, part->roll.bytes, sizeof part->roll.bytes);
     sl_writer_bytes(&writer, part->locker.bytes, sizeof part->locker.bytes);
@@ -147,7 +197,7 @@ sl_rc sl_part_write(const struct sl_part *part, struct sl_buf *out, struct sl_er
 
 static void read_packs(struct sl_cur *c, struct sl_part *part)
 {
-    for (size_t i = 0; i < part->pack_count; i++) {
+    for (size_t i = 0; i < listed_pack_count(part); i++) {
         struct sl_part_pack *pack = &part->packs[i];
         pack->number = sl_cur_u64(c);
         sl_cur_copy(c, pack->nonce, sizeof pack->nonce);
@@ -160,9 +210,11 @@ static sl_rc read_fields(struct sl_view in, struct sl_part *part, struct sl_err 
 {
     const char *what = _("the journal entry for a part of a roll");
     struct sl_cur c = sl_cur_over(in);
+    uint32_t version = 0;
 
     /* The body must begin with its magic and a known version (PART-1). */
-    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
+    SL_TRY(sl_field_read_magic_upto(&c, MAGIC, VERSION_LONG, what, &version, err));
+    part->is_long = version == VERSION_LONG;
     uint32_t flags = sl_cur_u32(&c);
     sl_cur_copy(&c, part->roll.bytes, sizeof part->roll.bytes);
     sl_cur_copy(&c, part->locker.bytes, sizeof part->locker.bytes);
@@ -180,7 +232,7 @@ static sl_rc read_fields(struct sl_view in, struct sl_part *part, struct sl_err 
     part->roll_name = sl_cur_take(&c, name_bytes);
     /* The limit is checked before the packs are read, so that the array cannot overflow
      * (PART-5). */
-    if (part->pack_count > SL_PART_PACKS_MAX + 1)
+    if (part->pack_count > max_pack_count(part))
         return validate_packs(part, err);
     read_packs(&c, part);
     if ((flags & FLAG_INLINE) != 0 && part->manifest_bytes <= c.left)
@@ -279,7 +331,7 @@ static sl_rc validate_reused_ranges(const struct sl_part_journal_body *p, struct
             valid = compare_range_start(range - 1, range->entry, range->first_pack) < 0 &&
                     (memcmp(range[-1].entry, range->entry, sizeof range->entry) != 0 ||
                      range[-1].first_pack + range[-1].pack_count < range->first_pack);
-        /* Each range must have 1 to 1024 packs. The ranges must be sorted, and must neither overlap
+        /* Each range must have 1 to 8192 packs. The ranges must be sorted, and must neither overlap
          * nor be adjacent (PART-14). */
         if (!valid)
             return sl_fail(
@@ -293,7 +345,7 @@ static sl_rc validate_journal_body(const struct sl_part_journal_body *p, struct 
 {
     uint64_t end = 0;
 
-    /* A part spans at most 1024 pack numbers, all below 2^64 (PART-12). */
+    /* A part spans at most 8192 pack numbers, all below 2^64 (PART-12). */
     if (p->pack_count > SL_PART_SPAN_MAX ||
         __builtin_add_overflow(p->first_pack, p->pack_count, &end))
         return sl_fail(

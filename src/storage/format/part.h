@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A part of a roll (docs/format/part.md): the body of a PART entry, encrypted to the locker. It
- * lists its packs, each with its age header and nonce, and carries the manifest of their contents.
+ * gives the age header and nonce of each of its packs, and carries the manifest of their contents.
  * The entry's journal body, which the journal key can read, lists the packs by number only.
  */
 #pragma once
@@ -14,7 +14,8 @@
 
 /* maximum size of a pack's age header (hybrid headers are longer) */
 #define SL_PART_PACK_HEADER_MAX 8192u
-#define SL_PART_SPAN_MAX        1024u /* range of pack numbers from a part's first to its last */
+#define SL_PART_SPAN_MAX        8192u /* range of pack numbers in a journal body */
+#define SL_PART_SHORT_SPAN_MAX  1024u /* range of the pack numbers that version 1 lists */
 /* ranges of packs in earlier parts that one part may refer to */
 #define SL_PART_EARLIER_MAX     128u
 #define SL_PART_EARLIER_BYTES   44u         /* size of each range in the journal body */
@@ -37,8 +38,10 @@ struct sl_part {
     uint8_t previous_part[SL_SHA256_BYTES];
     bool last;             /* this part completes the roll */
     uint64_t files, bytes; /* totals for the roll; set only in the last part */
-    size_t pack_count;     /* 0..SL_PART_PACKS_MAX + 1 (the manifest may need its own pack) */
-    struct sl_part_pack packs[SL_PART_PACKS_MAX + 1];
+    bool is_long;          /* version 2: the packs are consecutive, and share one age header */
+    size_t pack_count;     /* at most one over the version's limit, for the manifest */
+    /* Read these with sl_part_pack_at(). A long part has only packs[0], with the base nonce. */
+    struct sl_part_pack packs[SL_PART_SHORT_PACKS_MAX + 1];
     /* The compressed manifest. If this is empty, the manifest is at the end of the last pack. */
     struct sl_view inline_manifest;
     uint64_t manifest_offset; /* within the last pack's content; 0 if the manifest is inline */
@@ -46,6 +49,12 @@ struct sl_part {
     uint8_t manifest_hash[SL_SHA256_BYTES]; /* of the compressed bytes, wherever they are stored */
     uint64_t manifest_raw_bytes;            /* uncompressed size, at most SL_MANIFEST_RAW_MAX */
 };
+
+struct sl_part_pack sl_part_pack_at(const struct sl_part *p, size_t index);
+/* Returns the index of the pack with this number, or p->pack_count if the part has none. */
+size_t sl_part_find_pack(const struct sl_part *p, uint64_t number);
+void sl_part_pack_nonce(const uint8_t base[SL_AGE_NONCE_BYTES], uint64_t number,
+                        uint8_t ret[SL_AGE_NONCE_BYTES]);
 
 /* Appends the body. Returns SL_E_BROKEN, leaving *out unchanged, for a part that readers would
  * reject (docs/format/part.md). */

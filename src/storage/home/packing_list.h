@@ -10,7 +10,7 @@
 #include "format/session.h"
 #include "home/home.h"
 
-#define SL_PACKING_LIST_PACKS_MAX      (SL_PART_PACKS_MAX + 1u) /* the manifest may add a pack */
+#define SL_PACKING_LIST_PACKS_MAX      (SL_PART_SHORT_PACKS_MAX + 1u) /* the manifest may add a pack */
 #define SL_PACKING_LIST_CHECKSUM_BYTES 16u
 #define SL_PACKING_LIST_HEAD_BYTES     1056u /* the rest of a shard's head is zero */
 #define SL_PACKING_LIST_INDEX_LOCK     "index.lock"

@@ -86,11 +86,12 @@ static sl_rc verify_pack_header(struct sl_pack_decryptor *dec,
     return SL_OK;
 }
 
-sl_rc sl_pack_decryptor_new(unsigned need, const struct sl_age_key *key,
-                            const uint8_t nonce[SL_AGE_NONCE_BYTES],
-                            const struct sl_pack_header *header, sl_pack_payload_fn *payload,
-                            void *ctx, struct sl_pack_decryptor **ret, struct sl_err *err)
+/* Takes ownership of `cipher`. */
+static sl_rc create_decryptor(unsigned need, struct sl_age_payload *cipher,
+                              const struct sl_pack_header *header, sl_pack_payload_fn *payload,
+                              void *ctx, struct sl_pack_decryptor **ret, struct sl_err *err)
 {
+    SL_AUTO_FREE(age_payload) *owned = cipher;
     SL_AUTO_FREE(pack_decryptor) *dec = calloc(1, sizeof *dec);
 
     SL_TRY(sl_check_alloc(dec, err));
@@ -98,10 +99,30 @@ sl_rc sl_pack_decryptor_new(unsigned need, const struct sl_age_key *key,
     dec->fetch = payload;
     dec->ctx = ctx;
     dec->plain_bytes = sl_pack_plain_bytes(need);
-    SL_TRY(sl_age_payload_new(key, nonce, &dec->payload, err));
+    dec->payload = SL_TAKE(owned);
     SL_TRY(verify_pack_header(dec, header, err));
     *ret = SL_TAKE(dec);
     return SL_OK;
+}
+
+sl_rc sl_pack_decryptor_new(unsigned need, const struct sl_age_key *key,
+                            const uint8_t nonce[SL_AGE_NONCE_BYTES],
+                            const struct sl_pack_header *header, sl_pack_payload_fn *payload,
+                            void *ctx, struct sl_pack_decryptor **ret, struct sl_err *err)
+{
+    struct sl_age_payload *cipher = NULL;
+
+    SL_TRY(sl_age_payload_new(key, nonce, &cipher, err));
+    return create_decryptor(need, cipher, header, payload, ctx, ret, err);
+}
+
+sl_rc sl_pack_decryptor_for_check(const struct sl_pack *p, sl_pack_payload_fn *payload, void *ctx,
+                                  struct sl_pack_decryptor **ret, struct sl_err *err)
+{
+    struct sl_age_payload *cipher = NULL;
+
+    SL_TRY(sl_age_payload_from_key(sl_secret_expose(p->key).at, &cipher, err));
+    return create_decryptor(p->need, cipher, &p->header, payload, ctx, ret, err);
 }
 
 void sl_pack_decryptor_free(struct sl_pack_decryptor *dec)

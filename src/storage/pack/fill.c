@@ -36,7 +36,6 @@ sl_rc sl_pack_new(unsigned need, struct sl_pack **ret, struct sl_err *err)
     p->need = need;
     p->payload_bytes = (uint64_t)need * SL_SLICE_BYTES;
     p->plain_bytes = sl_pack_plain_bytes(need);
-    p->age_header = sl_buf_upto(SL_AGE_HEADER_MAX);
     p->payload = sl_aligned_alloc(p->payload_bytes);
     if (p->payload == NULL)
         return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
@@ -51,7 +50,6 @@ void sl_pack_free(struct sl_pack *p)
     if (p == NULL)
         return;
     sl_pack_wipe_key(p);
-    sl_buf_clear(&p->age_header);
     if (p->payload != NULL && !p->encrypted)
         sl_wipe(p->payload, p->payload_bytes); /* The buffer still holds unencrypted footage. */
     free(p->payload);
@@ -119,17 +117,12 @@ static void pad_with_zeroes(struct sl_pack *p)
         memset(plaintext_address(p, p->filled), 0, len);
 }
 
-sl_rc sl_pack_encrypt(struct sl_pack *p, const struct sl_age_recipient *recipient,
-                      struct sl_err *err)
+sl_rc sl_pack_encrypt(struct sl_pack *p, struct sl_err *err)
 {
     SL_AUTO_FREE(age_payload) *cipher = NULL;
 
-    assert(!p->encrypted);
-    p->age_header.len = 0;
-    sl_pack_wipe_key(p);
-    SL_TRY(sl_age_header_create_with_new_key(recipient, 1, &p->age_header, &p->key, err));
-    sl_random_bytes(p->nonce, sizeof p->nonce);
-    SL_TRY(sl_age_payload_new(&p->key, p->nonce, &cipher, err));
+    assert(!p->encrypted && p->key != NULL);
+    SL_TRY(sl_age_payload_from_key(sl_secret_expose(p->key).at, &cipher, err));
     pad_with_zeroes(p);
     for (uint64_t at = 0; at < p->plain_bytes; at += SL_AGE_CHUNK_BYTES) {
         uint64_t len = p->plain_bytes - at;
@@ -144,6 +137,5 @@ sl_rc sl_pack_encrypt(struct sl_pack *p, const struct sl_age_recipient *recipien
 
 void sl_pack_wipe_key(struct sl_pack *p)
 {
-    sl_secret_free(p->key.bytes);
-    p->key.bytes = NULL;
+    sl_secret_free(SL_TAKE(p->key));
 }

@@ -2,4 +2,5 @@
 sources = files(
   'decrypt.c',
   'fill.c',
+  'part_keys.c',
 )

@@ -29,9 +29,8 @@ struct sl_pack {
     uint64_t payload_bytes, plain_bytes;
     uint64_t filled; /* plaintext bytes used so far, including the pack header */
     bool encrypted;
-    uint8_t nonce[SL_AGE_NONCE_BYTES];
-    struct sl_buf age_header;
-    struct sl_age_key key; /* wiped by sl_pack_wipe_key() once the pack is verified */
+    /* its payload key, from pack/part_keys.h; wiped by sl_pack_wipe_key() once it is verified */
+    struct sl_secret *key;
 };
 
 /* Allocates a buffer for packs of `need` slices. The caller owns *ret. Returns SL_E_SYSTEM if out
@@ -40,7 +39,7 @@ sl_rc sl_pack_new(unsigned need, struct sl_pack **ret, struct sl_err *err);
 void sl_pack_free(struct sl_pack *p);
 SL_OWNED(pack)
 
-/* Resets `p` to an empty pack with this header. No key or nonce is generated yet. */
+/* Resets `p` to an empty pack with this header. It has no key yet. */
 void sl_pack_begin(struct sl_pack *p, const struct sl_pack_header *header);
 
 /* Return the content bytes that still fit, and the content bytes already in the pack. */
@@ -58,11 +57,10 @@ void sl_pack_advance_fill_position(struct sl_pack *p, uint64_t count);
 /* Appends bytes from the caller, such as a manifest. They must fit. */
 void sl_pack_append(struct sl_pack *p, struct sl_view in);
 
-/* Pads the pack with zeros, generates the file key and nonce, and encrypts every chunk in place. */
-sl_rc sl_pack_encrypt(struct sl_pack *p, const struct sl_age_recipient *recipient,
-                      struct sl_err *err);
+/* Pads the pack with zeros, and encrypts every chunk in place. The pack must have its key. */
+sl_rc sl_pack_encrypt(struct sl_pack *p, struct sl_err *err);
 
-/* Wipes the file key. Afterwards nothing on this machine can decrypt the pack. */
+/* Wipes the key. Afterwards nothing on this machine can decrypt the pack. */
 void sl_pack_wipe_key(struct sl_pack *p);
 
 /* ---- decryption ---- */
@@ -83,6 +81,9 @@ sl_rc sl_pack_decryptor_new(unsigned need, const struct sl_age_key *key,
                             const uint8_t nonce[SL_AGE_NONCE_BYTES],
                             const struct sl_pack_header *header, sl_pack_payload_fn *payload,
                             void *ctx, struct sl_pack_decryptor **ret, struct sl_err *err);
+/* The same for a pack that was just encrypted, and still has its key. */
+sl_rc sl_pack_decryptor_for_check(const struct sl_pack *p, sl_pack_payload_fn *payload, void *ctx,
+                                  struct sl_pack_decryptor **ret, struct sl_err *err);
 void sl_pack_decryptor_free(struct sl_pack_decryptor *dec);
 SL_OWNED(pack_decryptor)
 
