@@ -385,6 +385,36 @@ static void list__passes_by_what_is_not_ours_and_counts_it(void)
     folder_remove(folder);
 }
 
+static uint64_t calls_of_a_listing(const char *folder)
+{
+    struct os_fault f;
+    unsigned count = 0;
+
+    os_fault_start(&f, FAULT_BIT(CALL_OPEN) | FAULT_BIT(CALL_FSTATAT), FAULT_EVER, 0, EIO);
+    SL_AUTO_FREE(keeper) *k = reach(&f.os, folder);
+    CHECK_EQ(sl_keeper_list(k, SL_OBJECT_ENTRY, count_objects, &count, NULL, NULL), SL_OK);
+    CHECK_EQ(count, 1);
+    return atomic_load(&f.calls);
+}
+
+static void list__does_not_examine_what_operating_systems_leave(void)
+{
+    char folder[FOLDER_TEXT];
+    struct sl_object o = { SL_OBJECT_ENTRY, { 0xab, 0xcd } };
+    static const char *const files[] = { INNER("s/._ab"), INNER("s/.DS_Store"),
+                                         INNER("s/ab/._abcd0000000000000000000000000000"),
+                                         INNER("s/ab/Thumbs.db") };
+
+    folder_new(NULL, folder);
+    SL_AUTO_FREE(keeper) *k = reach(sl_os_real(), folder);
+    CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
+    const uint64_t before = calls_of_a_listing(folder);
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        CHECK_EQ(folder_write(folder_path(folder, files[i]), "x", 1), 0);
+    CHECK_EQ(calls_of_a_listing(folder), before);
+    folder_remove(folder);
+}
+
 static void list__fails_where_a_disk_does_not_answer(void)
 {
     static const struct {
@@ -492,6 +522,7 @@ int main(void)
         CASE(get__refuses_an_object_of_another_length),
         CASE(get__opens_nothing_but_plain_files_in_its_own_folder),
         CASE(list__passes_by_what_is_not_ours_and_counts_it),
+        CASE(list__does_not_examine_what_operating_systems_leave),
         CASE(list__fails_where_a_disk_does_not_answer),
         CASE(pace__writes_and_reads_and_leaves_nothing),
     };

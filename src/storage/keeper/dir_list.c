@@ -10,6 +10,7 @@
 
 #include "base/hex.h"
 #include "base/message.h"
+#include "base/system_files.h"
 #include "keeper/internal.h"
 
 struct listing {
@@ -35,7 +36,8 @@ static sl_rc list_file_if_object(void *ctx, const struct sl_os_entry *entry, str
 
     if (!sl_keeper_parse_object_name(listing->kind, listing->prefix, entry->name, &name)) {
         listing->foreign_count++;
-        sl_keeper_dir_find_misplaced_in_prefix(listing->keeper, listing->kind, listing->prefix);
+        if (!sl_system_files_match_name(entry->name))
+            sl_keeper_dir_find_misplaced_in_prefix(listing->keeper, listing->kind, listing->prefix);
         return SL_OK;
     }
     if (sl_keeper_dir_is_in_first_folder_copies(listing->keeper, listing->copy, &name))

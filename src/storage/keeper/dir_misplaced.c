@@ -12,6 +12,7 @@
 
 #include "base/hex.h"
 #include "base/message.h"
+#include "base/system_files.h"
 #include "keeper/internal.h"
 #include "keeper/other_copies.h"
 
@@ -67,8 +68,6 @@ static bool is_sync_conflict_name_of(const char *name, const char *original)
 
 static bool contains_object_name(const char *name, uint8_t ret[SL_NAME_BYTES])
 {
-    if (strncmp(name, "._", 2) == 0) /* macOS stores a file's attributes in "._NAME". */
-        return false;
     for (const char *at = name; *at != '\0';) {
         const size_t len = strspn(at, "0123456789abcdef");
         if (len == HEX_BYTES)
@@ -144,7 +143,8 @@ static sl_rc visit_folder_entry(void *ctx, const struct sl_os_entry *entry, stru
     enum level level = IN_DUPLICATE;
     struct stat st;
 
-    if (!may_hold_misplaced_objects(s, entry->name, &level) ||
+    if (sl_system_files_match_name(entry->name) ||
+        !may_hold_misplaced_objects(s, entry->name, &level) ||
         os->fstatat(os->self, s->dir, entry->name, &st) != 0)
         return SL_OK;
     struct search child = *s;

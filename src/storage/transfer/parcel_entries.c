@@ -13,6 +13,7 @@
 #include "base/io_error.h"
 #include "base/limits.h"
 #include "base/message.h"
+#include "base/system_files.h"
 #include "durable/store.h"
 #include "keeper/received.h"
 #include "parcel/reader.h"
@@ -59,7 +60,7 @@ static sl_rc visit_folder_entry(void *ctx, const struct sl_os_entry *entry, stru
 
     const int len =
         snprintf(path, sizeof path, "%s%s%s", walk.folder, walk.depth > 0 ? "/" : "", entry->name);
-    if (len < 0 || (size_t)len >= sizeof path)
+    if (len < 0 || (size_t)len >= sizeof path || sl_system_files_match_name(entry->name))
         return SL_OK;
     walk.folder = path;
     const bool is_dir = walk.os->fstatat(walk.os->self, dir, path, &st) == 0 && S_ISDIR(st.st_mode);
