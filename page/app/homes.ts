@@ -26,8 +26,7 @@ let homesMade = 0;
  * names of the entries that must or need not be read again, and the ledger of what each disk held.
  * They outlast a change of disks, as they would on a stick that may be written.
  */
-const CACHE_FILE =
-    /^productions\/[^/]+\/(ledger\/[\w-]+|seen\/(read-\w+|parts-[\w-]+|(doubted|passed)\.age))$/;
+const CACHE_FILE = /^productions\/[^/]+\/(ledger\/[\w-]+|seen\/(read-\w+|(doubted|passed)\.age))$/;
 
 /** The large part of the journal cache: about 500 MB after 150 cards. */
 const CACHED_ENTRIES = /\/seen\/read-\w+$/;

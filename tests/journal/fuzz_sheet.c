@@ -94,13 +94,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
                                       sl_secret_new_zeroed(32, &v.state_key.bytes, NULL) != SL_OK))
         abort();
     write_file(&v, (struct sl_view){ data, size }, &f);
-    if (sl_cache_file_open(&os, 0, &v, SL_CACHE_HOME_KEY, &s, NULL) != SL_OK)
+    if (sl_cache_file_open(&os, 0, &v, &s, NULL) != SL_OK)
         return 0;
     while (row.kind != SL_CACHE_ROW_END && sl_cache_file_next_row(s, &row, &at, NULL) == SL_OK) {
         struct sl_view body;
         struct sl_cache_row again;
-        if (row.kind == SL_CACHE_ROW_ENTRY)
+        if (row.kind == SL_CACHE_ROW_ENTRY) {
             (void)sl_cache_file_read_body(s, &row.body, &body, NULL);
+            (void)sl_cache_file_read_unverified_body(s, &row.body, &body, NULL);
+        }
         if (row.kind != SL_CACHE_ROW_END &&
             (sl_cache_file_read_row_at(s, &at, &again, NULL) != SL_OK || again.kind != row.kind ||
              again.bytes.len != row.bytes.len))

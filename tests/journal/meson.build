@@ -5,4 +5,4 @@ unit_tests = ['carry', 'altered_copies', 'fetch_again', 'fetch_lying_keeper', 'f
 main_tests = ['flood_limit', 'flood_passed', 'long_read', 'memory']
 long_tests = ['succession_histories', 'spill']
 asan_tests = ['far'] # three servers
-fuzzers = ['seen', 'sheet', 'check_in', 'cached_part']
+fuzzers = ['seen', 'sheet', 'check_in']

@@ -4,7 +4,6 @@
  * of the memory, and of the keepers.
  */
 #include "fake/os_fault.h"
-#include "home/locker_keys.h"
 #include "journal/compare_entries.h"
 #include "journal/internal.h"
 #include "journal/sample_authors.h"
@@ -478,7 +477,6 @@ static void memory__that_cannot_be_written_is_said_and_harms_nothing(void)
                 NULL,
             hit);
         CHECK_EQ(sheets(&s, "new-", name), 0);
-        CHECK_EQ(sheets(&s, "parts-", name), hit ? 0 : 1); /* the last that is written */
         CHECK(hit || sheets(&s, "read-", name) == 1);
         CHECK(!hit || strchr(s.said, '\n') == s.said + strlen(s.said) - 1); /* once */
         os_fault_start(&disk, 0, FAULT_ERRNO, 0, 0);
@@ -488,49 +486,28 @@ static void memory__that_cannot_be_written_is_said_and_harms_nothing(void)
     scene_end(&s);
 }
 
-/* ---- what parts say ---- */
+/* ---- the bodies of parts ---- */
 
-/* What the locker's file said of each part is what the journal says, and of nothing else. */
-static void parts_are_known(struct scene *s, bool known)
+/* It holds the names of rolls. */
+static void parts__cached_by_an_earlier_release_are_removed_unread(void)
 {
-    SL_AUTO_CLEAR(pager) pager = { 0 };
-    SL_AUTO_FREE(cache_parts) *parts = NULL;
-
-    CHECK_EQ(sl_cache_parts_open(s->home, s->c.writer.vault, &pager, &parts, NULL), SL_OK);
-    SL_AUTO_FREE(journal) *j = look(s, false);
-    CHECK(s->said[0] == '\0'); /* a damaged one costs opening them again */
-    CHECK(j->part_cache == NULL);
-    for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
-        struct sl_cached_part told = { 0 };
-        CHECK_EQ(sl_cache_parts_lookup(parts, said_link(j, &e).hash, &told, NULL), SL_OK);
-        CHECK_EQ(told.is_cached, known && e.kind == SL_ENTRY_PART);
-        CHECK(!told.is_cached ||
-              (told.locker == e.locker && said_same_body(told.body, said_part(j, &e).body)));
-    }
-    says_the_same(s, j);
-}
-
-static void parts__are_opened_once(void)
-{
+    static const char old[] = "parts-00112233445566778899aabbccddeeff-1";
+    struct sl_cache_deleted gone = { 0 };
     struct scene s;
     char name[64];
 
     scene_new(&s);
-    parts_are_known(&s, false);
-    parts_are_known(&s, true);
-    for (unsigned how = 0; how < 6; how++) {
-        CHECK_EQ(sheets(&s, "parts-", name), 1);
-        damage(&s, name, how);
-        parts_are_known(&s, false);
-    }
-    struct sl_cache_deleted gone = { 0 }; /* before a border */
+    look_once(&s);
+    CHECK_EQ(folder_write(seen_path(&s, old), "names", 5), 0);
+    look_once(&s);
+    CHECK_EQ(sheets(&s, "parts-", name), 0);
+    CHECK_EQ(folder_write(seen_path(&s, old), "names", 5), 0);
     CHECK_EQ(sl_cache_delete_all(s.home, s.c.writer.vault, &gone, NULL), SL_OK);
     CHECK_EQ(sheets(&s, "parts-", name) + sheets(&s, "read-", name), 0);
     scene_end(&s);
 }
 
-static void parts__are_not_decrypted_again_for_control_entries(void)
+static void parts__are_not_decrypted_for_control_entries(void)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     struct scene s;
@@ -544,60 +521,43 @@ static void parts__are_not_decrypted_again_for_control_entries(void)
     for (size_t i = 0; j != NULL && i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         parts += e.kind == SL_ENTRY_PART ? 1 : 0;
-        CHECK(e.kind != SL_ENTRY_PART || e.from_part_cache);
+        CHECK(!e.readable && !e.malformed);
     }
     CHECK(parts > 0);
-    parts_are_known(&s, true);
     scene_end(&s);
 }
 
-/* What a locker's parts say opens with that locker's key, and not with the home's; and no sheet
- * has rows that belong into the other. */
-static void parts__and_entries_stand_apart(void)
-{
-    static const uint8_t nothing[1];
-    struct sl_cache_row row = { .kind = SL_CACHE_ROW_PART };
-    struct scene s;
+static size_t bytes_read;
+static bool alters_reads;
 
-    scene_new(&s);
-    for (int locker = SL_CACHE_HOME_KEY; locker <= 0; locker++, row.kind = SL_CACHE_ROW_HEADS) {
-        const struct sl_vault *v = s.c.writer.vault;
-        SL_AUTO_FREE(cache_file_writer) *out = NULL;
-        SL_AUTO_FREE(cache_file) *in = NULL;
-        struct sl_cache_row got;
-        CHECK_EQ(folder_write(folder_path(s.c.writer.dir, "sheet"), nothing, 0), 0);
-        SL_AUTO_FD f = { &disk.os, open(folder_path(s.c.writer.dir, "sheet"), O_RDWR | O_CLOEXEC) };
-        CHECK_EQ(sl_cache_file_begin(&disk.os, f.fd, v, locker, &out, NULL), SL_OK);
-        CHECK_EQ(sl_cache_file_add_row(out, &row, (struct sl_view){ 0 }, NULL, NULL), SL_OK);
-        CHECK_EQ(sl_cache_file_finish(out, NULL), SL_OK);
-        CHECK_EQ(
-            sl_cache_file_open(&disk.os, f.fd, v, locker == 0 ? SL_CACHE_HOME_KEY : 0, &in, NULL),
-            SL_E_BROKEN);
-        CHECK_EQ(sl_cache_file_open(&disk.os, f.fd, v, locker, &in, NULL), SL_OK);
-        CHECK_EQ(sl_cache_file_next_row(in, &got, NULL, NULL), SL_E_BROKEN);
-    }
-    scene_end(&s);
+static ssize_t watched_preadv(void *, int fd, const struct iovec *to, int count, off_t offset)
+{
+    const ssize_t got = preadv(fd, to, count, offset);
+
+    if (got > 0 && alters_reads && got < (ssize_t)SL_STORED_ENTRY_BYTES)
+        *(uint8_t *)to->iov_base ^= 1;
+    bytes_read += got > 0 ? (size_t)got : 0;
+    return got;
 }
 
-/* Who has no key of the locker any more learns nothing of it, and leaves nothing either. */
-static void parts__are_forgotten_with_their_locker(void)
+/* A body that changes after the load is fetched from a keeper. */
+static void parts__are_read_from_the_cache_without_their_chunk(void)
 {
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       again = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct scene s;
-    char name[64];
 
     scene_new(&s);
-    struct sl_vault *v = s.c.writer.vault;
-    CHECK_EQ(sl_age_identity_new(&v->person, NULL), SL_OK);
-    CHECK_EQ(sl_locker_keys_store_unless_locked(s.home, v, 0, v->locker_identities[0], NULL),
-             SL_OK);
     look_once(&s);
-    CHECK_EQ(sheets(&s, "parts-", name), 1);
-    CHECK_EQ(sl_locker_keys_replace_with_lock_mark(s.home, v, 0, NULL), SL_OK);
-    CHECK_EQ(sl_cache_parts_delete(s.home, v, 0, NULL), SL_OK);
-    CHECK_EQ(sheets(&s, "parts-", name), 0);
-    look_once(&s); /* a command that had opened the home before */
-    CHECK_EQ(sheets(&s, "parts-", name), 0);
-    CHECK_EQ(sheets(&s, "new-", name), 0);
+    SL_AUTO_FREE(journal) *j = look(&s, false);
+    const struct sl_journal_entry *part = cast_entry(j, s.capture, 1);
+    disk.os.preadv = watched_preadv;
+    CHECK_EQ(sl_journal_decrypt_part(j, part, &body, NULL), SL_OK);
+    CHECK(bytes_read > body.len && bytes_read < body.len + 1024);
+    alters_reads = true;
+    CHECK_EQ(sl_journal_decrypt_part(j, part, &again, NULL), SL_OK);
+    CHECK(bytes_read > SL_STORED_ENTRY_BYTES);
+    CHECK(body.len == again.len && memcmp(body.at, again.at, body.len) == 0);
     scene_end(&s);
 }
 
@@ -682,10 +642,9 @@ int main(void)
         CASE(memory__of_another_production_is_no_memory),
         CASE(memory__of_an_older_copy_learns_only_what_came_since),
         CASE(memory__that_cannot_be_written_is_said_and_harms_nothing),
-        CASE(parts__are_opened_once),
-        CASE(parts__are_not_decrypted_again_for_control_entries),
-        CASE(parts__and_entries_stand_apart),
-        CASE(parts__are_forgotten_with_their_locker),
+        CASE(parts__cached_by_an_earlier_release_are_removed_unread),
+        CASE(parts__are_not_decrypted_for_control_entries),
+        CASE(parts__are_read_from_the_cache_without_their_chunk),
         CASE(memory__of_many_runs_becomes_few_sheets),
         CASE(memory__that_two_learned_at_once_is_kept_once),
     };

@@ -12,7 +12,6 @@ import json
 import os
 import pathlib
 import shutil
-import subprocess
 import sys
 import tempfile
 from typing import Any, Iterator
@@ -163,6 +162,23 @@ def reading_costs_the_same_with_more_rolls(user: AppUser, film: Film) -> None:
     user.at("people")
     answer, counts = run_job(user, film, "fetch-clip", what="camera/A1/clip.mov")
     assert answer["exit"] == 0 and counts.listings == 0
+
+
+def a_macs_own_files_are_not_examined(user: AppUser, film: Film) -> None:
+    """Each costs only the call that lists its name."""
+    def file_calls() -> int:
+        return run_job(user, film, "status")[1].file_calls
+
+    open_film(user, film)
+    before = file_calls()
+    added = [entry.with_name("._" + entry.name)
+             for disk in film.disks for entry in disk.glob("*/s/*/*")]
+    for path in added:
+        path.write_bytes(bytes(4096))
+    more = file_calls() - before
+    for path in added:
+        path.unlink()
+    assert 0 < more < 1.5 * len(added), (more, len(added))
 
 
 def footage_lists_each_roll_once(user: AppUser, film: Film) -> None:
@@ -320,22 +336,6 @@ def people_looks_for_old_kits_only_after_a_change(user: AppUser, film: Film) -> 
     assert "must be replaced" not in user.text()
 
 
-def a_cache_file_that_is_read_often_is_read_once(user: AppUser) -> None:
-    """Listing all clips reads a piece of it for each part of each roll."""
-    user.run(subprocess.check_output(
-        ["esbuild", "--bundle", "--global-name=testCache", "page/app/engine/cache_file.ts"],
-        cwd=os.environ["SL_SOURCE"], text=True))
-    assert user.run("""(async () => {
-        const all = Uint8Array.from({length: 5000}, (_, i) => i % 251);
-        let reads = 0, wrong = 0;
-        const file = testCache.cacheFile({stat: async () => ({size: all.length}),
-            read: async (at, count) => (reads++, all.slice(at, at + count))});
-        for (let at = 0; at <= all.length; at++)
-            wrong += String(await file.read(at, 3)) !== String(all.slice(at, at + 3));
-        return [reads, wrong];
-    })()""") == [128, 0]
-
-
 def main() -> int:
     """Each case begins with a new page."""
     if why := app.missing():
@@ -345,12 +345,11 @@ def main() -> int:
         return run_cases("app_clicks", [
             one_unlock_costs_one_scrypt_until_the_lock, a_kit_finds_nothing_of_a_members_key,
             reading_costs_the_same_with_more_rolls, footage_lists_each_roll_once,
-            only_views_use_a_kept_listing,
+            a_macs_own_files_are_not_examined, only_views_use_a_kept_listing,
             a_disk_that_was_away_is_listed_again, a_disk_from_a_list_of_files_is_checked_too,
             refresh_a_write_and_a_new_disk_drop_the_listings,
             a_trustee_lists_the_keepers_only_to_answer,
             people_looks_for_old_kits_only_after_a_change,
-            a_cache_file_that_is_read_often_is_read_once,
         ], user, Film(pathlib.Path(top)), short=[
             one_unlock_costs_one_scrypt_until_the_lock, only_views_use_a_kept_listing,
             a_disk_that_was_away_is_listed_again])

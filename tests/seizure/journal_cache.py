@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a home has read of the journal (`seen/read-*`, `seen/parts-*`), opened with the keys of that
-home: by docs/format/home.md and src/trust/journal/cache_file.h, cache_row.h.
+"""What a home has read of the journal (`seen/read-*`), opened with the keys of that home: by
+docs/format/home.md and src/trust/journal/cache_file.h, cache_row.h.
 """
 import struct
 import typing
@@ -31,16 +31,15 @@ def rows(chunk: bytes, bodies: list[bytes]) -> typing.Iterator[bytes]:
         at += after
 
 
-def read(data: bytes, homes: list[vault.Vault], secrets: list[bytes]) -> list[bytes] | None:
+def read(data: bytes, homes: list[vault.Vault]) -> list[bytes] | None:
     """All that it says, in pieces; None where no key opens it."""
     random = data[16:HEAD]
     for home in homes:
         info = b"safelight/1 read\0" + bytes.fromhex(home.of("production")[0][0])
-        for key in (home.state_key, *secrets):
-            plain = age.payload(age.hkdf(key, random, info)[:16], random[16:], data[HEAD:])
-            if plain is not None:
-                chunks = [plain[at:at + age.CHUNK] for at in range(0, len(plain), age.CHUNK)]
-                count, = struct.unpack_from("<I", chunks[-1])
-                table = struct.unpack_from(f"<{count}I", chunks[-1], 4)
-                return [piece for number in table for piece in rows(chunks[number], chunks)]
+        plain = age.payload(age.hkdf(home.state_key, random, info)[:16], random[16:], data[HEAD:])
+        if plain is not None:
+            chunks = [plain[at:at + age.CHUNK] for at in range(0, len(plain), age.CHUNK)]
+            count, = struct.unpack_from("<I", chunks[-1])
+            table = struct.unpack_from(f"<{count}I", chunks[-1], 4)
+            return [piece for number in table for piece in rows(chunks[number], chunks)]
     return None

@@ -68,7 +68,7 @@ class Search:
         secrets = [vault.identity_bytes(key) for key in self.keys]
         if data.startswith(journal_cache.MAGIC):
             homes = [vault.Vault(p) for p in self.plain if p.startswith(b"safelight-home ")]
-            return journal_cache.read(data, homes, secrets)
+            return journal_cache.read(data, homes)
         if data.startswith(AGE + b"scrypt"):
             plain = by_passphrase(self.program, self.passphrase, self.one, data)
         else:

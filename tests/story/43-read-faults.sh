@@ -12,7 +12,7 @@ use_seed 1
 survives() { # NAME OPTION... FOLDER COMMAND...
     subject=$1 && shift
     that "${subject}__is_unchanged_or_says_so" "$SL_SOURCE/tests/story/read_faults.py" --short 10 \
-        --cache '/seen/(read-|parts-|doubted)|/ledger/list-' "$@"
+        --cache '/seen/(read-|doubted)|/ledger/list-' "$@"
     tail -n 1 .said | sed 's/^/# /'
 }
 

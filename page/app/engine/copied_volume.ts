@@ -3,7 +3,6 @@
 // One command's copy, in memory, of a key folder that may not be written. After a long shoot that
 // folder has thousands of packing lists, so each name is copied only when it is first used.
 
-import { CACHE_FILE, cacheFile } from "./cache_file";
 import { ERRNO, errnoOf, fail } from "./errors";
 import { HandleVolume } from "./handle_volume";
 import { type ListedVolume } from "./listed_volume";
@@ -12,12 +11,6 @@ import { type OpenMode } from "./volume";
 
 export function sourceOf(handle: FileSystemFileHandle) {
     return sourceRetrier.run(() => handle.getFile());
-}
-
-function copyOfFile(path: string[], file: File) {
-    const copy = new MemoryFile(file);
-    return CACHE_FILE.test("/" + path.join("/"))
-        ? new MemoryFile({ size: file.size, read: cacheFile(copy).read }) : copy;
 }
 
 /** @implements {Volume} */
@@ -51,7 +44,7 @@ export class CopiedVolume extends MemoryVolume {
         if (found === "folder")
             this.unlisted.add(path.join("/"));
         if (found !== "missing")
-            this.place(path, found === "folder" ? undefined : copyOfFile(path, found));
+            this.place(path, found === "folder" ? undefined : new MemoryFile(found));
     }
 
     private async copyPath(names: string[]) {

@@ -4,7 +4,6 @@
 // asks for the length of each. This volume collects that listing in one pass and gives it to the
 // page, which may return it to a later command (kept_journal.ts). All other calls go to the disk.
 
-import { CACHE_FILE, cacheFile } from "./cache_file";
 import { ERRNO, errnoOf, fail } from "./errors";
 import { HandleVolume } from "./handle_volume";
 import { askPage, tellPage } from "./page_link";
@@ -13,6 +12,9 @@ import { writeGate } from "./write_gate";
 
 const FOLDERS_AT_ONCE = 4;
 const NAMES_MAX = 200000; // A longer listing is not collected, so that a flood cannot fill memory.
+
+/** As sl_system_files_match_name() in base/system_files.c. A Mac puts one beside every file. */
+const SYSTEM_FILE = /^(\._|(\.DS_Store|\.apdisk|Thumbs\.db|desktop\.ini)$)/i;
 
 type ListedFolder = EntryListing["folders"][number];
 
@@ -24,8 +26,10 @@ async function readSubfolder(folder: FileSystemDirectoryHandle, totals: Totals) 
         fail(ERRNO.ECANCELED);
     const handles: FileSystemFileHandle[] = [];
     for await (const handle of folder.values())
-        handles.push(handle.kind === "file" && ++totals.names <= NAMES_MAX ? handle
-            : fail(ERRNO.ENOTSUP));
+        if (++totals.names > NAMES_MAX || handle.kind !== "file")
+            fail(ERRNO.ENOTSUP);
+        else if (!SYSTEM_FILE.test(handle.name))
+            handles.push(handle);
     const files = await Promise.all(handles.map((handle) => handle.getFile()));
     if (files.length > 0)
         Object.assign(totals, { sample: { handle: handles[0], modified: files[0].lastModified } });
@@ -42,7 +46,7 @@ async function readListing(top: FileSystemDirectoryHandle): Promise<EntryListing
             fail(ERRNO.ENOTSUP);
         else if (handle.kind === "directory")
             subfolders.push(handle);
-        else
+        else if (!SYSTEM_FILE.test(handle.name))
             otherFiles.push(handle.name || "\ufffd");
     await Promise.all(Array.from({ length: FOLDERS_AT_ONCE }, async () => {
         for (let next = subfolders.pop(); next; next = subfolders.pop())
@@ -148,11 +152,9 @@ export class KeeperVolume extends HandleVolume {
     }
 
     async open(names: string[], how: OpenMode) {
-        const changes = how.create || how.write;
-        if (changes)
+        if (how.create || how.write)
             this.beginChange(names);
-        const file = await super.open(names, how);
-        return file && !changes && CACHE_FILE.test(this.pathOf(names)) ? cacheFile(file) : file;
+        return super.open(names, how);
     }
 
     async rename(from: string[], to: string[], replace: boolean) {

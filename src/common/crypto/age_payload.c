@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "base/message.h"
+#include "crypto/age_range.h"
 #include "crypto/derive.h"
 #include "crypto/internal.h"
 
@@ -102,6 +103,20 @@ sl_rc sl_age_chunk_decrypt(struct sl_age_payload *p, uint64_t index, bool last, 
             _("the encrypted data is damaged: piece %llu was altered, moved or cut off"),
             (unsigned long long)index);
     return SL_OK;
+}
+
+/* ChaCha20 decrypts by the same operation that encrypts. The key stream before `offset` and the
+ * tag are wiped. */
+void sl_age_range_decrypt_unverified(struct sl_age_payload *p, uint64_t index, uint8_t *chunk,
+                                     size_t offset, size_t len)
+{
+    uint8_t nonce[SL_AEAD_NONCE_BYTES], tag[SL_AGE_TAG_BYTES];
+
+    assert(offset <= SL_AGE_CHUNK_BYTES && len <= SL_AGE_CHUNK_BYTES - offset);
+    build_chunk_nonce(index, false, nonce);
+    sl_aead_seal(p->aead, nonce, (struct sl_view){ 0 }, chunk, offset + len, chunk, tag);
+    sl_wipe(chunk, offset);
+    sl_wipe(tag, sizeof tag);
 }
 
 uint64_t sl_age_payload_size(uint64_t plain)

@@ -10,7 +10,6 @@
 #include "context/member_lockers.h"
 #include "home/later_lockers.h"
 #include "home/locker_keys.h"
-#include "journal/cache_parts.h"
 #include "journal/later_lockers.h"
 #include "journal/rollback_check.h"
 #include "journal/unread.h"
@@ -165,8 +164,6 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
                           locker);
     ret->was_open = prod.vault->locker_identities[index] != NULL;
     sl_rc rc = sl_locker_keys_replace_with_lock_mark(prod.home, prod.vault, index, err);
-    if (rc == SL_OK)
-        rc = sl_cache_parts_delete(prod.home, prod.vault, index, err);
     sl_rc delete_rc = sl_unlock_delete_requests_answers_keys(&prod, index, &ret->requests,
                                                              rc == SL_OK ? err : NULL);
     SL_TRY(rc != SL_OK ? rc : delete_rc);

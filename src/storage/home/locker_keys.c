@@ -130,17 +130,6 @@ bool sl_locker_keys_id_has_lock_mark(struct sl_home *h, const struct sl_vault *v
            sl_view_is(sl_secret_expose(text), LOCK_MARK);
 }
 
-bool sl_locker_keys_is_unlocked(struct sl_home *h, const struct sl_vault *v, int locker)
-{
-    SL_AUTO_FREE(age_identity) *identity = NULL;
-
-    /* Without a personal key, or for the administrator of a production without trustees, any locker
-     * keys are in the vault file itself. */
-    if (v->person == NULL || sl_vault_is_admin_without_trustees(v))
-        return v->locker_identities[locker] != NULL;
-    return sl_locker_keys_load(h, v, locker, &identity, NULL) == SL_OK && identity != NULL;
-}
-
 sl_rc sl_locker_keys_remove_lock_mark(struct sl_home *h, const struct sl_vault *v, int locker,
                                       struct sl_err *err)
 {

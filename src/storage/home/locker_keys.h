@@ -29,8 +29,6 @@ bool sl_locker_keys_has_lock_mark(struct sl_home *h, const struct sl_vault *v, i
 /* The same for a later locker, which need not be in the vault. */
 bool sl_locker_keys_id_has_lock_mark(struct sl_home *h, const struct sl_vault *v,
                                      const struct sl_id *id);
-/* Returns true if this home, as currently on disk, can still read the locker. */
-bool sl_locker_keys_is_unlocked(struct sl_home *h, const struct sl_vault *v, int locker);
 /* Removes the locked mark at the owner's request. Nothing else removes it. */
 sl_rc sl_locker_keys_remove_lock_mark(struct sl_home *h, const struct sl_vault *v, int locker,
                                       struct sl_err *err);

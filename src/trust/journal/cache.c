@@ -18,8 +18,6 @@
 /* The folder is scanned again if another process merges cache files during the scan. */
 #define SCANS_MAX  8u
 
-/* ---- reporting warnings about the journal cache ---- */
-
 /* ---- opening and reading existing cache files ---- */
 
 static void close_cache_file(struct open_cache_file *file)
@@ -67,8 +65,7 @@ static sl_rc open_cache_file(struct sl_cache *cache, const char *name, bool *van
     cache->file_count++;
     if (file->file.fd < 0 || os->fstat(os->self, file->file.fd, &st) != 0)
         (void)sl_fail_errno(&cause, _("cannot read a file in the key folder"));
-    else if (sl_cache_file_open(os, file->file.fd, cache->vault, SL_CACHE_HOME_KEY, &file->reader,
-                                &cause) == SL_OK)
+    else if (sl_cache_file_open(os, file->file.fd, cache->vault, &file->reader, &cause) == SL_OK)
         file->bytes = (uint64_t)st.st_size;
     if (file->reader == NULL)
         sl_cache_drop_bad_file(cache, (uint32_t)cache->file_count - 1, &cause);
@@ -105,6 +102,8 @@ static sl_rc adopt_cache_folder(struct sl_cache *cache, bool *vanished, struct s
                 SL_TRY(open_cache_file(cache, e[i].name, vanished, err));
             else if (name_has_prefix(e[i].name, NEW_PREFIX))
                 remove_abandoned_file(cache, e[i].name);
+            else if (name_has_prefix(e[i].name, PARTS_PREFIX))
+                (void)os->unlinkat(os->self, cache->dir.fd, e[i].name, 0);
         }
     if (dir.fd < 0 || count < 0)
         return sl_fail_errno(err, _("cannot read a subfolder of the key folder"));
@@ -132,7 +131,6 @@ sl_rc sl_cache_open(struct sl_home *h, const struct sl_vault *v, const struct sl
     cache->os = sl_home_os(h);
     cache->vault = v;
     cache->reporter = reporter;
-    cache->locker = SL_CACHE_HOME_KEY;
     cache->dir = cache->file = (struct sl_fd){ cache->os, -1 };
     SL_TRY(sl_home_open_or_create_subfolder(h, v, "seen", &cache->dir.fd, err));
     SL_TRY(sl_cache_open_files(cache, err));
@@ -190,6 +188,17 @@ sl_rc sl_cache_get_body(struct sl_cache *cache, const struct sl_cache_position *
     if (body->bytes == 0)
         return sl_fail(err, SL_E_MISSING, _("this journal entry is not in the key folder's cache"));
     return sl_cache_file_read_body(cache->files[position->file - 1].reader, body, ret, err);
+}
+
+sl_rc sl_cache_get_unverified_body(struct sl_cache *cache, const struct sl_cache_position *position,
+                                   const struct sl_cache_range *body, struct sl_view *ret,
+                                   struct sl_err *err)
+{
+    struct sl_cache_file *reader = body->bytes > 0 ? cache->files[position->file - 1].reader : NULL;
+
+    if (reader == NULL)
+        return sl_fail(err, SL_E_MISSING, _("this journal entry is not in the key folder's cache"));
+    return sl_cache_file_read_unverified_body(reader, body, ret, err);
 }
 
 /* ---- tracking which entries are already cached ---- */
@@ -254,8 +263,7 @@ static sl_rc begin_cache_file(struct sl_cache *cache, struct sl_err *err)
         os->open(os->self, cache->dir.fd, name, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW, 0600, 0);
     if (cache->file.fd < 0 || os->lock(os->self, cache->file.fd) != 0)
         return sl_fail_errno(err, _("cannot write a file in the key folder"));
-    return sl_cache_file_begin(os, cache->file.fd, cache->vault, cache->locker, &cache->writer,
-                               err);
+    return sl_cache_file_begin(os, cache->file.fd, cache->vault, &cache->writer, err);
 }
 
 /* A new cache file may use at most half of the space that was free, because other programs need the
@@ -282,8 +290,6 @@ sl_rc sl_cache_commit_file(struct sl_cache *cache, struct sl_err *err)
 
     (void)snprintf(from, sizeof from, NEW_PREFIX "%s", cache->name);
     (void)snprintf(to, sizeof to, READ_PREFIX "%s", cache->name);
-    if (cache->target_name[0] != '\0')
-        memcpy(to, cache->target_name, sizeof to);
     SL_TRY(sl_cache_file_finish(cache->writer, err));
     SL_TRY(check_free_space(cache, err));
     if (os->renameat(os->self, cache->dir.fd, from, cache->dir.fd, to, true) != 0 &&
@@ -394,7 +400,7 @@ void sl_cache_save_after_cancel(struct sl_cache *cache, const struct sl_journal 
         (void)sl_cache_commit_file(cache, NULL);
 }
 
-bool sl_cache_save(struct sl_cache *cache, const struct sl_journal *j)
+void sl_cache_save(struct sl_cache *cache, const struct sl_journal *j)
 {
     bool has_new_entries = cache->writer != NULL;
 
@@ -411,5 +417,4 @@ bool sl_cache_save(struct sl_cache *cache, const struct sl_journal *j)
     cache->reporter = NULL;
     sl_table_clear(&cache->cached_hashes); /* No entries are added to the cache after this. */
     sl_table_clear(&cache->written);
-    return cache->error.rc == SL_OK;
 }

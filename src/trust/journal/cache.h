@@ -65,6 +65,10 @@ sl_rc sl_cache_get_row(struct sl_cache *cache, const struct sl_cache_position *p
                        struct sl_cache_row *ret, struct sl_err *err);
 sl_rc sl_cache_get_body(struct sl_cache *cache, const struct sl_cache_position *position,
                         const struct sl_cache_range *body, struct sl_view *ret, struct sl_err *err);
+/* Needs no row, and reads only the body: see sl_cache_file_read_unverified_body(). */
+sl_rc sl_cache_get_unverified_body(struct sl_cache *cache, const struct sl_cache_position *position,
+                                   const struct sl_cache_range *body, struct sl_view *ret,
+                                   struct sl_err *err);
 
 /* Caches an entry that was read from a keeper. `session` is its session's index in the journal.
  * Errors are reported once, by sl_cache_save(). */
@@ -73,5 +77,5 @@ void sl_cache_add_entry(struct sl_cache *cache, size_t session,
 /* Commits what a cancelled load has read, so that the next load continues from there. */
 void sl_cache_save_after_cancel(struct sl_cache *cache, const struct sl_journal *j);
 /* Commits the newly cached entries, except those that the journal dropped. Call it once everything
- * is read and evaluated. Returns false, after a warning, if they could not be saved. */
-bool sl_cache_save(struct sl_cache *cache, const struct sl_journal *j);
+ * is read and evaluated. A failure is only a warning. */
+void sl_cache_save(struct sl_cache *cache, const struct sl_journal *j);

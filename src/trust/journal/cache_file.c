@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/age.h"
+#include "crypto/age_range.h"
 #include "crypto/derive.h"
 #include "format/field_writer.h"
 
@@ -29,23 +29,19 @@ static sl_rc fail_cannot_read_cache_file(struct sl_err *err)
 
 /* ---- encryption of a cache file ---- */
 
-static sl_rc derive_file_cipher(const struct sl_vault *v, int locker,
-                                const uint8_t salt[SALT_BYTES], struct sl_age_payload **ret,
-                                struct sl_err *err)
+static sl_rc derive_file_cipher(const struct sl_vault *v, const uint8_t salt[SALT_BYTES],
+                                struct sl_age_payload **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *identity = NULL;
     static const char label[] = "safelight/1 read";
     uint8_t info[sizeof label + SL_PRODUCTION_BYTES];
     struct sl_age_key key = { 0 };
 
     memcpy(info, label, sizeof label);
     memcpy(info + sizeof label, v->production, SL_PRODUCTION_BYTES);
-    if (locker != SL_CACHE_HOME_KEY)
-        SL_TRY(sl_age_identity_copy_secret(v->locker_identities[locker], &identity, err));
     SL_TRY(sl_secret_new_zeroed(SL_AGE_FILE_KEY_BYTES, &key.bytes, err));
-    sl_hkdf_sha256(sl_secret_expose(identity != NULL ? identity : v->state_key.bytes),
-                   (struct sl_view){ salt, SALT_BYTES }, (struct sl_view){ info, sizeof info },
-                   sl_secret_fill(key.bytes), SL_AGE_FILE_KEY_BYTES);
+    sl_hkdf_sha256(sl_secret_expose(v->state_key.bytes), (struct sl_view){ salt, SALT_BYTES },
+                   (struct sl_view){ info, sizeof info }, sl_secret_fill(key.bytes),
+                   SL_AGE_FILE_KEY_BYTES);
     sl_rc rc = sl_age_payload_new(&key, salt + SALT_BYTES - SL_AGE_NONCE_BYTES, ret, err);
     sl_secret_free(key.bytes);
     return rc;
@@ -84,7 +80,7 @@ static sl_rc allocate_pending_chunk(struct pending_chunk *pending, struct sl_err
 }
 
 static sl_rc begin_encrypted_file(struct sl_cache_file_writer *file, const struct sl_vault *v,
-                                  int locker, struct sl_err *err)
+                                  struct sl_err *err)
 {
     uint8_t header[HEADER_BYTES];
     struct sl_buf out = sl_buf_fixed(header, sizeof header);
@@ -96,13 +92,13 @@ static sl_rc begin_encrypted_file(struct sl_cache_file_writer *file, const struc
     sl_writer_u32(&writer, 0);
     sl_writer_bytes(&writer, salt, sizeof salt);
     SL_TRY(sl_writer_finish(&writer));
-    SL_TRY(derive_file_cipher(v, locker, salt, &file->cipher, err));
+    SL_TRY(derive_file_cipher(v, salt, &file->cipher, err));
     if (sl_os_pwrite_all(file->os, file->fd, header, sizeof header, 0) != 0)
         return sl_fail_errno(err, _("cannot write a file in the key folder"));
     return SL_OK;
 }
 
-sl_rc sl_cache_file_begin(const struct sl_os *os, int fd, const struct sl_vault *v, int locker,
+sl_rc sl_cache_file_begin(const struct sl_os *os, int fd, const struct sl_vault *v,
                           struct sl_cache_file_writer **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(cache_file_writer) *file = calloc(1, sizeof *file);
@@ -112,7 +108,7 @@ sl_rc sl_cache_file_begin(const struct sl_os *os, int fd, const struct sl_vault 
     file->fd = fd;
     SL_TRY(allocate_pending_chunk(&file->rows, err));
     SL_TRY(allocate_pending_chunk(&file->bodies, err));
-    SL_TRY(begin_encrypted_file(file, v, locker, err));
+    SL_TRY(begin_encrypted_file(file, v, err));
     *ret = SL_TAKE(file);
     return SL_OK;
 }
@@ -226,7 +222,7 @@ struct cached_chunk {
 
 struct sl_cache_file {
     const struct sl_os *os;
-    int fd, locker;
+    int fd;
     struct sl_age_payload *cipher;
     struct sl_secret *rows; /* the chunk that is being read sequentially; allocated on first use */
     /* Two chunks are cached, because callers alternate between a row and its body. */
@@ -262,7 +258,7 @@ static sl_rc decrypt_chunk_into_secret(const struct sl_cache_file *file, struct 
                                 SL_AGE_ENCRYPTED_CHUNK_BYTES, err);
 }
 
-static sl_rc load_file_header(struct sl_cache_file *file, const struct sl_vault *v, int locker,
+static sl_rc load_file_header(struct sl_cache_file *file, const struct sl_vault *v,
                               struct sl_err *err)
 {
     uint8_t header[HEADER_BYTES], salt[SALT_BYTES];
@@ -279,7 +275,7 @@ static sl_rc load_file_header(struct sl_cache_file *file, const struct sl_vault 
     if (reserved != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal's cache file is damaged: its reserved bytes are not zero"));
-    return derive_file_cipher(v, locker, salt, &file->cipher, err);
+    return derive_file_cipher(v, salt, &file->cipher, err);
 }
 
 /* Reads the last chunk, which lists the chunks that hold rows. Their numbers must be within the
@@ -315,7 +311,7 @@ static sl_rc read_chunk_index(struct sl_cache_file *file, struct sl_err *err)
                          _("the journal's cache file is damaged: its index is invalid"));
 }
 
-sl_rc sl_cache_file_open(const struct sl_os *os, int fd, const struct sl_vault *v, int locker,
+sl_rc sl_cache_file_open(const struct sl_os *os, int fd, const struct sl_vault *v,
                          struct sl_cache_file **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(cache_file) *file = calloc(1, sizeof *file);
@@ -323,8 +319,7 @@ sl_rc sl_cache_file_open(const struct sl_os *os, int fd, const struct sl_vault *
     SL_TRY(sl_check_alloc(file, err));
     file->os = os;
     file->fd = fd;
-    file->locker = locker;
-    SL_TRY(load_file_header(file, v, locker, err));
+    SL_TRY(load_file_header(file, v, err));
     SL_TRY(read_chunk_index(file, err));
     *ret = SL_TAKE(file);
     return SL_OK;
@@ -358,10 +353,6 @@ sl_rc sl_cache_file_next_row(struct sl_cache_file *file, struct sl_cache_row *re
         uint32_t from = (uint32_t)(SL_AGE_CHUNK_BYTES - file->cursor.left);
         SL_TRY(sl_cache_row_decode(&file->cursor, ret, err));
         if (ret->kind != SL_CACHE_ROW_END) {
-            if ((ret->kind == SL_CACHE_ROW_PART) != (file->locker != SL_CACHE_HOME_KEY))
-                return sl_fail(err, SL_E_BROKEN,
-                               _("the journal's cache file is damaged: it has a record that "
-                                 "belongs in another file"));
             if (at != NULL)
                 *at =
                     (struct sl_cache_range){ file->row_chunks[file->next_row_chunk - 1], from, 0 };
@@ -379,16 +370,23 @@ sl_rc sl_cache_file_next_row(struct sl_cache_file *file, struct sl_cache_row *re
     }
 }
 
-/* Sets *ret to the decrypted bytes from position `at` to the end of its chunk. */
-static sl_rc get_decrypted_bytes_at(const struct sl_cache_file *file, struct cached_chunk *cached,
-                                    const struct sl_cache_range *at, struct sl_view *ret,
-                                    struct sl_err *err)
+static sl_rc check_range(const struct sl_cache_file *file, const struct sl_cache_range *at,
+                         struct sl_err *err)
 {
     if (at->chunk >= file->chunk_count || at->offset > SL_AGE_CHUNK_BYTES ||
         at->bytes > SL_AGE_CHUNK_BYTES - at->offset)
         return sl_fail(
             err, SL_E_BROKEN,
             _("the journal's cache file is damaged: it refers to a position outside the file"));
+    return SL_OK;
+}
+
+/* Sets *ret to the decrypted bytes from position `at` to the end of its chunk. */
+static sl_rc get_decrypted_bytes_at(const struct sl_cache_file *file, struct cached_chunk *cached,
+                                    const struct sl_cache_range *at, struct sl_view *ret,
+                                    struct sl_err *err)
+{
+    SL_TRY(check_range(file, at, err));
     if (cached->chunk != at->chunk) {
         cached->chunk = file->chunk_count;
         SL_TRY(decrypt_chunk_into_secret(file, &cached->buffer, at->chunk, err));
@@ -414,5 +412,25 @@ sl_rc sl_cache_file_read_body(struct sl_cache_file *file, const struct sl_cache_
 {
     SL_TRY(get_decrypted_bytes_at(file, &file->cached_body, body, ret, err));
     ret->len = body->bytes;
+    return SL_OK;
+}
+
+sl_rc sl_cache_file_read_unverified_body(struct sl_cache_file *file,
+                                         const struct sl_cache_range *body, struct sl_view *ret,
+                                         struct sl_err *err)
+{
+    struct cached_chunk *cached = &file->cached_body;
+
+    SL_TRY(check_range(file, body, err));
+    if (cached->buffer == NULL)
+        SL_TRY(sl_secret_new_zeroed(SL_AGE_ENCRYPTED_CHUNK_BYTES, &cached->buffer, err));
+    cached->chunk = file->chunk_count;
+    uint8_t *chunk = sl_secret_fill(cached->buffer);
+    const ssize_t got = sl_os_pread_all(file->os, file->fd, chunk + body->offset, body->bytes,
+                                        chunk_offset(body->chunk) + body->offset);
+    if (got < 0)
+        return fail_cannot_read_cache_file(err);
+    sl_age_range_decrypt_unverified(file->cipher, body->chunk, chunk, body->offset, (size_t)got);
+    *ret = (struct sl_view){ chunk + body->offset, (size_t)got };
     return SL_OK;
 }

@@ -10,15 +10,14 @@
  *   32      random salt
  *   rest    the payload of an age file (docs/format/age.md)
  *
- * The file key is HKDF-SHA-256 of the home's state key, or of the 32 secret bytes of a locker's
- * identity (cache_parts.h), with that salt. The info is "safelight/1 read", a zero byte and the
- * production id. The nonce is the last 16 bytes of the salt.
+ * The file key is HKDF-SHA-256 of the home's state key, with that salt. The info is
+ * "safelight/1 read", a zero byte and the production id. The nonce is the last 16 bytes of the
+ * salt.
  *
  * Each 64 KiB chunk holds either rows (cache_row.h) or bodies that are still encrypted to their
- * locker, padded with zeros. A locker's file has part rows, and the home's files have all other
- * rows. The last chunk lists the chunks with rows: a count (4 bytes), then each chunk number (4
- * bytes). Bodies, which make up most of the file, are therefore read only on demand, and a
- * truncated file fails to open.
+ * locker, padded with zeros. The last chunk lists the chunks with rows: a count (4 bytes), then
+ * each chunk number (4 bytes). Bodies, which make up most of the file, are therefore read only on
+ * demand, and a truncated file fails to open.
  */
 #pragma once
 
@@ -30,10 +29,8 @@
 
 struct sl_cache_file_writer;
 
-#define SL_CACHE_HOME_KEY (-1) /* passed instead of the index of an unlocked locker */
-
 /* Starts writing to the empty file `fd`, which the caller still owns. The caller owns *ret. */
-sl_rc sl_cache_file_begin(const struct sl_os *os, int fd, const struct sl_vault *v, int locker,
+sl_rc sl_cache_file_begin(const struct sl_os *os, int fd, const struct sl_vault *v,
                           struct sl_cache_file_writer **ret, struct sl_err *err);
 void sl_cache_file_writer_free(struct sl_cache_file_writer *file);
 SL_OWNED(cache_file_writer)
@@ -55,7 +52,7 @@ struct sl_cache_file;
 
 /* Starts reading the open file `fd`, which the caller still owns. Returns SL_E_BROKEN if it is
  * damaged or belongs to another home or production. The caller owns *ret. */
-sl_rc sl_cache_file_open(const struct sl_os *os, int fd, const struct sl_vault *v, int locker,
+sl_rc sl_cache_file_open(const struct sl_os *os, int fd, const struct sl_vault *v,
                          struct sl_cache_file **ret, struct sl_err *err);
 void sl_cache_file_free(struct sl_cache_file *file);
 SL_OWNED(cache_file)
@@ -71,3 +68,8 @@ sl_rc sl_cache_file_read_row_at(struct sl_cache_file *file, const struct sl_cach
 /* Reads the body of an entry. It is borrowed until the next call. */
 sl_rc sl_cache_file_read_body(struct sl_cache_file *file, const struct sl_cache_range *body,
                               struct sl_view *ret, struct sl_err *err);
+/* The same for a caller that picks many scattered bodies. It reads only the body, and so cannot
+ * authenticate the chunk. sl_stored_entry_decrypt_body() verifies the body by its own hash. */
+sl_rc sl_cache_file_read_unverified_body(struct sl_cache_file *file,
+                                         const struct sl_cache_range *body, struct sl_view *ret,
+                                         struct sl_err *err);

@@ -12,7 +12,8 @@
 
 #define READ_PREFIX      "read-"
 #define NEW_PREFIX       "new-"
-#define PARTS_PREFIX     "parts-"                                 /* see cache_parts.h */
+/* Earlier releases wrote such files. They hold the names of rolls, and are only removed. */
+#define PARTS_PREFIX     "parts-"
 #define CACHE_NAME_BYTES (sizeof PARTS_PREFIX + SL_ID_TEXT + 11u) /* includes a locker's epoch */
 
 static inline bool name_has_prefix(const char *name, const char *prefix)
@@ -42,9 +43,7 @@ struct sl_cache {
     struct sl_table cached_hashes; /* hash prefix of each cached entry */
     bool hashes_sorted;
     /* The file being written: */
-    /* `target_name` is "", or the name of the file that this one replaces. */
-    char name[SL_ID_TEXT], target_name[CACHE_NAME_BYTES];
-    int locker; /* the locker whose key encrypts it, or SL_CACHE_HOME_KEY */
+    char name[SL_ID_TEXT];
     struct sl_fd file;
     struct sl_cache_file_writer *writer;
     struct sl_table written; /* indexed by the journal's session index */

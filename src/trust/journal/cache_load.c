@@ -24,7 +24,7 @@ struct cache_reader {
     struct sl_journal *j;
     struct sl_cache_file *file;
     uint32_t file_number;
-    bool has_locker_key; /* at least one locker is unlocked in this key folder */
+    bool needs_bodies; /* a locker is unlocked in this key folder, and rolls will be assembled */
     bool thorough;
     /* This MAC derives the object names of the session `current`, which is row `current_row` of
      * `sessions`. */
@@ -107,17 +107,14 @@ static sl_rc import_cached_entry(struct cache_reader *r, const struct sl_cache_r
     struct decrypted_entry decrypted = { .record = row->record,
                                          .session = { .need = summary->need,
                                                       .slot_count = summary->slot_count },
-                                         .heads = &h.range };
-    struct sl_cached_part cached_part;
+                                         .heads = &h.range,
+                                         .cached_body = row->body,
+                                         .body_omitted = !r->needs_bodies };
 
-    if (r->has_locker_key && row->body.bytes > 0) {
-        SL_TRY(sl_cache_parts_lookup(r->j->part_cache, row->key, &cached_part, err));
-        decrypted.cached_part = &cached_part;
-        if (!cached_part.is_cached &&
-            sl_cache_file_read_body(r->file, &row->body, &decrypted.stored.body, &r->file_error) !=
-                SL_OK)
-            return SL_OK;
-    }
+    if (r->needs_bodies && row->body.bytes > 0 &&
+        sl_cache_file_read_body(r->file, &row->body, &decrypted.stored.body, &r->file_error) !=
+            SL_OK)
+        return SL_OK;
     if (row->heads > 0)
         sl_table_get(&r->heads, row->heads - 1, &h);
     decrypted.cache_position =
@@ -179,7 +176,7 @@ sl_rc sl_journal_import_cache(struct sl_journal *j, bool thorough, struct sl_err
     sl_rc rc = sl_mac_new(&r.name_mac, err);
 
     for (size_t i = 0; i < j->vault->locker_count; i++)
-        r.has_locker_key |= j->vault->locker_identities[i] != NULL;
+        r.needs_bodies |= !j->control_only && j->vault->locker_identities[i] != NULL;
     while (rc == SL_OK && j->cache != NULL &&
            (r.file = sl_cache_next_file(j->cache, &r.file_number)) != NULL) {
         rc = import_cache_file_into_journal(&r, err);

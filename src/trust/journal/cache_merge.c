@@ -210,10 +210,8 @@ void sl_cache_merge_files(const struct sl_cache *cache, const struct sl_journal 
                              .heads = sl_table_new(j->pager, sizeof(struct source_row)) };
 
     if (reopened != NULL) {
-        *reopened = (struct sl_cache){ .os = os,
-                                       .vault = cache->vault,
-                                       .reporter = cache->reporter,
-                                       .locker = SL_CACHE_HOME_KEY };
+        *reopened =
+            (struct sl_cache){ .os = os, .vault = cache->vault, .reporter = cache->reporter };
         reopened->file = (struct sl_fd){ os, -1 };
         reopened->dir = (struct sl_fd){ os, os->open(os->self, cache->dir.fd, ".",
                                                      O_RDONLY | O_DIRECTORY, 0, 0) };

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes and decodes the rows of the journal cache: sessions, lists of heads, entries and parts.
+ * Encodes and decodes the rows of the journal cache: sessions, lists of heads and entries.
  */
 #include "journal/cache_row.h"
 
@@ -62,7 +62,7 @@ sl_rc sl_cache_row_decode(struct sl_cur *c, struct sl_cache_row *ret, struct sl_
     struct sl_cache_row r = { .kind = SL_CACHE_ROW_END };
     uint8_t kind = c->left > 0 ? sl_cur_u8(c) : SL_CACHE_ROW_END;
 
-    if (kind > SL_CACHE_ROW_PART)
+    if (kind > SL_CACHE_ROW_ENTRY)
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal's cache file has a record of unknown kind %u"), kind);
     r.kind = (enum sl_cache_row_kind)kind;

@@ -10,26 +10,18 @@
  *             kind (4), hash (32), hash of the body (32), location of the encrypted body:
  *             chunk (4), offset (4), length (4; 0: not cached); length of the journal
  *             body (4), the journal body with its salt
- *   part      4, hash of its entry (32), length (2), fields of its body (cache_parts.h):
- *             roll id (16), hash of the previous part's entry (32), 1 if it is the last (1),
- *             part number (8), files and bytes of the roll (8 each), roll name;
- *             no fields if no unlocked locker can decrypt it
  */
 #pragma once
 
 #include "base/bytes.h"
 #include "format/entry.h"
+#include "journal/entry.h"
 
 enum sl_cache_row_kind {
     SL_CACHE_ROW_END,
     SL_CACHE_ROW_SESSION,
     SL_CACHE_ROW_HEADS,
     SL_CACHE_ROW_ENTRY,
-    SL_CACHE_ROW_PART,
-};
-
-struct sl_cache_range { /* a byte range in a chunk of a file */
-    uint32_t chunk, offset, bytes;
 };
 
 struct sl_cache_row {

@@ -20,6 +20,10 @@ struct sl_cache_position { /* position of a row in this home's journal cache (ca
     uint32_t chunk, offset;
 };
 
+struct sl_cache_range { /* a byte range in a chunk of a cache file */
+    uint32_t chunk, offset, bytes;
+};
+
 struct sl_entry_fields { /* content of entries other than parts */
     uint8_t hash[SL_SHA256_BYTES];
     uint8_t previous[SL_SHA256_BYTES];
@@ -60,6 +64,8 @@ struct sl_part_fields {
     uint8_t hash[SL_SHA256_BYTES];
     uint8_t previous[SL_SHA256_BYTES];
     struct sl_cache_position cache_position;
+    struct sl_cache_range cached_body;  /* its encrypted body in the same file; 0 bytes: none */
+    uint8_t body_hash[SL_SHA256_BYTES]; /* from its signed record */
     uint64_t first_pack;
     /* range in the journal's table of references to earlier parts */
     size_t first_earlier, earlier_count;
@@ -104,11 +110,10 @@ struct sl_journal_entry {
     uint8_t trust;        /* enum sl_trust */
     uint8_t decision : 2; /* enum sl_decision_outcome */
     bool has_body : 1;
-    bool malformed : 1;       /* its author wrote invalid content; it has no effect */
-    bool is_setup : 1;        /* the hash of its journal body is the production id */
-    bool unread : 1;          /* known only by its name: see load_control.c */
-    bool readable : 1;        /* a part whose body this home decrypted */
-    bool from_part_cache : 1; /* the body's fields came from the cache instead (cache_parts.h) */
+    bool malformed : 1; /* its author wrote invalid content; it has no effect */
+    bool is_setup : 1;  /* the hash of its journal body is the production id */
+    bool unread : 1;    /* known only by its name: see load_control.c */
+    bool readable : 1;  /* a part whose body this home decrypted */
 };
 
 /* Reads the content of an SL_ENTRY_PART entry. */

@@ -193,21 +193,22 @@ sl_rc sl_journal_decrypt_body_get_key(struct sl_journal *j, const struct sl_jour
     return rc;
 }
 
-/* Decrypts the entry's body from the journal cache. This always fails after a thorough load, which
- * takes no entries from the cache. */
+/* Decrypts a part's body from the journal cache. This always fails after a thorough load, which
+ * takes no entries from the cache. The cache is in no useful order, so only the body is read. */
 static sl_rc decrypt_cached_body(struct sl_journal *j, const struct sl_journal_entry *e,
                                  const struct identity_list *identities, struct sl_buf *body,
                                  struct sl_err *err)
 {
     struct sl_stored_entry stored = { 0 };
-    struct entry_link link;
-    struct sl_cache_row row;
+    struct sl_entry_record record = { 0 };
+    struct sl_part_fields part;
 
-    SL_TRY(sl_journal_entry_hash_chain_link(j, e, &link, err));
-    SL_TRY(sl_cache_get_row(j->cache, &link.cache_position, &row, err));
-    SL_TRY(sl_cache_get_body(j->cache, &link.cache_position, &row.body, &stored.body, err));
-    return sl_stored_entry_decrypt_body(&stored, &row.record, identities->at, identities->count,
-                                        body, err);
+    SL_TRY(sl_journal_part_fields(j, e, &part, err));
+    SL_TRY(sl_cache_get_unverified_body(j->cache, &part.cache_position, &part.cached_body,
+                                        &stored.body, err));
+    memcpy(record.body, part.body_hash, sizeof record.body);
+    return sl_stored_entry_decrypt_body(&stored, &record, identities->at, identities->count, body,
+                                        err);
 }
 
 sl_rc sl_journal_decrypt_part(struct sl_journal *j, const struct sl_journal_entry *e,

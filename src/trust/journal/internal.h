@@ -9,7 +9,6 @@
 #include "home/scratch.h"
 #include "journal/authority.h"
 #include "journal/cache.h"
-#include "journal/cache_parts.h"
 #include "journal/hash_index.h"
 #include "journal/intern.h"
 #include "journal/listing.h"
@@ -176,8 +175,8 @@ struct decrypted_entry {
     /* for a cached entry; otherwise NULL, and the heads are in `stored` */
     const struct heads_range *heads;
     struct sl_cache_position cache_position;
-    /* set if the body's fields were already looked up in the cache */
-    const struct sl_cached_part *cached_part;
+    struct sl_cache_range cached_body;
+    bool body_omitted; /* a part is treated as if its locker were locked */
 };
 void sl_journal_clear_decrypted(struct decrypted_entry *decrypted);
 #define AUTO_DECRYPTED __attribute__((cleanup(sl_journal_clear_decrypted))) struct decrypted_entry
@@ -400,9 +399,8 @@ struct sl_journal_state {              /* what a home knows from earlier loads *
     struct sl_rollback_record dropped; /* entries dropped by the flood limit: flood_skipped.c */
     struct sl_rollback_record suspect; /* names that had wrong bytes: suspect_names.c */
     struct sl_cache *cache;            /* the cache, or NULL; the journal takes ownership */
-    bool use_part_cache;  /* read the fields of parts from the cache, and add new ones to it */
-    struct sl_home *home; /* home for temporary files, or NULL */
-    bool control_only;    /* load only control entries */
+    struct sl_home *home;              /* home for temporary files, or NULL */
+    bool control_only;                 /* load only control entries */
     struct sl_mail *mail; /* load these entries and contact no keeper; the journal takes them */
     struct sl_entry_set *spare; /* remembered entries, or NULL; the journal takes them */
     bool offline;               /* load only `spare` */
@@ -416,7 +414,7 @@ void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
 /* Moves the caches and the remembered entries to the journal, which must have its pager. */
 void sl_journal_state_move_caches_to(struct sl_journal_state *state, struct sl_journal *j);
 void sl_journal_state_save(const struct sl_journal_state *state, struct sl_home *home,
-                           struct sl_journal *j, const struct sl_reporter *reporter);
+                           struct sl_journal *j);
 void sl_journal_state_clear(struct sl_journal_state *state);
 /* Works like sl_journal_load(), using the state saved by earlier loads. */
 sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *v,

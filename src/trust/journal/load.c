@@ -200,7 +200,6 @@ static sl_rc build_entry_tables(struct sl_journal *j, const struct sl_journal_st
     if (rc == SL_E_CANCELLED && j->cache != NULL)
         sl_cache_save_after_cancel(j->cache, j);
     SL_TRY(rc);
-    sl_cache_parts_free(SL_TAKE(j->part_cache));
     SL_TRY(sl_journal_evaluate_trust(j, err));
     sl_journal_count_deferred_as_dropped(j);
     SL_TRY(sl_journal_count_cited_but_missing_entries(j, err));
@@ -309,7 +308,7 @@ static sl_rc load_with_cache(struct sl_home *home, const struct sl_vault *v, boo
     sl_rc rc = sl_journal_load_with_state(sl_home_os(home), v, &state, thorough, policy, reporter,
                                           &j, err);
     if (rc == SL_OK) {
-        sl_journal_state_save(&state, home, j, reporter);
+        sl_journal_state_save(&state, home, j);
         j->home_partly_read = !is_readable;
     }
     sl_journal_state_clear(&state);
@@ -356,7 +355,6 @@ void sl_journal_free(struct sl_journal *j)
     sl_handle_pool_free(j->handle_pool);
     sl_findings_free(j->findings);
     sl_cache_free(j->cache);
-    sl_cache_parts_free(j->part_cache);
     sl_journal_entries_clear(&j->control);
     free(j->later_lockers.at);
     sl_table_clear(&j->later_lockers.parsed);

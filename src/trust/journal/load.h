@@ -183,8 +183,6 @@ struct sl_journal {
     /* damage that this home found earlier (transfer/findings.h); NULL without a home */
     struct sl_findings *findings;
     struct sl_cache *cache; /* this home's journal cache, or NULL */
-    /* cached fields of parts in unlocked lockers; freed after reading */
-    struct sl_cache_parts *part_cache;
     /* Only control entries were loaded (sl_journal_load_control_entries()): there are no rolls, and
      * most entries of kits are unread. */
     bool control_only;

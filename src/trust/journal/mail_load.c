@@ -34,9 +34,8 @@ static sl_rc verify_mail_entry(const struct sl_mail *m, size_t index, bool in_or
 static sl_rc import_mail_entry(struct sl_journal *j, size_t index, struct imported_entry *ret,
                                bool *is_offload, struct sl_err *err)
 {
-    /* A mail file omits the bodies of parts (MAIL-5), so treat their locker as locked. */
-    const struct sl_cached_part locked = { .is_cached = true, .locker = -1 };
-    AUTO_DECRYPTED decrypted = { .cached_part = &locked };
+    /* A mail file omits the bodies of parts (MAIL-5). */
+    AUTO_DECRYPTED decrypted = { .body_omitted = true };
 
     SL_TRY(verify_mail_entry(j->tables->mail, index, true, &decrypted, err));
     const size_t session =

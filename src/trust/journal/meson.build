@@ -9,7 +9,6 @@ sources = files(
   'cache_forget.c',
   'cache_load.c',
   'cache_merge.c',
-  'cache_parts.c',
   'cache_row.c',
   'check_in.c',
   'compare_keepers.c',

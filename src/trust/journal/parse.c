@@ -148,14 +148,6 @@ static sl_rc copy_part_fields(struct entry_parser *p, const struct sl_part *part
     return SL_OK;
 }
 
-static void fill_entry_from_cached_part(struct entry_parser *p, const struct sl_cached_part *cached)
-{
-    p->entry->locker = (int16_t)cached->locker;
-    p->entry->readable = cached->locker >= 0;
-    p->entry->from_part_cache = true;
-    p->row->part.body = cached->body;
-}
-
 static void discard_plaintext(struct sl_buf *b)
 {
     if (b->at != NULL)
@@ -181,17 +173,8 @@ static sl_rc read_part_body(struct entry_parser *p, struct sl_err *err)
     __attribute__((cleanup(discard_plaintext))) struct sl_buf body =
         sl_buf_upto(SL_STORED_ENTRY_BYTES);
     const struct sl_vault *v = p->j->vault;
-    struct sl_cached_part cached = { 0 };
     bool wrong_locker = false;
 
-    if (p->decrypted->cached_part != NULL)
-        cached = *p->decrypted->cached_part;
-    else
-        SL_TRY(sl_cache_parts_lookup(p->j->part_cache, p->decrypted->hash, &cached, err));
-    if (cached.is_cached) {
-        fill_entry_from_cached_part(p, &cached);
-        return SL_OK;
-    }
     for (size_t i = 0; i < v->locker_count; i++) {
         struct sl_part part;
         if (v->locker_identities[i] == NULL)
@@ -223,7 +206,9 @@ static sl_rc parse_part(struct entry_parser *p, struct sl_err *err)
     /* The cast is safe, because a part spans at most 1024 packs (PART-12). */
     p->entry->pack_count = (uint32_t)journal_body.pack_count;
     SL_TRY(record_part_references(p, &journal_body, err));
-    return read_part_body(p, err);
+    p->row->part.cached_body = p->decrypted->cached_body;
+    memcpy(p->row->part.body_hash, p->decrypted->record.body, sizeof p->row->part.body_hash);
+    return p->decrypted->body_omitted ? SL_OK : read_part_body(p, err);
 }
 
 static sl_rc parse_verdict(struct entry_parser *p, struct sl_err *err)
@@ -549,8 +534,8 @@ static sl_rc validate_testimony_entry(struct entry_parser *p, struct sl_err *err
                              "not belong to the testimony"));
         p->fields->is_statement = true;
     }
-    /* The entry came from the cache without its body, because no locker is unlocked. The body was
-     * validated when it was first fetched. */
+    /* The entry came from the cache without its body, which was validated when it was first
+     * fetched. */
     if (p->decrypted->stored.body.len == 0 && p->entry->has_body)
         return SL_OK;
     if (sl_age_header_length(p->decrypted->stored.body, &header, NULL) == SL_OK)

@@ -471,7 +471,7 @@ static void save_record_if_changed(const struct sl_seen_folder *folder, const ch
         (void)save_record_file(folder, name, j->vault, current, NULL);
 }
 
-static bool save_load_state(const struct sl_seen_folder *folder, struct sl_journal *j,
+static void save_load_state(const struct sl_seen_folder *folder, struct sl_journal *j,
                             const struct sl_journal_state *state)
 {
     struct sl_rollback_record current = { 0 };
@@ -484,7 +484,8 @@ static bool save_load_state(const struct sl_seen_folder *folder, struct sl_journ
         sl_journal_io_status(j, NULL) == SL_OK)
         save_record_if_changed(folder, SUSPECT_FILE, j, &state->suspect, &current);
     sl_rollback_record_clear(&current);
-    return j->cache == NULL || sl_cache_save(j->cache, j);
+    if (j->cache != NULL)
+        sl_cache_save(j->cache, j);
 }
 
 void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
@@ -509,7 +510,6 @@ void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
                          _("part of the journal cache in this key folder is unusable, and will be "
                            "fetched again: %s"),
                          cause.text);
-    state->use_part_cache = !thorough;
 }
 
 void sl_journal_state_move_caches_to(struct sl_journal_state *state, struct sl_journal *j)
@@ -521,27 +521,16 @@ void sl_journal_state_move_caches_to(struct sl_journal_state *state, struct sl_j
     j->cache = SL_TAKE(state->cache);
     if (j->cache != NULL)
         sl_cache_set_pager(j->cache, j->pager);
-    state->use_part_cache =
-        state->use_part_cache &&
-        sl_cache_parts_open(state->home, j->vault, j->pager, &j->part_cache, NULL) == SL_OK;
 }
 
 void sl_journal_state_save(const struct sl_journal_state *state, struct sl_home *home,
-                           struct sl_journal *j, const struct sl_reporter *reporter)
+                           struct sl_journal *j)
 {
     SL_AUTO_CLEAR(seen_folder) folder = { 0 };
-    struct sl_err cause = { 0 };
 
-    if (j->vault->journal_identity == NULL ||
-        open_or_create_folder(&folder, home, j->vault, NULL) != SL_OK)
-        return;
-    /* A load of the control entries lacks most parts, so it would save an incomplete cache. */
-    if (save_load_state(&folder, j, state) && state->use_part_cache && !j->control_only &&
-        sl_cache_parts_save(home, j, &cause) != SL_OK)
-        sl_reporter_warn(
-            reporter, SL_TAG("key-not-updated", .cause = &cause),
-            _("cannot save the journal cache, so the entries will be fetched again: %s"),
-            cause.text);
+    if (j->vault->journal_identity != NULL &&
+        open_or_create_folder(&folder, home, j->vault, NULL) == SL_OK)
+        save_load_state(&folder, j, state);
 }
 
 void sl_journal_state_clear(struct sl_journal_state *state)
