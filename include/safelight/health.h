@@ -31,6 +31,7 @@ enum sl_health_step {
     SL_STEP_FIX_KEEPER, /* `keeper` is full, or does not let this home write */
     SL_STEP_GIVE_UP,    /* `roll` never arrived, and the key that offloaded it is revoked */
     SL_STEP_DECIDE,     /* the administrator answers for undecided work, such as `roll` */
+    SL_STEP_UPDATE,     /* update Safelight: a newer version wrote some journal entries */
 };
 
 struct sl_health {

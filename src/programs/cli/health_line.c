@@ -14,7 +14,8 @@
 static const char *const LEVEL_NAMES[] = { "good", "unknown", "weak", "damaged", "disputed" };
 static const char *const STEP_NAMES[] = { "none",       "repair",     "send",    "reconnect",
                                           "add-keeper", "salvage",    "restore", "mark-lost",
-                                          "fill",       "fix-keeper", "give-up", "decide" };
+                                          "fill",       "fix-keeper", "give-up", "decide",
+                                          "update" };
 
 struct text_buffer {
     char *text;
@@ -321,6 +322,7 @@ static void advise_next_step(struct text_buffer line, const struct sl_health *he
               "'safelight send': offload the card again, then run: %s"),
             command);
         break;
+    case SL_STEP_UPDATE: break;
     case SL_STEP_DECIDE: advise_on_undecided_work(line, health, detail, command); break;
     }
 }

@@ -98,7 +98,7 @@ static size_t row_size_for_kind(uint32_t kind, const union entry_row *row)
 sl_rc sl_journal_store_entry_row(struct sl_journal *j, struct sl_journal_entry *e,
                                  const union entry_row *row, struct sl_err *err)
 {
-    e->row_offset = j->tables->rows.len & (UINT64_MAX >> 16);
+    e->row_offset = j->tables->rows.len & (UINT64_MAX >> 18);
     e->row_bytes = (uint16_t)row_size_for_kind(e->kind, row);
     return sl_paged_append(&j->tables->rows, row, e->row_bytes, err);
 }

@@ -82,7 +82,7 @@ enum sl_trust {
     SL_TRUST_NOT_ALLOWED,
     SL_TRUST_CONVICTED,
     SL_TRUST_MALFORMED,
-    SL_TRUST_UNKNOWN_KIND,
+    SL_TRUST_UNKNOWN_KIND, /* or a known kind in a later version */
 };
 
 /* What became of an entry that is untrusted only because its key is revoked or unknown. */
@@ -98,10 +98,12 @@ struct sl_journal_entry {
     int64_t claimed_time;
     /* NULL unless the entry belongs to a `struct sl_journal_entries` */
     const struct sl_entry_fields *fields;
-    uint64_t row_offset : 48, row_bytes : 16; /* location of the entry's content */
-    uint32_t index;                           /* index of this entry */
-    uint32_t pack_count;                      /* for a part */
-    uint32_t session;                         /* index of the session */
+    uint64_t row_offset : 46, row_bytes : 16; /* location of the entry's content */
+    uint64_t newer : 1;  /* malformed only because it has a later version (newer_entries.h) */
+    uint64_t stray : 1;  /* a trusted part after a gap that is not in its roll's chain */
+    uint32_t index;      /* index of this entry */
+    uint32_t pack_count; /* for a part */
+    uint32_t session;    /* index of the session */
     uint32_t kind;
     uint32_t held_by;     /* bit i: keeper i holds this entry (listed or decrypted) */
     uint32_t altered_by;  /* bit i: keeper i holds wrong bytes under this name */

@@ -139,6 +139,7 @@ struct journal_tables {
     /* sorted by the last part that they name; kept until rolls are built */
     struct sl_table verdicts;
     struct sl_table unread; /* load_control.c */
+    struct sl_table newer;  /* newer_entries.c: the entries whose outer layout is unknown */
     /* flood_skipped.c: deferred entries, by session, and those that this load dropped, for the next
      * load. Both are limited to the number that a home stores. */
     struct deferred_entry *deferred;

@@ -75,13 +75,14 @@ struct sl_roll {     /* one offload, assembled from its parts */
     struct sl_id id; /* for an unreadable roll: from its verdict, or zero */
     /* "A001", "A001~2"; if unreadable, taken from its first session's key */
     char name[SL_ROLL_NAME_TEXT];
-    const char *author;   /* alias; owned by the journal */
-    size_t first_part;    /* see sl_journal_roll_part() */
-    size_t part_count;    /* parts 0..part_count-1, without a gap */
-    uint64_t packs;       /* its own packs only; see sl_journal_list_roll_packs() */
-    int64_t claimed_time; /* time claimed by its first part */
-    /* If it has parts: the totals from the last part, and the hash of that part's entry. */
-    uint64_t files, bytes;
+    const char *author;    /* alias; owned by the journal */
+    size_t first_part;     /* see sl_journal_roll_part() */
+    size_t part_count;     /* the parts that are known, in order */
+    uint64_t packs;        /* its own packs only; see sl_journal_list_roll_packs() */
+    int64_t claimed_time;  /* time claimed by its first part */
+    uint64_t files, bytes; /* zero unless it is complete and readable */
+    /* The hash of its newest part's entry, under which verdicts and verifications are recorded. If
+     * an earlier part is missing, it is a hash over all known parts instead (PART-26). */
     uint8_t last_part_hash[SL_SHA256_BYTES];
     /* If `has_verdict`: the index of the offloading machine's latest verdict on it (BODY-21), and
      * that verdict's flags. */
@@ -97,11 +98,13 @@ struct sl_roll {     /* one offload, assembled from its parts */
      * struct sl_qualification, with keepers by index. Otherwise the last three are zero. */
     uint32_t declared_flags, read_back, on_card, unplugged_disks;
     bool unplugged;
-    bool qualification_unknown;       /* the entry before its verdict is missing or unreadable */
-    int locker;                       /* index in the vault; -1: one that this home cannot read */
-    bool has_verdict;                 /* it has a valid verdict */
-    bool complete;                    /* its last part marks it as complete */
-    bool revoked;                     /* untrusted: see struct sl_journal */
+    bool qualification_unknown; /* the entry before its verdict is missing or unreadable */
+    int locker;                 /* index in the vault; -1: one that this home cannot read */
+    bool has_verdict;           /* it has a valid verdict */
+    bool complete;              /* it has all its parts */
+    bool has_last_part;
+    bool lacks_parts; /* incomplete because a part is missing, and not only unfinished */
+    bool revoked;     /* untrusted: see struct sl_journal */
     char number[SL_ROLL_NUMBER_TEXT]; /* the number by which users refer to it */
     bool misread; /* its author found that it differs from the card (misread_rolls.c) */
     char successor[SL_ROLL_NUMBER_TEXT]; /* if misread: the card's next roll, or "" */
@@ -153,7 +156,7 @@ struct sl_journal {
     struct sl_pager *pager;
     uint64_t packs;    /* in all parts, trusted or not */
     unsigned max_need; /* highest k of any session */
-    uint64_t unknown_kinds, untrusted, gaps, convicted;
+    uint64_t unknown_kinds, newer, untrusted, gaps, convicted;
     /* `missing` counts entries that an author has seen, or that a chain requires, but no keeper
      * returned. `disagreements` counts entries that an author saw with different content, which
      * proves nobody guilty. The texts describe the first case of each, or are ""; names in them are
@@ -227,7 +230,7 @@ void sl_journal_flag_roll_as_withheld(struct sl_journal *j, size_t index);
 /* Returns the number of rolls before the revoked ones. */
 size_t sl_journal_trusted_roll_count(const struct sl_journal *j);
 size_t sl_journal_total_roll_count(const struct sl_journal *j);
-/* Returns the entry of part `number` of a roll. */
+/* Returns the entry of a roll's part. `number` counts only the known parts. */
 struct sl_journal_entry sl_journal_roll_part(const struct sl_journal *j, const struct sl_roll *roll,
                                              size_t number);
 /* Iterates over the entries of a session in numerical order. */
