@@ -55,8 +55,8 @@ static sl_rc list_shard(struct offload *o, const struct pack_buffer *buffer, str
 
     if (o->absent.cipher == NULL)
         SL_TRY(sl_aead_new(&o->absent.cipher, err));
-    if (p->heads == NULL)
-        p->heads = calloc(o->absent.count * SL_PACKING_LIST_PACKS_MAX, SL_PACKING_LIST_HEAD_BYTES);
+    if (p->heads == NULL) /* Rows that stay unused are never touched, and so take no memory. */
+        p->heads = malloc(o->absent.count * SL_PACKING_LIST_PACKS_MAX * SL_PACKING_LIST_HEAD_BYTES);
     SL_TRY(sl_check_alloc(p->heads, err));
     SL_TRY(get_slice(o, buffer->pack, info->shard, &slice, err));
     sl_shard_header_make(o->absent.cipher, &id, slice, head);
@@ -89,7 +89,7 @@ void sl_offload_save_supplements(struct offload *o, const struct sl_encrypted_en
         struct sl_err cause = { 0 };
         memcpy(supplement.entry_name, entry->names[copy].name, sizeof supplement.entry_name);
         if (p != NULL && p->pack_count > 0) {
-            supplement.pack_count = (uint8_t)p->pack_count;
+            supplement.pack_count = (uint16_t)p->pack_count;
             supplement.heads = head_in_part(p, i, 0);
         }
         if (sl_packing_lists_store_supplement(o->packing.lists, entry->hash, &entry->keepers[copy],

@@ -82,7 +82,7 @@ void sl_offload_save_pending_packing_list(struct offload *o, const struct pendin
                                     .goes_early = goes_early(o),
                                     .manifest_in_pack = p->manifest_in_pack,
                                     .keeper_count = (uint8_t)(o->slot_count + o->absent.count),
-                                    .pack_count = (uint8_t)p->pack_count,
+                                    .pack_count = (uint16_t)p->pack_count,
                                     .shards = p->listed };
     const struct sl_view first = { o->state.first_session, sizeof o->state.first_session };
     struct sl_err cause = { 0 };

@@ -77,7 +77,7 @@ static sl_rc copy_part(struct update *u, const struct sl_listed_part *part,
     }
     const sl_rc loaded = sl_packing_lists_load_supplement(u->index.lists, &part->id,
                                                           get_target_id(u), &supplement, NULL);
-    u->heads = supplement.is_part ? supplement.heads : NULL;
+    u->heads = supplement.pack_count == u->list.pack_count ? supplement.heads : NULL;
     u->was_verified = loaded == SL_E_MISSING && (u->list.absent >> u->column & 1) != 0;
     u->next_pack = 0;
     u->shard_failure.rc = SL_OK;

@@ -16,25 +16,27 @@
 #include "durable/store.h"
 #include "format/field_writer.h"
 
-#define FOLDER           "packing"
-#define INDEX_NAME       "index"
-#define PREPARED_SUFFIX  ".new"
-#define COMMITTED_SUFFIX ".list"
-#define MAGIC            "SLPLIST\n"
-#define SUPPLEMENT_MAGIC "SLSUPPL\n"
-#define VERSION          2u
-#define SALT_BYTES       32u
-#define FILE_BYTES_MAX   (160u << 10)
-#define LOCK_PAUSE_MS    20u
-#define FLAG_LAST        1u
-#define FLAG_EARLY       2u
-#define FLAG_MANIFEST    4u
-#define ALL_HEADS_BYTES  ((size_t)SL_PACKING_LIST_PACKS_MAX * SL_PACKING_LIST_HEAD_BYTES)
+#define FOLDER             "packing"
+#define INDEX_NAME         "index"
+#define PREPARED_SUFFIX    ".new"
+#define COMMITTED_SUFFIX   ".list"
+#define MAGIC              "SLPLIST\n"
+#define SUPPLEMENT_MAGIC   "SLSUPPL\n"
+#define VERSION            3u
+#define SUPPLEMENT_VERSION 2u
+#define SALT_BYTES         32u
+#define FILE_BYTES_MAX     (5u << 20)
+#define LOCK_PAUSE_MS      20u
+#define FLAG_LAST          1u
+#define FLAG_EARLY         2u
+#define FLAG_MANIFEST      4u
+#define FIELDS_BYTES_MAX   (SL_STORED_ENTRY_BYTES + 4096u) /* of a file, without its rows */
 /* Lists leave this much space for an offload's state, without which no card becomes safe. */
-#define RESERVED_BYTES   (8u << 20)
+#define RESERVED_BYTES     (8u << 20)
 
 _Static_assert(sizeof(struct sl_listed_shard) == SL_NAME_BYTES + SL_PACKING_LIST_CHECKSUM_BYTES,
                "the struct is the stored layout");
+_Static_assert(SL_PACKING_LIST_PACKS_MAX > SL_PART_PACKS_MAX, "the manifest may add a pack");
 
 struct sl_packing_lists {
     const struct sl_os *os;
@@ -47,13 +49,64 @@ struct sl_packing_lists {
 
 /* ---- encoding and parsing a packing list ---- */
 
-/* Every list has space for a full part, so that its size does not reveal the size of a card. */
+/* PLIST-13: rows come in whole blocks, so that a file does not reveal the size of a card. */
+static size_t padded_rows(size_t packs)
+{
+    return packs == 0
+               ? SL_PACKING_LIST_BLOCK_ROWS
+               : packs + SL_PACKING_LIST_BLOCK_ROWS - 1 - (packs - 1) % SL_PACKING_LIST_BLOCK_ROWS;
+}
+
+/* A file of one block has the previous version, which earlier releases read. */
+static bool is_long(size_t packs)
+{
+    return packs > SL_PACKING_LIST_BLOCK_ROWS;
+}
+
+static void write_pack_count(struct sl_writer *w, uint16_t packs)
+{
+    if (is_long(packs))
+        sl_writer_u16(w, packs);
+    else
+        sl_writer_u8(w, (uint8_t)packs);
+}
+
+/* Returns false if the count does not suit the file's version. */
+static bool read_pack_count(struct sl_cur *c, bool has_newest_version, uint16_t *ret)
+{
+    *ret = has_newest_version ? sl_cur_u16(c) : sl_cur_u8(c);
+    return *ret <= SL_PACKING_LIST_PACKS_MAX && is_long(*ret) == has_newest_version;
+}
+
+static void write_rows(struct sl_writer *w, const void *rows, size_t packs, size_t row_bytes)
+{
+    static const uint8_t UNUSED_ROW[SL_PACKING_LIST_HEAD_BYTES];
+    _Static_assert(sizeof UNUSED_ROW >= SL_KEEPERS_MAX * sizeof(struct sl_listed_shard),
+                   "a supplement has the longest rows");
+
+    sl_writer_bytes(w, rows, packs * row_bytes);
+    for (size_t i = packs; i < padded_rows(packs); i++)
+        sl_writer_bytes(w, UNUSED_ROW, row_bytes);
+}
+
+/* A buffer that grew step by step would need up to twice the memory. */
+static sl_rc allocate_body(size_t packs, size_t row_bytes, struct sl_buf *ret, struct sl_err *err)
+{
+    const size_t bytes = FIELDS_BYTES_MAX + padded_rows(packs) * row_bytes;
+    uint8_t *at = malloc(bytes);
+
+    SL_TRY(sl_check_alloc(at, err));
+    *ret = (struct sl_buf){ .at = at, .cap = bytes, .limit = bytes };
+    return SL_OK;
+}
+
 static sl_rc encode_list(const struct sl_packing_list *list, struct sl_buf *out, struct sl_err *err)
 {
     struct sl_writer w = sl_writer_to(out, err);
-    const size_t used = (size_t)list->pack_count * list->keeper_count;
+    const size_t row_bytes = list->keeper_count * sizeof *list->shards;
 
-    sl_writer_versioned_magic(&w, MAGIC, VERSION);
+    SL_TRY(allocate_body(list->pack_count, row_bytes, out, err));
+    sl_writer_versioned_magic(&w, MAGIC, is_long(list->pack_count) ? VERSION : VERSION - 1);
     sl_writer_bytes(&w, list->roll.bytes, SL_ID_BYTES);
     sl_writer_bytes(&w, list->number, SL_ROLL_NUMBER_TEXT - 1);
     sl_writer_u64(&w, list->run);
@@ -62,11 +115,9 @@ static sl_rc encode_list(const struct sl_packing_list *list, struct sl_buf *out,
                  (uint8_t)((list->is_last ? FLAG_LAST : 0) | (list->goes_early ? FLAG_EARLY : 0) |
                            (list->manifest_in_pack ? FLAG_MANIFEST : 0)));
     sl_writer_u8(&w, list->keeper_count);
-    sl_writer_u8(&w, list->pack_count);
+    write_pack_count(&w, list->pack_count);
     sl_writer_bytes(&w, list->keepers, list->keeper_count * sizeof *list->keepers);
-    sl_writer_bytes(&w, list->shards, used * sizeof *list->shards);
-    for (size_t i = used; i < (size_t)SL_PACKING_LIST_PACKS_MAX * list->keeper_count; i++)
-        sl_writer_zeros(&w, sizeof *list->shards);
+    write_rows(&w, list->shards, list->pack_count, row_bytes);
     sl_writer_u32(&w, list->absent);
     sl_writer_bytes(&w, list->entry_names, list->keeper_count * sizeof *list->entry_names);
     return sl_writer_finish(&w);
@@ -75,17 +126,17 @@ static sl_rc encode_list(const struct sl_packing_list *list, struct sl_buf *out,
 static sl_rc encode_supplement(const struct sl_supplement *s, struct sl_buf *out,
                                struct sl_err *err)
 {
-    static const uint8_t NO_HEAD[SL_PACKING_LIST_HEAD_BYTES];
     struct sl_writer w = sl_writer_to(out, err);
 
-    sl_writer_magic(&w, SUPPLEMENT_MAGIC);
+    SL_TRY(allocate_body(s->pack_count, SL_PACKING_LIST_HEAD_BYTES, out, err));
+    sl_writer_versioned_magic(&w, SUPPLEMENT_MAGIC,
+                              is_long(s->pack_count) ? SUPPLEMENT_VERSION : SUPPLEMENT_VERSION - 1);
     sl_writer_u8(&w, s->is_part);
-    sl_writer_u8(&w, s->pack_count);
+    write_pack_count(&w, s->pack_count);
     sl_writer_bytes(&w, s->entry_name, sizeof s->entry_name);
     sl_writer_bytes(&w, s->entry, SL_STORED_ENTRY_BYTES);
-    for (size_t i = 0; s->is_part && i < SL_PACKING_LIST_PACKS_MAX; i++)
-        sl_writer_bytes(&w, i < s->pack_count ? s->heads + i * sizeof NO_HEAD : NO_HEAD,
-                        sizeof NO_HEAD);
+    if (s->is_part)
+        write_rows(&w, s->heads, s->pack_count, SL_PACKING_LIST_HEAD_BYTES);
     return sl_writer_finish(&w);
 }
 
@@ -112,15 +163,14 @@ sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, s
     list.goes_early = (flags & FLAG_EARLY) != 0;
     list.manifest_in_pack = (flags & FLAG_MANIFEST) != 0;
     list.keeper_count = sl_cur_u8(&c);
-    list.pack_count = sl_cur_u8(&c);
-    if (flags > (FLAG_LAST | FLAG_EARLY | FLAG_MANIFEST) || list.keeper_count == 0 ||
-        list.keeper_count > SL_KEEPERS_MAX || list.pack_count > SL_PACKING_LIST_PACKS_MAX ||
-        !sl_session_parse_roll_number(number, list.number))
+    if (!read_pack_count(&c, version == VERSION, &list.pack_count) ||
+        flags > (FLAG_LAST | FLAG_EARLY | FLAG_MANIFEST) || list.keeper_count == 0 ||
+        list.keeper_count > SL_KEEPERS_MAX || !sl_session_parse_roll_number(number, list.number))
         return fail_damaged(err);
     for (size_t i = 0; i < list.keeper_count; i++)
         sl_cur_copy(&c, list.keepers[i].bytes, SL_ID_BYTES);
     const struct sl_view shards =
-        sl_cur_take(&c, sizeof *list.shards * list.keeper_count * SL_PACKING_LIST_PACKS_MAX);
+        sl_cur_take(&c, sizeof *list.shards * list.keeper_count * padded_rows(list.pack_count));
     if (version >= 2) {
         list.absent = sl_cur_u32(&c);
         sl_cur_copy(&c, (uint8_t *)list.entry_names, list.keeper_count * sizeof *list.entry_names);
@@ -137,14 +187,18 @@ sl_rc sl_packing_list_parse_supplement(struct sl_view plain, struct sl_supplemen
 {
     struct sl_cur c = sl_cur_over(plain);
     struct sl_supplement s = { 0 };
+    uint32_t version = 0;
 
-    SL_TRY(sl_field_read_magic(&c, SUPPLEMENT_MAGIC, _("packing list"), err));
+    SL_TRY(sl_field_read_magic_upto(&c, SUPPLEMENT_MAGIC, SUPPLEMENT_VERSION, _("packing list"),
+                                    &version, err));
     s.is_part = sl_cur_u8(&c) != 0;
-    s.pack_count = sl_cur_u8(&c);
+    if (!read_pack_count(&c, version == SUPPLEMENT_VERSION, &s.pack_count))
+        return fail_damaged(err);
     sl_cur_copy(&c, s.entry_name, sizeof s.entry_name);
     s.entry = sl_cur_take(&c, SL_STORED_ENTRY_BYTES).at;
-    s.heads = sl_cur_take(&c, s.is_part ? ALL_HEADS_BYTES : 0).at;
-    if (!sl_cur_done(&c) || s.pack_count > (s.is_part ? SL_PACKING_LIST_PACKS_MAX : 0))
+    s.heads =
+        sl_cur_take(&c, s.is_part ? padded_rows(s.pack_count) * SL_PACKING_LIST_HEAD_BYTES : 0).at;
+    if (!sl_cur_done(&c) || (s.pack_count > 0 && !s.is_part))
         return fail_damaged(err);
     *ret = s;
     return SL_OK;
@@ -403,14 +457,14 @@ sl_rc sl_packing_lists_begin_roll(struct sl_packing_lists *lists, const struct s
     return SL_OK;
 }
 
-static sl_rc check_may_store(const struct sl_packing_lists *lists, struct sl_err *err)
+static sl_rc check_may_store(const struct sl_packing_lists *lists, size_t bytes, struct sl_err *err)
 {
     struct sl_os_space space = { 0 };
 
     if (lists->failure.rc != SL_OK)
         return sl_fail_from(err, lists->failure.rc, &lists->failure);
     if (lists->os->space(lists->os->self, sl_filestore_dir_fd(lists->store), &space) == 0 &&
-        space.free_bytes < RESERVED_BYTES)
+        space.free_bytes < RESERVED_BYTES + bytes)
         return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disk-full"),
                           _("the key folder's disk is almost full"));
     return SL_OK;
@@ -421,12 +475,12 @@ sl_rc sl_packing_lists_store_supplement(struct sl_packing_lists *lists,
                                         const struct sl_id *keeper,
                                         const struct sl_supplement *supplement, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(FILE_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) body = { 0 };
     const struct sl_id id = derive_id(lists, entry_hash, SL_SHA256_BYTES);
     struct sl_err cause = { 0 };
 
-    if (check_may_store(lists, &cause) == SL_OK &&
-        encode_supplement(supplement, &body, &cause) == SL_OK &&
+    if (encode_supplement(supplement, &body, &cause) == SL_OK &&
+        check_may_store(lists, body.len, &cause) == SL_OK &&
         store_file(lists, name_supplement(lists, &id, keeper), &body, &cause) == SL_OK)
         return SL_OK;
     lists->failure = cause;
@@ -444,11 +498,11 @@ sl_rc sl_packing_lists_store_uncommitted(struct sl_packing_lists *lists,
                                          const uint8_t entry_hash[SL_SHA256_BYTES],
                                          const struct sl_packing_list *list, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(FILE_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) body = { 0 };
     const struct sl_id id = derive_id(lists, entry_hash, SL_SHA256_BYTES);
 
-    SL_TRY(check_may_store(lists, err));
     SL_TRY(encode_list(list, &body, err));
+    SL_TRY(check_may_store(lists, body.len, err));
     return store_file(lists, name_file(lists->folder, &id, PREPARED_SUFFIX), &body, err);
 }
 
@@ -496,7 +550,7 @@ sl_rc sl_packing_lists_store_index(struct sl_packing_lists *lists, struct sl_buf
 sl_rc sl_packing_lists_store_entry_names(struct sl_packing_lists *lists, struct sl_buf *plain,
                                          struct sl_err *err)
 {
-    SL_TRY(check_may_store(lists, err));
+    SL_TRY(check_may_store(lists, plain->len, err));
     return store_file(lists, name_entry_names(lists), plain, err);
 }
 

@@ -10,7 +10,8 @@
 #include "format/session.h"
 #include "home/home.h"
 
-#define SL_PACKING_LIST_PACKS_MAX      (SL_PART_SHORT_PACKS_MAX + 1u) /* the manifest may add a pack */
+#define SL_PACKING_LIST_PACKS_MAX      4097u
+#define SL_PACKING_LIST_BLOCK_ROWS     65u /* files grow by this many packs at a time */
 #define SL_PACKING_LIST_CHECKSUM_BYTES 16u
 #define SL_PACKING_LIST_HEAD_BYTES     1056u /* the rest of a shard's head is zero */
 #define SL_PACKING_LIST_INDEX_LOCK     "index.lock"
@@ -28,7 +29,8 @@ struct sl_packing_list {
     uint64_t part;
     bool is_last, manifest_in_pack;
     bool goes_early; /* one flag for proxy clips, sound and the files of testimony (PLIST-1) */
-    uint8_t keeper_count, pack_count;
+    uint8_t keeper_count;
+    uint16_t pack_count;
     struct sl_id keepers[SL_KEEPERS_MAX];
     /* Borrowed. The shard of pack p at keeper i is at index p * keeper_count + i. */
     const struct sl_listed_shard *shards;
@@ -42,7 +44,7 @@ struct sl_supplement {
     uint8_t entry_name[SL_NAME_BYTES];
     const uint8_t *entry; /* that disk's copy, of SL_STORED_ENTRY_BYTES */
     bool is_part;
-    uint8_t pack_count;
+    uint16_t pack_count;
     const uint8_t *heads; /* of a part: SL_PACKING_LIST_HEAD_BYTES for each of that disk's shards */
 };
 
