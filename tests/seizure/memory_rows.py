@@ -15,17 +15,22 @@ import watch
 
 TEST = "tests/story/71-seizure-of-memory.sh"
 PART, SALT = b"SLPART\n\0", 32  # bytes before it, in a body
+PackKeys = tuple[bytes, bytes]  # the file key and the payload key: either decrypts the pack
 
 
-def packs_of(part: bytes) -> list[tuple[int, bytes]]:
-    """(number, age header) of each pack that this part names (docs/format/part.md)."""
+def packs_of(part: bytes) -> list[tuple[int, bytes, bytes]]:
+    """(number, age header, nonce) of each pack that this part names (docs/format/part.md)."""
     name, count = struct.unpack_from("<HH", part, 52)
     at, packs = 168 + name, []
-    for _ in range(count):
-        number, _, length = struct.unpack_from("<Q16sH", part, at)
-        packs.append((number, part[at + 26:at + 26 + length]))
+    for _ in range(count if part[8] == 1 else 1):
+        number, nonce, length = struct.unpack_from("<Q16sH", part, at)
+        packs.append((number, part[at + 26:at + 26 + length], nonce))
         at += 26 + length
-    return packs
+    if part[8] == 1:
+        return packs
+    (first, header, base), = packs
+    return [(n, header, ((int.from_bytes(base, "little") + n) % 2**128).to_bytes(16, "little"))
+            for n in range(first, first + count)]
 
 
 class Reader:
@@ -43,32 +48,37 @@ class Reader:
             search.run()
         return search
 
-    def pack_keys(self) -> list[bytes]:
-        """The file keys of all packs, the oldest of a run first."""
+    def pack_keys(self) -> list[PackKeys]:
+        """The keys of all packs, the oldest of a run first."""
         search = self.search()
         secrets = [vault.identity_bytes(key) for key in search.keys]
         packs = sorted({pack for data in search.plain if data[SALT:].startswith(PART)
                         for pack in packs_of(data[SALT:])})
-        found = [key for _, header in packs for secret in secrets
+        found = [(key, age.hkdf(key, nonce, b"payload"))
+                 for _, header, nonce in packs for secret in secrets
                  if (key := age.file_key(age.stanzas_of(header), secret)) is not None]
         assert packs and len(found) == len(packs), "the keys of packs are not known"
         return found
 
 
-def found(seen: watch.Watch, earlier: list[bytes], now: list[bytes],
+def holds_any(data: bytes, packs: list[PackKeys]) -> bool:
+    return any(key in data for pack in packs for key in pack)
+
+
+def found(seen: watch.Watch, earlier: list[PackKeys], now: list[PackKeys],
           session: list[bytes]) -> rows.Words:
     """What lay in memory, in words."""
     whole = b"".join(data for memory in seen.kept for _, data in memory)
     last = seen.locked[-1][0]
     looks = [*seen.locked, (last, whole)]
-    under_way = any(key in data for passed, data in looks for key in now[passed:])
-    wiped = not any(key in data for passed, data in looks for key in now[:passed])
+    under_way = any(holds_any(data, now[passed:]) for passed, data in looks)
+    wiped = not any(holds_any(data, now[:passed]) for passed, data in looks)
     return ({"content"} if seen.most["C"] > 0 else set()) | \
         ({"keys of packs under way"} if under_way else set()) | \
         ({"keys of the session"} if any(key in data for _, data in looks for key in session)
          else set()) | \
         (set() if wiped else {"keys of packs that had passed"}) | \
-        ({"keys of earlier packs"} if any(key in data for _, data in looks for key in earlier)
+        ({"keys of earlier packs"} if any(holds_any(data, earlier) for _, data in looks)
          else set())
 
 
