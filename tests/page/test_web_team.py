@@ -25,7 +25,7 @@ class TeamSteps(Steps):
             super().at(screen)
         self.user.has(f"#at-{screen}")
         if screen == "kit-made":
-            self.user.reads("or newer. An older version may refuse them.")
+            self.user.reads("or newer. Older ones cannot read all rolls.")
 
 
 def open_team(laptop: Laptop) -> tuple[Window, Steps]:
@@ -64,7 +64,7 @@ def two_people_of_one_name_are_invited_and_one_is_seized(laptop: Laptop) -> None
         steps.confirm("contact-code", code)
         steps.click("grants", "#locker-0")
         window.click("[type=submit]")
-        window.reads("or newer. An older version may refuse them.")
+        window.reads("or newer. Older ones cannot read all rolls.")
         steps.save("invited", top / f"{who}.invite")
         laptop.say(who, "person", "accept", f"{who}.invite")
     first, second = (holders(laptop)[name]["key"] for name in ("Ali", "Ali-2"))

@@ -166,7 +166,7 @@ export function explainFailure(title: View, answer: Answer) {
 /** For whoever has made a kit or an invitation. */
 export function neededVersion({ needs_version: version }: Partial<Answer>) {
     return version !== undefined && soft(
-        say(_("Use new kits and invitations with Safelight %s or newer. An older version may refuse them."),
+        say(_("Use new kits and invitations with Safelight %s or newer. Older ones cannot read all rolls."),
             version));
 }
 

@@ -14,9 +14,9 @@
 
 void sl_cli_print_needed_version(struct sl_cli_out *o)
 {
-    sl_cli_print_wrapped(o,
-                         _("  use it with Safelight %s or newer: an older version may refuse it\n"),
-                         NEEDED_VERSION);
+    sl_cli_print_wrapped(
+        o, _("  use it with Safelight %s or newer: older ones cannot read all rolls\n"),
+        NEEDED_VERSION);
 }
 
 void sl_cli_needed_version_json(struct sl_json_writer *writer)
