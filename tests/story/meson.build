@@ -146,6 +146,7 @@ foreach story, suites : {
   '92-news-at-servers': ['long'],
   '92-keeper-lost': ['long'],
   '92-keeper-moved': ['long'],
+  '92-keeper-worn-out': ['long'],
   # What a seizure finds: most of the work is searching, and the memory of a running program takes
   # root.
   '70-seizure': ['long'],

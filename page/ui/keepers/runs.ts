@@ -11,7 +11,7 @@ import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { begin, type JobFields, progressOf, resultOf, runsOf } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { problemOf } from "../core/messages";
+import { failedWith, problemOf } from "../core/messages";
 import { big, progressRow, small, soft, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft, whoStopped } from "../core/progress";
@@ -147,7 +147,8 @@ function outcomeOf(one: Run, answer: Answer & Filled): JobOutcome {
         return { complete: false,
             title: isUpdate ? _("The disk is not up to date") : _("The work was not finished"),
             text: [one.stopped ? big(whoStopped(one)) : problemOf(answer),
-                one.errand !== "send" && soft(_("A repair continues where this work stopped."))] };
+                one.errand !== "send" && !failedWith(answer, "keeper-worn-out") &&
+                    soft(_("A repair continues where this work stopped."))] };
     if (one.errand === "send")
         return { complete: true, title: _("The waiting data was sent"),
             text: soft(_("This screen does not say whether a card is safe to format.")) };

@@ -48,8 +48,31 @@ static bool keeper_has_valid_shard(struct audit *audit, struct audit_worker *wor
     return false;
 }
 
+/* REPAIR-6. The remembered obstacle keeps `status` from advising a repair. */
+static sl_rc fail_as_worn_out(const struct audit *audit, struct sl_err *err)
+{
+    const char *alias = audit->args->vault->keepers[audit->fill_index].alias;
+
+    sl_findings_set_obstacle(audit->args->journal->findings, audit->fill_index, SL_OBSTACLE_NAMES);
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("keeper-worn-out", .keeper = alias),
+                      _("keeper '%s' has damaged the same file four times, and cannot be repaired\n"
+                        "  the administrator replaces it with another disk or server:\n"
+                        "    safelight keeper add NAME=PLACE --replaces %s\n"
+                        "    safelight keeper lost %s"),
+                      alias, sl_shell_quoted(alias).text, sl_shell_quoted(alias).text);
+}
+
+static bool holds_damaged_file(struct sl_keeper *k, const struct sl_object *name,
+                               const struct sl_put_args *p)
+{
+    enum sl_copy_state state = SL_COPY_UNKNOWN;
+    const sl_rc rc = sl_fetch_verify_object(k, name, *p->pieces, p->scratch, &state, NULL);
+
+    return rc == SL_E_BROKEN || rc == SL_E_SYSTEM;
+}
+
 /* Stores the object in worker->shard_buffer at the new keeper, under a name derived from its
- * session's name key. */
+ * session's name key. If all its names hold damaged files, *ret is SL_COPY_ALTERED. */
 static sl_rc store_at_new_keeper(struct audit *audit, struct audit_worker *worker,
                                  const struct sl_wrapped_key *name_key, enum sl_object_kind kind,
                                  uint64_t number, uint8_t shard, enum sl_copy_state *ret,
@@ -58,7 +81,6 @@ static sl_rc store_at_new_keeper(struct audit *audit, struct audit_worker *worke
     const struct sl_keeper_info *info = &audit->args->vault->keepers[audit->fill_index];
     const struct sl_view object = { worker->shard_buffer, sl_object_bytes(kind) };
     struct sl_keeper *keeper = worker->keepers[audit->fill_index];
-    struct sl_err cause = { 0 };
     struct sl_put_args p = { .pieces = &object,
                              .count = 1,
                              .scratch = { worker->shard_buffer +
@@ -74,6 +96,7 @@ static sl_rc store_at_new_keeper(struct audit *audit, struct audit_worker *worke
     const struct sl_object first_name = p.name;
     *ret = SL_COPY_ACCEPTED;
     sl_rc rc = sl_put_sampled(audit->args->vault, audit->fill_index, keeper, &p, ret, err);
+    const sl_rc put_rc = rc;
     const enum sl_repair_obstacle obstacle =
         rc == SL_E_REFUSED ? SL_OBSTACLE_CREDENTIALS : SL_OBSTACLE_STORAGE;
     /* The upload was refused or is not verified yet, but reading the object back may still verify
@@ -82,14 +105,20 @@ static sl_rc store_at_new_keeper(struct audit *audit, struct audit_worker *worke
         *ret = sl_audit_verify_object(audit, worker, audit->fill_index, &p.name, object, err);
         rc = sl_copy_matches(*ret) ? SL_OK : *ret == SL_COPY_UNREACHABLE ? SL_E_RETRY : SL_E_BROKEN;
     }
-    /* An unreadable file with this name would stop every later run too. */
+    /* A damaged file in the way would stop every later run too. After a refusal, only the last name
+     * shows whether the names are used up, or this home may not write. */
     if ((rc == SL_E_SYSTEM || rc == SL_E_BROKEN) &&
-        sl_fetch_verify_object(keeper, &first_name, object, p.scratch, ret, &cause) ==
-            SL_E_SYSTEM) {
+        holds_damaged_file(keeper, put_rc == SL_E_REFUSED ? &p.name : &first_name, &p)) {
         const struct repair_object o = {
             .name_key = name_key, .kind = kind, .number = number, .shard = shard
         };
         rc = sl_repair_store_under_free_name(audit, worker, audit->fill_index, &o, ret, err);
+        /* The rest is still sent, unless the keeper damages what it has just received. */
+        if (rc == SL_E_BROKEN) {
+            *ret = SL_COPY_ALTERED;
+            return put_rc == SL_E_REFUSED || put_rc == SL_E_SYSTEM ? SL_OK
+                                                                   : fail_as_worn_out(audit, err);
+        }
     }
     /* Remember a failure, so that `status` does not advise the same step again. */
     if (rc != SL_E_RETRY && rc != SL_E_CANCELLED)
@@ -102,6 +131,7 @@ static sl_rc ensure_shard_at_new_keeper(struct audit *audit, struct audit_worker
                                         struct pack_check *check, struct sl_err *err)
 {
     const struct sl_keeper_info *info = &audit->args->vault->keepers[audit->fill_index];
+    struct sl_shard_result *result = &check->fetched.results[audit->fill_index];
     const uint8_t *bytes[SL_KEEPERS_MAX] = { NULL };
     uint8_t number = 0;
     bool assigned = false;
@@ -122,14 +152,14 @@ static sl_rc ensure_shard_at_new_keeper(struct audit *audit, struct audit_worker
         if (check->too_few_shards || check->disputed)
             return SL_OK;
         SL_TRY(sl_audit_rebuild_shard(worker, check, number, worker->shard_buffer, err));
-        return store_at_new_keeper(audit, worker, &check->pack.name_key, SL_OBJECT_SHARD,
-                                   check->pack.number, number,
-                                   &check->fetched.results[audit->fill_index].state, err);
+        SL_TRY(store_at_new_keeper(audit, worker, &check->pack.name_key, SL_OBJECT_SHARD,
+                                   check->pack.number, number, &result->state, err));
+        result->finished |= result->state == SL_COPY_ALTERED; /* so the damage is remembered */
+        return SL_OK;
     }
     bytes[audit->fill_index] = worker->shard_buffer;
     SL_TRY(
         sl_fetcher_verify_shards(audit->fetcher, &check->pack, bytes, check->fetched.results, err));
-    const struct sl_shard_result *result = &check->fetched.results[audit->fill_index];
     if (sl_shard_result_is_valid(result))
         return SL_OK;
     return sl_fail_as(err, result->state == SL_COPY_UNREACHABLE ? SL_E_RETRY : SL_E_BROKEN,
@@ -141,8 +171,10 @@ static sl_rc ensure_shard_at_new_keeper(struct audit *audit, struct audit_worker
 static void add_pack_to_keeper_fill_totals(struct audit *audit, const struct pack_check *check)
 {
     const struct sl_pack_run pack = { check->session, check->pack.number, 1 };
+    const bool out_of_names = check->fetched.results[audit->fill_index].state == SL_COPY_ALTERED;
 
-    if ((check->too_few_shards || check->disputed) && audit->rc == SL_OK)
+    audit->worn_out |= out_of_names;
+    if ((check->too_few_shards || check->disputed || out_of_names) && audit->rc == SL_OK)
         audit->rc = sl_pack_runs_append(&audit->not_rebuilt, pack, &audit->cause);
     /* A roll that the user gave up as lost does not make the fill fail (REPAIR-12). */
     if (check->too_few_shards && sl_survey_runs_overlap(&audit->given_up, pack)) {
@@ -151,7 +183,7 @@ static void add_pack_to_keeper_fill_totals(struct audit *audit, const struct pac
     }
     audit->filled->unbuilt += check->too_few_shards ? 1 : 0;
     audit->filled->disputed += check->disputed ? 1 : 0;
-    if (check->too_few_shards || check->disputed)
+    if (check->too_few_shards || check->disputed || out_of_names)
         return;
     if (check->sent && !audit->dry_run &&
         sl_audit_count_agreeing_shards(audit, check) <= check->pack.session.need)
@@ -198,10 +230,9 @@ static bool can_skip_listed_entry(const struct audit *audit, const struct sl_jou
 }
 
 static sl_rc put_entry_at_new_keeper(struct audit *audit, const struct sl_journal_entry *e,
-                                     struct sl_err *err)
+                                     enum sl_copy_state *ret, struct sl_err *err)
 {
     struct audit_worker *worker = &audit->workers[0];
-    enum sl_copy_state state = SL_COPY_CACHED;
 
     SL_TRY(sl_audit_connect_worker_to_keeper(audit, worker, audit->fill_index, err));
     const struct sl_wrapped_key name_key =
@@ -210,12 +241,13 @@ static sl_rc put_entry_at_new_keeper(struct audit *audit, const struct sl_journa
     /* The author's own copy may still arrive from a spool, and can use only the first name. */
     const struct repair_object second_name = { &name_key, SL_OBJECT_ENTRY, .number = e->number,
                                                .first_attempt = 1 };
-    if (audit->args->entries_only && is_of_keepers_set(audit, e->session))
-        return sl_repair_store_under_free_name(audit, worker, audit->fill_index, &second_name,
-                                               &state, err);
-    SL_TRY(
-        store_at_new_keeper(audit, worker, &name_key, SL_OBJECT_ENTRY, e->number, 0, &state, err));
-    audit->filled->weak += state == SL_COPY_CACHED ? 1 : 0;
+    if (audit->args->entries_only && is_of_keepers_set(audit, e->session)) {
+        const sl_rc rc = sl_repair_store_under_free_name(audit, worker, audit->fill_index,
+                                                         &second_name, ret, err);
+        return rc == SL_E_BROKEN ? fail_as_worn_out(audit, err) : rc;
+    }
+    SL_TRY(store_at_new_keeper(audit, worker, &name_key, SL_OBJECT_ENTRY, e->number, 0, ret, err));
+    audit->filled->weak += *ret == SL_COPY_CACHED ? 1 : 0;
     return SL_OK;
 }
 
@@ -259,6 +291,9 @@ static bool is_entry_marked_missing(void *ctx, const struct sl_journal_entry *e)
 static sl_rc copy_entry_to_keeper(struct audit *audit, void *ctx,
                                   const struct sl_entry_copies *copies, struct sl_err *err)
 {
+    const struct sl_journal *j = audit->args->journal;
+    enum sl_copy_state state = SL_COPY_CACHED;
+
     (void)ctx;
     /* Only trusted entries count, so that a stolen key cannot make every fill fail. */
     if (copies->disputed) {
@@ -272,7 +307,13 @@ static sl_rc copy_entry_to_keeper(struct audit *audit, void *ctx,
         return SL_OK;
     }
     SL_TRY(rc);
-    SL_TRY(put_entry_at_new_keeper(audit, &copies->entry, err));
+    SL_TRY(put_entry_at_new_keeper(audit, &copies->entry, &state, err));
+    if (state == SL_COPY_ALTERED) {
+        sl_findings_set_damaged(j->findings, SL_FOUND_DAMAGED_ENTRY, audit->fill_index,
+                                sl_survey_entry_item_id(j, &copies->entry), true);
+        audit->worn_out = true;
+        return SL_OK;
+    }
     if (!audit->args->entries_only)
         sl_entry_copy_mark_stored(audit->args->journal, copies->entry.index, audit->fill_index);
     audit->filled->slips++;
@@ -332,7 +373,7 @@ static sl_rc record_roll_if_whole(const struct audit *audit, const struct sl_rol
                 !sl_survey_runs_overlap(&audit->not_rebuilt, run);
     }
     SL_TRY(sl_journal_io_status(args->journal, err));
-    if (whole && audit->filled->lost + audit->filled->disputed_slips == 0)
+    if (whole && !audit->worn_out && audit->filled->lost + audit->filled->disputed_slips == 0)
         sl_ledger_seen_save_whole(args->home, args->vault, roll->last_part_hash, added.read);
     /* A quick fill has skipped what an earlier one read from a cache. */
     const bool is_cached =
@@ -374,6 +415,8 @@ static sl_rc fail_if_not_all_copied(const struct audit *audit, struct sl_err *er
                             "sent\n"
                             "  to find the roll and the next step, run: safelight repair"),
                           sl_amount_format_items(f->disputed, f->disputed_slips).text);
+    if (audit->worn_out)
+        return fail_as_worn_out(audit, err);
     for (size_t i = 0; f->unbuilt + f->lost > 0 && i < audit->args->vault->keeper_count; i++)
         if (sl_meaning_is_refusal(&audit->first_error[i].meaning) &&
             (audit->args->vault->lost >> i & 1) == 0)

@@ -86,6 +86,7 @@ struct audit { /* one run */
     struct sl_filled *filled; /* fill.c */
     size_t fill_index;
     bool dry_run;
+    bool worn_out;                  /* fill.c: all names of some object hold damaged files */
     uint64_t unconfirmed;           /* fill.c: shards computed from just k others */
     struct sl_table entry_missing;  /* fill.c: for each entry, whether the new keeper lacks it */
     struct sl_inventory *inventory; /* fill.c: what the keeper lists; NULL: ask it */
