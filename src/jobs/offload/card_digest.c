@@ -56,17 +56,47 @@ void sl_offload_add_current_item_to_digest(const struct offload *o,
                                            (struct sl_view){ d->xxh128, sizeof d->xxh128 });
 }
 
+static void combine_digests(const uint8_t items_hash[SL_SHA256_BYTES], uint64_t split_offset,
+                            const uint8_t partial[SL_SHA256_BYTES], uint8_t ret[SL_SHA256_BYTES])
+{
+    uint8_t le[8];
+
+    for (unsigned i = 0; i < 8; i++)
+        le[i] = (uint8_t)(split_offset >> (8 * i));
+    const struct sl_view pieces[] = { { items_hash, SL_SHA256_BYTES },
+                                      { le, sizeof le },
+                                      { partial, SL_SHA256_BYTES } };
+    sl_sha256_of_pieces(pieces, 3, ret);
+}
+
 void sl_offload_get_resume_digest(const struct sl_sha256 *digest, uint64_t split_offset,
                                   const uint8_t partial[SL_SHA256_BYTES],
                                   uint8_t ret[SL_SHA256_BYTES])
 {
-    uint8_t items_hash[SL_SHA256_BYTES], le[8];
+    uint8_t items_hash[SL_SHA256_BYTES];
 
     sl_sha256_get_digest(digest, items_hash);
-    for (unsigned i = 0; i < 8; i++)
-        le[i] = (uint8_t)(split_offset >> (8 * i));
-    const struct sl_view pieces[] = { { items_hash, sizeof items_hash },
-                                      { le, sizeof le },
-                                      { partial, SL_SHA256_BYTES } };
-    sl_sha256_of_pieces(pieces, 3, ret);
+    combine_digests(items_hash, split_offset, partial, ret);
+}
+
+void sl_offload_get_read_position(struct offload *o, struct read_position *at)
+{
+    const struct reader *r = &o->reader;
+
+    *at = (struct read_position){ .items = r->items,
+                                  .offset = r->in_file ? r->file_offset : 0,
+                                  .files = r->files,
+                                  .bytes = r->bytes,
+                                  .reused_files = r->reused_files,
+                                  .reused_bytes = r->reused_bytes,
+                                  .mhl_write_skipped = sl_offload_mhl_write_was_skipped(o) };
+    sl_sha256_get_digest(r->digest, at->items_hash);
+    if (at->offset > 0)
+        sl_hashing_request_digest(o, at->partial_hash);
+}
+
+void sl_offload_get_position_digest(const struct read_position *at, uint8_t ret[SL_SHA256_BYTES])
+{
+    combine_digests(at->items_hash, at->offset, at->partial_hash, ret);
+    ret[0] ^= at->mhl_write_skipped;
 }

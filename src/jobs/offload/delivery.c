@@ -72,14 +72,30 @@ sl_rc sl_offload_queue_entry_upload(struct offload *o, struct sl_encrypted_entry
     return SL_OK;
 }
 
+/* The mutex must be held. */
+static sl_rc check_stored(const struct offload *o, bool shards_too, struct sl_err *err)
+{
+    for (unsigned i = 0; i < o->slot_count; i++) {
+        const struct sl_upload_status *queue = sl_uploader_queue_status(o->uploader, i);
+        if (queue->worst_result == SL_COPY_MISSING || (shards_too && queue->lost_shard))
+            return fail_cannot_store(o, i, err);
+    }
+    return SL_OK;
+}
+
+sl_rc sl_offload_check_all_stored(struct offload *o, struct sl_err *err)
+{
+    sl_mutex_lock(o->mutex);
+    const sl_rc rc = check_stored(o, true, err);
+    sl_mutex_unlock(o->mutex);
+    return rc;
+}
+
 sl_rc sl_offload_await_entries_stored(struct offload *o, struct sl_err *err)
 {
-    sl_rc rc = sl_uploader_wait_for_entries(o->uploader, err);
-
+    SL_TRY(sl_uploader_wait_for_entries(o->uploader, err));
     sl_mutex_lock(o->mutex);
-    for (unsigned i = 0; i < o->slot_count && rc == SL_OK; i++)
-        if (sl_uploader_queue_status(o->uploader, i)->worst_result == SL_COPY_MISSING)
-            rc = fail_cannot_store(o, i, err);
+    const sl_rc rc = check_stored(o, false, err);
     sl_mutex_unlock(o->mutex);
     return rc;
 }
@@ -89,18 +105,11 @@ sl_rc sl_offload_await_entries_stored(struct offload *o, struct sl_err *err)
 static void free_pending_part(struct pending_part *p)
 {
     sl_part_keys_free(p->keys);
+    sl_early_end_free_possible_ends(p);
     sl_buf_clear(&p->manifest);
     free(p->heads);
+    sl_wipe(&p->end, sizeof p->end);
     free(p);
-}
-
-static sl_rc check_part_is_stored(const struct offload *o, const struct pending_part *p,
-                                  struct sl_err *err)
-{
-    for (unsigned i = 0; i < o->slot_count; i++)
-        if ((p->stored_slots >> i & 1) == 0)
-            return fail_cannot_store(o, i, err);
-    return SL_OK;
 }
 
 /* A part is added when the first of its packs arrives. The list is kept sorted, because packs of
@@ -134,13 +143,18 @@ void sl_offload_record_upload_result(void *ctx, const struct sl_upload_request *
     o->spool_grows |=
         state == SL_COPY_SPOOLED &&
         (p != NULL || sl_uploader_queue_status(o->uploader, slot)->state == SL_UPLOAD_UNREACHABLE);
-    if (p == NULL) /* This upload is a journal entry, not a shard of a part. */
+    if (p == NULL || p->ends_early) /* An upload without a part is a journal entry. */
         return;
     memcpy(sl_offload_shard_in_packing_list(o, p, upload->number, slot)->name, name->name,
            sizeof name->name);
-    p->stored_slots &= state == SL_COPY_MISSING ? ~(1u << slot) : UINT32_MAX;
     p->verified_slots &= state != SL_COPY_VERIFIED ? ~(1u << slot) : UINT32_MAX;
     p->shards_pending--;
+    if (state != SL_COPY_MISSING)
+        p->shards_delivered[upload->number - p->first_pack]++;
+    while (p->packs_delivered < sizeof p->shards_delivered &&
+           p->shards_delivered[p->packs_delivered] == o->slot_count)
+        p->packs_delivered++;
+    sl_early_end_drop_passed_ends(p);
 }
 
 void sl_offload_recycle_sent_buffer(struct offload *o, struct pack_buffer *buffer)
@@ -168,7 +182,7 @@ static bool is_next_part_delivered(const struct offload *o)
     const struct pending_part *p = o->pending_parts;
 
     return p != NULL && p->number == o->state.next_part && p->closed &&
-           p->packs_queued == p->pack_count && p->shards_pending == 0;
+           p->packs_delivered == p->pack_count;
 }
 
 static bool part_writer_has_work(const struct offload *o)
@@ -182,7 +196,6 @@ static bool part_writer_has_work(const struct offload *o)
 static sl_rc advance_delivery(struct offload *o, struct sl_err *err)
 {
     struct pending_part *p = NULL;
-    sl_rc rc = SL_OK;
 
     sl_uploader_report_warnings(o->uploader);
     sl_offload_warn_if_spool_in_ram(o);
@@ -191,15 +204,13 @@ static sl_rc advance_delivery(struct offload *o, struct sl_err *err)
     if (is_next_part_delivered(o)) {
         p = o->pending_parts;
         o->pending_parts = p->next;
-        rc = check_part_is_stored(o, p, err);
     }
     sl_mutex_unlock(o->mutex);
     if (progress_due)
         sl_offload_report_progress(o);
     if (p == NULL)
         return SL_OK;
-    if (rc == SL_OK)
-        rc = sl_offload_write_part_entry(o, p, err);
+    const sl_rc rc = sl_offload_write_part_entry(o, p, err);
     free_pending_part(p);
     return rc;
 }
@@ -253,23 +264,35 @@ void sl_offload_stop_part_writer(struct offload *o)
     sl_threads_join(SL_TAKE(o->part_writer));
 }
 
+sl_rc sl_offload_write_delivered_parts(struct offload *o, struct sl_err *err)
+{
+    for (bool more = true; more;) {
+        SL_TRY(advance_delivery(o, err));
+        sl_mutex_lock(o->mutex);
+        more = is_next_part_delivered(o);
+        sl_mutex_unlock(o->mutex);
+    }
+    return SL_OK;
+}
+
 sl_rc sl_offload_wait_for_part_entries(struct offload *o, struct sl_err *err)
 {
-    sl_rc rc = SL_OK;
-
-    while (o->args->one_thread && rc == SL_OK && part_writer_has_work(o))
-        rc = advance_delivery(o, err);
     if (o->args->one_thread)
-        return rc;
+        SL_TRY(sl_offload_write_delivered_parts(o, err));
     sl_mutex_lock(o->mutex);
-    while (rc == SL_OK && o->pending_parts != NULL)
+    sl_rc rc = check_stored(o, true, err);
+    while (rc == SL_OK && !o->args->one_thread && o->pending_parts != NULL) {
         rc = sl_uploader_wait_one_tick(o->uploader, SL_WAIT_FOR_END, err);
+        if (rc == SL_OK)
+            rc = check_stored(o, true, err);
+    }
     sl_mutex_unlock(o->mutex);
     return rc;
 }
 
 void sl_offload_free_pending_parts(struct offload *o)
 {
+    sl_hashing_wait_for_pieces(o, UINT64_MAX); /* The worker writes digests into the parts. */
     for (size_t i = 0; i < o->buffer_count; i++)
         if (o->buffers[i].part != NULL)
             sl_offload_add_pending_part(o, o->buffers[i].part);

@@ -24,6 +24,15 @@ static void hash_file_data(struct offload *o, const struct iovec *iovecs, size_t
     }
 }
 
+static void write_digest(const struct offload *o, uint8_t to[SL_SHA256_BYTES])
+{
+    struct sl_content_digest d;
+
+    sl_content_hash_digest(o->reader.hash, &d);
+    memcpy(to, d.sha256, sizeof d.sha256);
+    sl_wipe(&d, sizeof d);
+}
+
 static bool should_wake(const void *ctx)
 {
     const struct hash_worker *worker = ctx;
@@ -66,6 +75,8 @@ static void hash_worker_thread(void *ctx, size_t number)
         size_t at = worker->done % HASHING_PIECES;
         sl_mutex_unlock(worker->mutex);
         hash_file_data(o, worker->pieces[at].iovecs, worker->pieces[at].bytes);
+        if (worker->pieces[at].digest != NULL)
+            write_digest(o, worker->pieces[at].digest);
         sl_mutex_lock(worker->mutex);
         worker->done++;
     }
@@ -81,16 +92,9 @@ static void tell_hash_worker_to_quit(void *ctx)
     sl_mutex_unlock(o->hashing.mutex);
 }
 
-static sl_rc queue_for_hashing(struct offload *o, const struct iovec *iovecs, size_t bytes,
-                               struct sl_err *err)
+static void post_piece(struct hash_worker *worker, const struct iovec *iovecs, size_t bytes,
+                       uint8_t *digest)
 {
-    struct hash_worker *worker = &o->hashing;
-
-    if (worker->mutex == NULL)
-        SL_TRY(sl_mutex_new(&worker->mutex, err));
-    if (worker->thread == NULL)
-        SL_TRY(sl_threads_start(1, hash_worker_thread, tell_hash_worker_to_quit, o, &worker->thread,
-                                err));
     sl_mutex_lock(worker->mutex);
     while (!has_queue_space(worker))
         sl_mutex_wait_until(worker->mutex, has_queue_space, worker, 0);
@@ -100,19 +104,36 @@ static sl_rc queue_for_hashing(struct offload *o, const struct iovec *iovecs, si
         left -= iovecs[count].iov_len < left ? iovecs[count].iov_len : left;
     }
     worker->pieces[at].bytes = bytes;
+    worker->pieces[at].digest = digest;
     worker->posted++;
     sl_mutex_unlock(worker->mutex);
-    return SL_OK;
 }
 
 sl_rc sl_hashing_submit(struct offload *o, const struct iovec *iovecs, size_t bytes,
                         struct sl_err *err)
 {
-    if (bytes >= HASHING_BYTES_MIN && !o->args->one_thread)
-        return queue_for_hashing(o, iovecs, bytes, err);
-    sl_hashing_wait_for_pieces(o, UINT64_MAX);
-    hash_file_data(o, iovecs, bytes);
+    struct hash_worker *worker = &o->hashing;
+
+    if (bytes < HASHING_BYTES_MIN || o->args->one_thread) {
+        sl_hashing_wait_for_pieces(o, UINT64_MAX);
+        hash_file_data(o, iovecs, bytes);
+        return SL_OK;
+    }
+    if (worker->mutex == NULL)
+        SL_TRY(sl_mutex_new(&worker->mutex, err));
+    if (worker->thread == NULL)
+        SL_TRY(sl_threads_start(1, hash_worker_thread, tell_hash_worker_to_quit, o, &worker->thread,
+                                err));
+    post_piece(worker, iovecs, bytes, NULL);
     return SL_OK;
+}
+
+void sl_hashing_request_digest(struct offload *o, uint8_t to[SL_SHA256_BYTES])
+{
+    if (o->hashing.thread != NULL)
+        post_piece(&o->hashing, NULL, 0, to);
+    else
+        write_digest(o, to);
 }
 
 void sl_hashing_wait_for_pieces(struct offload *o, uint64_t piece_count)

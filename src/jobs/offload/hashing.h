@@ -22,7 +22,8 @@ struct hash_worker {
     uint64_t posted, done; /* piece counts, guarded by `mutex`; only the reader posts */
     struct {
         struct iovec iovecs[SL_PACK_IOVECS_MAX];
-        size_t bytes; /* length, starting at the first iovec */
+        size_t bytes;    /* length, starting at the first iovec */
+        uint8_t *digest; /* receives the file's SHA-256 up to here; or NULL */
     } pieces[HASHING_PIECES];
 };
 
@@ -31,6 +32,9 @@ struct hash_worker {
  * started. */
 sl_rc sl_hashing_submit(struct offload *o, const struct iovec *iovecs, size_t bytes,
                         struct sl_err *err);
+/* Has the SHA-256 of the current file, as far as it was submitted, written to `to`. The request
+ * counts as a piece, so that the reader need not wait for the worker. */
+void sl_hashing_request_digest(struct offload *o, uint8_t to[SL_SHA256_BYTES]);
 /* Waits until the first `piece_count` pieces are hashed. The reader passes UINT64_MAX to wait for
  * all. */
 void sl_hashing_wait_for_pieces(struct offload *o, uint64_t piece_count);

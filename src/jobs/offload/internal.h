@@ -30,6 +30,7 @@
 #include "keeper/failure_domains.h"
 #include "keeper/keeper.h"
 #include "offload/choose_keepers.h"
+#include "offload/early_end.h"
 #include "offload/generated_files.h"
 #include "offload/hashing.h"
 #include "offload/mhl_manifests.h"
@@ -70,12 +71,24 @@ struct pack_ranges {
     struct sl_buf paths;
 };
 
+struct read_position {                   /* how far the card has been read, for resuming */
+    uint64_t items, offset;              /* finished items of the walk, and bytes of the next one */
+    uint64_t files, bytes;               /* totals of the roll so far */
+    uint64_t reused_files, reused_bytes; /* of these, reused from packs of earlier rolls */
+    uint8_t items_hash[SL_SHA256_BYTES];
+    uint8_t partial_hash[SL_SHA256_BYTES]; /* of those `offset` bytes; zero if there are none */
+    bool mhl_write_skipped;
+};
+
 struct pending_part { /* one part of the roll, from its first pack until its entry is written */
     struct pending_part *next;
     uint64_t number;
     bool closed; /* the closing pack buffer was queued, so pack_count is final */
     bool last;
-    size_t pack_count, packs_queued;
+    bool ends_early; /* results of its uploads no longer count (early_end.c) */
+    size_t pack_count;
+    size_t packs_delivered; /* so many of its first packs are at every keeper or in the spool */
+    uint8_t shards_delivered[SL_PART_PACKS_MAX + 1]; /* for each pack */
     unsigned shards_pending; /* queued shards whose result is not known yet */
     uint64_t first_pack;
     struct sl_part_keys *keys;
@@ -84,14 +97,11 @@ struct pending_part { /* one part of the roll, from its first pack until its ent
     bool manifest_in_pack;
     uint64_t manifest_offset, manifest_raw_bytes;
     uint8_t manifest_hash[SL_SHA256_BYTES];
-    uint64_t items, offset; /* walk position after this part, for resuming */
-    uint8_t digest[SL_SHA256_BYTES];
-    uint64_t files, bytes;               /* totals of the roll so far */
-    uint64_t reused_files, reused_bytes; /* of these, reused from packs of earlier rolls */
+    struct read_position end;
+    struct possible_end *possible_ends; /* oldest first; guarded by the offload's `mutex` */
     /* the reused packs; other fields are filled at the end */
     struct sl_part_journal_body journal_body;
     size_t entry_hash_bytes;   /* manifest bytes taken by the entry hashes of reused parts */
-    uint32_t stored_slots;     /* slots for which the whole part is stored or spooled */
     uint32_t verified_slots;   /* slots at which the whole part is verified */
     uint8_t *heads;            /* of the absent disks' shards (absent_disks.c), or NULL */
     struct sl_err heads_error; /* why they could not be computed */
@@ -102,7 +112,7 @@ struct pending_part { /* one part of the roll, from its first pack until its ent
 /* PART-20: earlier releases can read part 0, and so know that the roll exists. */
 static inline bool sl_offload_is_long_part(const struct pending_part *p)
 {
-    return p->number == UINT64_MAX;
+    return p->number > 0;
 }
 
 static inline size_t sl_offload_max_packs(const struct pending_part *p)
@@ -339,6 +349,9 @@ void sl_offload_add_current_item_to_digest(const struct offload *o,
 void sl_offload_add_card_item_to_digest(struct sl_sha256 *digest, const struct sl_card_item *item,
                                         bool stable_digest, struct sl_view content_hash);
 /* Returns the resume digest for a part that ends at `split_offset` in a file. */
+void sl_offload_get_position_digest(const struct read_position *at, uint8_t ret[SL_SHA256_BYTES]);
+/* at->partial_hash is set only once the pieces that were read so far are hashed (hashing.h). */
+void sl_offload_get_read_position(struct offload *o, struct read_position *at);
 void sl_offload_get_resume_digest(const struct sl_sha256 *digest, uint64_t split_offset,
                                   const uint8_t partial[SL_SHA256_BYTES],
                                   uint8_t ret[SL_SHA256_BYTES]);
@@ -369,8 +382,11 @@ sl_rc sl_offload_finish_reused_file(struct offload *o, const struct sl_content_d
 bool sl_offload_should_end_part(const struct offload *o);
 
 /* part.c: parts and their manifests, on the reader's side */
-/* Returns the space for the manifest in the current part's stored entry. */
-size_t sl_offload_inline_manifest_capacity(const struct reader *r);
+/* Returns the space for the manifest in the part's stored entry. */
+size_t sl_offload_inline_manifest_capacity(const struct reader *r, const struct pending_part *p);
+/* Makes the writer's lines the part's manifest, and empties the writer. */
+sl_rc sl_offload_set_part_manifest(struct pending_part *p, struct sl_manifest_writer *lines,
+                                   struct sl_err *err);
 sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err);
 sl_rc sl_offload_end_part(struct offload *o, struct sl_pipeline *pipeline, bool last,
                           struct sl_err *err);
@@ -449,6 +465,10 @@ void sl_offload_add_pending_part(struct offload *o, struct pending_part *p);
 /* Waits until every stored entry is at its keeper or in the spool. Fails if one could be stored in
  * neither. */
 sl_rc sl_offload_await_entries_stored(struct offload *o, struct sl_err *err);
+/* Fails if an object could be stored neither at its keeper nor in the spool. */
+sl_rc sl_offload_check_all_stored(struct offload *o, struct sl_err *err);
+/* Writes the entries of the parts that are delivered. The part writer must not be running. */
+sl_rc sl_offload_write_delivered_parts(struct offload *o, struct sl_err *err);
 /* Waits until every closed part is written as an entry. */
 sl_rc sl_offload_wait_for_part_entries(struct offload *o, struct sl_err *err);
 /* Passes the stored copies of an entry to the upload queues, which take ownership of them. */

@@ -7,6 +7,7 @@ sources = files(
   'clearing.c',
   'counterfeit.c',
   'delivery.c',
+  'early_end.c',
   'encrypt.c',
   'evening.c',
   'facts.c',

@@ -9,6 +9,7 @@
  *   send     queues each shard: uploaded and verified, or kept in the spool    send.c
  *            waits until all shards of a part are delivered                    delivery.c
  *            writes parts as entries, saved locally before they are sent       write_entries.c
+ *            after a failure or a stop, ends the open part                     early_end.c
  *
  * Before the pipeline, it chooses a set of disks (choose_keepers.c), resumes an interrupted run
  * (resume.c) and finds files that earlier rolls already hold (reuse.c). Afterwards, it gives the
@@ -99,7 +100,7 @@ static enum sl_copy_state worst_copy_state_at_keeper(const struct offload *o, si
     if (sl_offload_is_recheck_pending(o, slot) ||
         ((o->unsampled & keeper_bit) != 0 && queue->waiting == 0))
         state = sl_copy_worse_state(state, SL_COPY_UNREACHABLE);
-    return (o->state.held_or_spooled & keeper_bit) == 0
+    return (o->state.held_or_spooled & keeper_bit) == 0 || queue->lost_shard
                ? sl_copy_worse_state(state, SL_COPY_MISSING)
                : state;
 }
@@ -186,11 +187,11 @@ static sl_rc copy_card(struct offload *o, bool resuming, struct sl_err *err)
     sl_rc rc = sl_pipeline_run(STAGES, sizeof STAGES / sizeof *STAGES, o->args->one_thread, o, err);
     if (rc == SL_OK)
         rc = sl_offload_wait_for_part_entries(o, err);
-    /* The part writer thread may be waiting for an upload, so stop the uploads before joining
-     * it. */
-    if (rc != SL_OK)
-        sl_uploader_stop(o->uploader);
     sl_offload_stop_part_writer(o);
+    if (rc != SL_OK) {
+        sl_early_end_save_delivered_packs(o);
+        sl_uploader_stop(o->uploader);
+    }
     return rc;
 }
 

@@ -21,7 +21,6 @@ sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err)
     p->number = r->next_part++;
     p->first_pack = r->next_pack;
     p->manifest = sl_buf_upto(SL_MANIFEST_RAW_MAX);
-    p->stored_slots = UINT32_MAX;
     p->verified_slots = sl_session_slot_mask(o->slot_count);
     r->part = p;
     r->last_reused = (struct sl_extent){ 0 };
@@ -97,11 +96,22 @@ sl_rc sl_offload_push_pack_to_pipeline(struct offload *o, struct sl_pipeline *pi
     return sl_pipeline_push(pipeline, buffer, err);
 }
 
-size_t sl_offload_inline_manifest_capacity(const struct reader *r)
+size_t sl_offload_inline_manifest_capacity(const struct reader *r, const struct pending_part *p)
 {
-    size_t reference_bytes = r->part->journal_body.earlier_count * SL_PART_EARLIER_BYTES;
+    size_t reference_bytes = p->journal_body.earlier_count * SL_PART_EARLIER_BYTES;
 
     return r->manifest_capacity > reference_bytes ? r->manifest_capacity - reference_bytes : 0;
+}
+
+sl_rc sl_offload_set_part_manifest(struct pending_part *p, struct sl_manifest_writer *lines,
+                                   struct sl_err *err)
+{
+    p->manifest.len = 0;
+    p->manifest_in_pack = false;
+    p->manifest_raw_bytes = sl_manifest_uncompressed_bytes(lines);
+    SL_TRY(sl_manifest_compress(lines, &p->manifest, err));
+    sl_sha256_of(sl_buf_view(&p->manifest), p->manifest_hash);
+    return SL_OK;
 }
 
 /* A manifest that does not fit in the part's stored entry goes at the end of the part's last pack,
@@ -113,7 +123,7 @@ static sl_rc put_large_manifest_in_pack(struct offload *o, struct sl_pipeline *p
     struct pending_part *p = r->part;
     struct sl_view compressed = sl_buf_view(&p->manifest);
 
-    if (compressed.len <= sl_offload_inline_manifest_capacity(r))
+    if (compressed.len <= sl_offload_inline_manifest_capacity(r, p))
         return SL_OK;
     if (r->buffer != NULL && sl_pack_free_bytes(r->buffer->pack) < compressed.len)
         SL_TRY(sl_offload_push_pack_to_pipeline(o, pipeline, err));
@@ -149,26 +159,9 @@ sl_rc sl_offload_end_part(struct offload *o, struct sl_pipeline *pipeline, bool 
     struct pending_part *p = r->part;
 
     p->last = last;
-    p->items = r->items;
-    p->offset = r->in_file ? r->file_offset : 0;
-    p->files = r->files;
-    p->bytes = r->bytes;
-    p->reused_files = r->reused_files;
-    p->reused_bytes = r->reused_bytes;
-    struct sl_content_digest partial = { 0 };
-    if (r->in_file)
-        sl_content_hash_digest(r->hash, &partial);
-    /* The last digest covers only the card, because a run that resumes a complete roll does not
-     * regenerate the MHL and reports to compare them. */
-    if (last) {
-        memcpy(p->digest, r->card_digest, sizeof p->digest);
-    } else {
-        sl_offload_get_resume_digest(r->digest, p->offset, partial.sha256, p->digest);
-        p->digest[0] ^= sl_offload_mhl_write_was_skipped(o);
-    }
-    p->manifest_raw_bytes = sl_manifest_uncompressed_bytes(r->manifest);
-    SL_TRY(sl_manifest_compress(r->manifest, &p->manifest, err));
-    sl_sha256_of(sl_buf_view(&p->manifest), p->manifest_hash);
+    sl_offload_get_read_position(o, &p->end);
+    sl_hashing_wait_for_pieces(o, UINT64_MAX);
+    SL_TRY(sl_offload_set_part_manifest(p, r->manifest, err));
     SL_TRY(put_large_manifest_in_pack(o, pipeline, err));
     if (r->buffer == NULL)
         SL_TRY(acquire_buffer_without_pack(o, pipeline, err));

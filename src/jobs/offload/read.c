@@ -296,7 +296,7 @@ static bool is_manifest_full(const struct reader *r)
 static bool manifest_exceeds_entry(const struct reader *r)
 {
     return (sl_manifest_uncompressed_bytes(r->manifest) - r->part->entry_hash_bytes) / 2 >
-           sl_offload_inline_manifest_capacity(r);
+           sl_offload_inline_manifest_capacity(r, r->part);
 }
 
 bool sl_offload_should_end_part(const struct offload *o)
@@ -364,6 +364,7 @@ static sl_rc read_card_one_step(struct offload *o, struct sl_pipeline *pipeline,
     if (!sl_generated_forbids_part_end(o) &&
         (is_part_at_limit(o) || is_manifest_full(r) || manifest_exceeds_entry(r)))
         return start_next_part(o, pipeline, err);
+    SL_TRY(sl_early_end_add_possible_end(o, err));
     return sl_offload_push_pack_to_pipeline(o, pipeline, err);
 }
 

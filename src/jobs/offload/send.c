@@ -17,7 +17,6 @@ static void register_pack_with_part(struct offload *o, struct pack_buffer *buffe
     p->closed |= buffer->closes_part;
     if (!buffer->is_empty) {
         o->checked_bytes += buffer->content_bytes;
-        p->packs_queued++;
         p->shards_pending += (unsigned)o->slot_count;
     } else {
         sl_offload_recycle_sent_buffer(o, buffer);
@@ -75,6 +74,7 @@ sl_rc sl_offload_queue_upload_stage(void *ctx, void *item, struct sl_pipeline *p
     (void)pipeline;
     SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
     SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
+    SL_TRY(sl_offload_check_all_stored(o, err));
     if (!is_empty)
         sl_offload_list_shards_of_absent_disks(o, buffer, p);
     register_pack_with_part(o, buffer, p);

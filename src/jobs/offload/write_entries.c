@@ -196,8 +196,8 @@ static void fill_part_fields(const struct offload *o, const struct pending_part 
         .epoch = locker->epoch,
         .number = p->number,
         .last = p->last,
-        .files = p->last ? p->files : 0,
-        .bytes = p->last ? p->bytes : 0,
+        .files = p->last ? p->end.files : 0,
+        .bytes = p->last ? p->end.bytes : 0,
         .is_long = sl_offload_is_long_part(p),
         .pack_count = p->pack_count,
         .manifest_raw_bytes = p->manifest_raw_bytes,
@@ -247,9 +247,14 @@ sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, str
     SL_TRY(build_part_entry(o, p, &entry, err));
     memcpy(o->state.last_part, entry.hash, sizeof o->state.last_part);
     o->state.next_part = p->number + 1;
-    o->state.items = p->items;
-    o->state.offset = p->offset;
-    memcpy(o->state.digest, p->digest, sizeof o->state.digest);
+    o->state.items = p->end.items;
+    o->state.offset = p->end.offset;
+    /* The last digest covers only the card, because a run that resumes a complete roll does not
+     * regenerate the MHL and reports to compare them. */
+    if (p->last)
+        memcpy(o->state.digest, o->reader.card_digest, sizeof o->state.digest);
+    else
+        sl_offload_get_position_digest(&p->end, o->state.digest);
     o->state.entries++;
     o->state.packs = p->first_pack + p->pack_count;
     o->state.part_entries = o->state.entries;
@@ -257,19 +262,19 @@ sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, str
     o->state.total_parts++;
     uint32_t stored = 0;
     for (unsigned i = 0; i < o->slot_count; i++)
-        stored |= (p->stored_slots >> i & 1) << o->slots[i].queue.keeper_index;
+        stored |= 1u << o->slots[i].queue.keeper_index;
     /* A keeper that was left out of this run lacks this part. */
     o->state.held_or_spooled &= stored;
     if (p->journal_body.earlier_count > 0)
         o->state.reused_unverified |= ~o->reuse->verified;
-    o->state.reused_files = p->reused_files;
-    o->state.reused_bytes = p->reused_bytes;
+    o->state.reused_files = p->end.reused_files;
+    o->state.reused_bytes = p->end.reused_bytes;
     o->state.complete = p->last;
     SL_TRY(sl_offload_flag_bad_areas_in_ledger(o, err));
     sl_offload_save_supplements(o, &entry, p);
     sl_offload_save_pending_packing_list(o, p, &entry);
     SL_TRY(save_resume_state(o, &entry, err));
-    o->saved_bytes = p->bytes + p->offset;
+    o->saved_bytes = p->end.bytes + p->end.offset;
     SL_TRY(sl_offload_queue_entry_upload(o, &entry, err));
     /* The last list says that the roll is finished, so it waits until this entry is delivered. */
     if (!p->last)

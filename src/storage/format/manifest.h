@@ -88,6 +88,9 @@ bool sl_manifest_next_piece(const struct sl_manifest_line *l, struct sl_manifest
 /* ---- writing: lines are collected, then compressed at the end ---- */
 struct sl_manifest_writer;
 sl_rc sl_manifest_writer_new(struct sl_manifest_writer **ret, struct sl_err *err);
+/* Creates a writer with the lines that `from` has so far. */
+sl_rc sl_manifest_writer_copy(const struct sl_manifest_writer *from,
+                              struct sl_manifest_writer **ret, struct sl_err *err);
 void sl_manifest_writer_free(struct sl_manifest_writer *w);
 SL_OWNED(manifest_writer)
 /* Adds a line. Returns SL_E_USAGE if the manifest would exceed SL_MANIFEST_RAW_MAX; the caller must

@@ -67,6 +67,17 @@ sl_rc sl_manifest_writer_new(struct sl_manifest_writer **ret, struct sl_err *err
     return SL_OK;
 }
 
+sl_rc sl_manifest_writer_copy(const struct sl_manifest_writer *from,
+                              struct sl_manifest_writer **ret, struct sl_err *err)
+{
+    SL_AUTO_FREE(manifest_writer) *w = NULL;
+
+    SL_TRY(sl_manifest_writer_new(&w, err));
+    SL_TRY(sl_buf_put(&w->raw, sl_buf_view(&from->raw), err));
+    *ret = SL_TAKE(w);
+    return SL_OK;
+}
+
 void sl_manifest_writer_free(struct sl_manifest_writer *w)
 {
     if (w == NULL)

@@ -45,7 +45,10 @@ struct upload_item *sl_upload_list_pop(struct item_list *list)
 void sl_upload_item_notify_submitter(struct sl_uploader *up, struct upload_item *item,
                                      enum sl_copy_state state)
 {
-    if (state == SL_COPY_MISSING)
+    /* A lost shard must not hide how well the shards before it were verified. */
+    if (state == SL_COPY_MISSING && item->submission->request.kind == SL_OBJECT_SHARD)
+        item->queue->status.lost_shard = true;
+    else if (state == SL_COPY_MISSING)
         item->queue->status.worst_result = state;
     up->entries -= item->submission->request.kind == SL_OBJECT_ENTRY ? 1 : 0;
     up->args.on_result(up->args.ctx, &item->submission->request, item->queue->index, &item->name,

@@ -29,7 +29,8 @@ enum sl_upload_state {
 struct sl_upload_status {  /* status of one keeper's upload queue */
     unsigned keeper_index; /* index of the keeper in the vault */
     enum sl_upload_state state;
-    enum sl_copy_state worst_result; /* the worst result of the objects submitted */
+    enum sl_copy_state worst_result; /* the worst result of the objects submitted, except: */
+    bool lost_shard;                 /* a shard is neither at the keeper nor in the spool */
     bool read_from_cache;            /* a spooled object was read back only from memory */
     uint64_t pending_bytes;          /* bytes that the keeper has yet to accept */
     uint64_t waiting;                /* its objects in the spool at the last count */
