@@ -54,7 +54,7 @@ static size_t pieces_read(bool is_long, size_t copies)
                : 0;
 }
 
-/* MANIFEST-25 */
+/* MANIFEST-26 */
 static void pieces__are_joined_and_split_again(void)
 {
     CHECK_EQ(sl_pack_content_bytes(1), PACK);
@@ -95,7 +95,7 @@ static void pieces__stay_apart_unless_they_touch(void)
     CHECK_EQ(pieces_read(false, 1), 2);
 }
 
-/* MANIFEST-14, MANIFEST-15, MANIFEST-22, MANIFEST-26 */
+/* MANIFEST-14, MANIFEST-15, MANIFEST-22, MANIFEST-27 */
 static void extents__do_not_run_on_too_far(void)
 {
     begin_line(PACK);

@@ -22,6 +22,7 @@ foreach story, suites : {
   '43-bad-input': ['asan'],
   '43-read-faults': ['long'],
   '44-a-long-card': ['long'],
+  '44-long-parts': ['long'],
   '46-read-once': ['long'],
   '47-stay-awake': ['main'],
   '47-watching': ['long'],

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Combines several parts into one restore plan. At the end of a plan, cores and connections go idle
- * while everything waits for the disk, and footage has a part for every 64 packs. A plan therefore
+ * while everything waits for the disk, and a short part has only 64 packs. A plan therefore
  * absorbs the following parts while it stays small. Their packs are found like those of earlier
  * parts (plan_pack_order.c), and a file split between two parts becomes one line.
  *
@@ -14,10 +14,12 @@
 #include "restore/internal.h"
 
 /* This limits the total uncompressed size of the joined manifests. */
-#define JOINED_RAW_MAX  (1u << 20)
+#define JOINED_RAW_MAX     (1u << 20)
 /* This limits the parts that are joined or referred to, because each keeps its entry's body in
  * memory. */
-#define OTHER_PARTS_MAX 64u
+#define OTHER_PARTS_MAX    64u
+/* This limits the pieces of files, of which a long part has thousands in a tiny manifest. */
+#define JOINED_EXTENTS_MAX 16384u
 
 /* Only a part's first and last files can be split between parts (MANIFEST-17). These two functions
  * return NULL if the plan has no file. */
@@ -125,6 +127,7 @@ static sl_rc try_append_part_to_plan(struct restore *r, const struct sl_journal_
     size_t next_index = 0;
 
     *ret = *manifest_bytes < JOINED_RAW_MAX && p->other_count < OTHER_PARTS_MAX &&
+           p->extent_count < JOINED_EXTENTS_MAX &&
            sl_restore_plan_from_entry(r, e, &next, NULL) == SL_OK &&
            next->part.inline_manifest.len > 0 &&
            next->part.manifest_raw_bytes <= JOINED_RAW_MAX - *manifest_bytes &&

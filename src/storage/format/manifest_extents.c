@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Joins the pieces of a file, each of which is in one pack, into extents, and splits extents into
- * pieces again. In a long part an extent runs on through consecutive packs (MANIFEST-25), so that a
+ * pieces again. In a long part an extent runs on through consecutive packs (MANIFEST-26), so that a
  * manifest grows with its files and not with their bytes.
  */
 #include <assert.h>

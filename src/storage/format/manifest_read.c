@@ -180,7 +180,7 @@ static sl_rc validate_extents(struct sl_manifest_walk *w, struct sl_err *err)
     struct sl_extent x, previous = { 0 };
 
     for (size_t index = 0; sl_manifest_next_piece(&w->line, &cursor, &x); index = cursor.extent) {
-        /* The limit keeps a short manifest from standing for endless pieces (MANIFEST-26). */
+        /* The limit keeps a short manifest from standing for endless pieces (MANIFEST-27). */
         w->ends_crossed += cursor.done > 0;
         if (w->ends_crossed > SL_PART_SPAN_MAX)
             return sl_fail(
