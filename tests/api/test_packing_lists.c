@@ -7,9 +7,11 @@
 
 #include "api/guided_offload_fixture.h"
 #include "packing/source.h"
+#include "update/roll_index.h"
 #include "update/update.h"
 
 #define TWO_PACKS 4500000u /* with k = 1 */
+#define ENTRIES   "keepers/1/*/s/*/*"
 
 static struct world w;
 static struct world_os os;
@@ -108,11 +110,11 @@ static void flip(const char *pattern, size_t index)
     globfree(&files);
 }
 
-static size_t count_stored_entries(void)
+static size_t count_files(const char *pattern)
 {
     glob_t files = { 0 };
 
-    world_must(glob(world_path(&w, "keepers/1/*/s/*/*"), 0, NULL, &files) == 0, "entries");
+    (void)glob(world_path(&w, pattern), 0, NULL, &files);
     const size_t count = files.gl_pathc;
     globfree(&files);
     return count;
@@ -122,10 +124,10 @@ static size_t count_stored_entries(void)
 static void source__describes_entries_without_the_lists_or_else_from_them(void)
 {
     begin(2, 1, 1000);
-    const size_t of_setup = count_stored_entries();
+    const size_t of_setup = count_files(ENTRIES);
     CHECK_EQ(world_offload(&w, NULL, "A001", &verdict), SL_OK);
     for (int is_old = 0; is_old <= 1; is_old++) {
-        const size_t expected = is_old ? verdict.parts : count_stored_entries() - of_setup;
+        const size_t expected = is_old ? verdict.parts : count_files(ENTRIES) - of_setup;
         glob_t files = { 0 };
         CHECK_EQ(read_all(&w, NULL), SL_OK);
         CHECK(found.described == expected && found.rolls[0].has_undescribed_entries == is_old);
@@ -202,9 +204,10 @@ static void misread_first_shard(struct world_os *self, const char *path, const s
         return;
     *(uint8_t *)to->iov_base ^= 1;
     self->saw = NULL;
-    CHECK_EQ(unlink(path), 0);
+    flip("keepers/1/*/f/*/*", 0);
 }
 
+/* PLIST-14: the first attempt stays at the keeper. */
 static void list__has_the_name_of_a_second_attempt(void)
 {
     begin(2, 1, 1000);
@@ -212,6 +215,7 @@ static void list__has_the_name_of_a_second_attempt(void)
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &verdict), SL_OK);
     CHECK_EQ(read_all(&w, NULL), SL_OK);
     CHECK(os.saw == NULL && newest_roll_is(&verdict) && found.damaged == 0);
+    CHECK(count_files("keepers/1/*/f/*/*") == 2 && found.unknown == 0);
     world_end(&w);
 }
 
@@ -264,7 +268,7 @@ static void offload_until_killed(void *)
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_OK);
 }
 
-/* PLIST-2 */
+/* PLIST-2, PLIST-14 */
 static void list__is_whole_after_a_kill_and_no_pack_changes(void)
 {
     begin(2, 1, TWO_PACKS);
@@ -278,6 +282,7 @@ static void list__is_whole_after_a_kill_and_no_pack_changes(void)
         CHECK(strstr(w.heard, "packing list") == NULL);
         CHECK_EQ(read_all(&w, NULL), SL_OK);
         CHECK(found.roll_count == 1 && newest_roll_is(&verdict));
+        CHECK(before.unknown == 0 && found.unknown == 0);
         CHECK(memcmp(before.pack_ids, found.pack_ids, before.packs * sizeof(struct sl_id)) == 0);
         CHECK(found.described >= verdict.parts + 3); /* The others: opening, verdict and closing. */
         world_thaw(&w);
@@ -349,21 +354,88 @@ static void source__finds_lists_in_the_top_folder(void)
     world_end(&w);
 }
 
-/* SHOOT-11: a full listing would count 9. */
-static void source__estimates_unlisted_footage_on_a_large_disk(void)
+static void plant_shard(const uint8_t prefix[SL_PACKING_LIST_PREFIX_BYTES])
 {
     glob_t folders = { 0 };
-    char name[200];
+    struct sl_object name = { .kind = SL_OBJECT_SHARD };
+    char text[SL_OBJECT_TEXT], path[200];
 
-    begin(2, 1, 1000);
-    CHECK_EQ(world_offload(&w, NULL, "A001", &verdict), SL_OK);
+    memcpy(name.name, prefix, SL_PACKING_LIST_PREFIX_BYTES);
+    sl_object_name_text(&name, text);
     world_must(glob(world_path(&w, "keepers/1/*/f"), 0, NULL, &folders) == 0, "keeper");
-    for (unsigned i = 0; i < 9; i++) {
-        (void)snprintf(name, sizeof name, "%s/00/%032u", strstr(folders.gl_pathv[0], "keepers/1/"),
-                       i);
-        world_file(&w, name, 1, 1);
-    }
+    (void)snprintf(path, sizeof path, "%s%s", strstr(folders.gl_pathv[0], "keepers/1/"), text + 1);
+    world_file(&w, path, 1, 1);
     globfree(&folders);
+}
+
+/* The plan's first two names may be those of real shards. */
+static void plant_sample_of_plan(void *ctx, struct sl_view names)
+{
+    for (size_t i = 2; i < names.len / SL_PACKING_LIST_PREFIX_BYTES; i++) {
+        const uint8_t *name = names.at + i * SL_PACKING_LIST_PREFIX_BYTES;
+        if (name[0] >= SL_ROLL_INDEX_SAMPLE_PREFIXES)
+            continue;
+        plant_shard(name);
+        ++*(size_t *)ctx;
+    }
+}
+
+static size_t plant_abandoned_shards(void)
+{
+    struct sl_production prod = { 0 };
+    struct sl_packing_lists *lists = NULL;
+    const struct sl_home_at at = world_on_set(&w);
+    struct sl *sl = world_start(&w, NULL);
+    size_t count = 0;
+
+    world_must(sl_production_open(sl, &at, &prod, &w.err) == SL_OK &&
+                   sl_packing_lists_open(prod.home, prod.vault, false, &lists, &w.err) == SL_OK,
+               "key folder");
+    const sl_rc rc = sl_packing_lists_each_plan(lists, plant_sample_of_plan, &count, &w.err);
+    sl_packing_lists_free(lists);
+    sl_production_clear(&prod);
+    CHECK_EQ(world_finish(&w, sl, rc), SL_OK);
+    return count;
+}
+
+static int report_a_large_disk(void *self, int fd, struct sl_os_space *ret)
+{
+    const int rc = world_os_space(self, fd, ret);
+
+    ret->free_bytes = ret->total_bytes = UINT64_C(1) << 40;
+    return rc;
+}
+
+static void die_at_second_keeper(struct world_os *, const char *path, const struct iovec *, ssize_t,
+                                 off_t)
+{
+    if (strstr(path, "/keepers/2/") != NULL && strstr(path, "/f/") != NULL)
+        _exit(WORLD_KILLED);
+}
+
+static void offload_one_pack(void *)
+{
+    os.fault.os.space = report_a_large_disk;
+    os.saw = die_at_second_keeper;
+    (void)world_offload(&w, &os.fault.os, "A001", NULL);
+}
+
+/* PLIST-14, and SHOOT-11: a full listing would count 9. The killed offload is never resumed. */
+static void source__counts_other_footage_but_no_abandoned_shards(void)
+{
+    begin(2, 1, 1000);
+    CHECK_EQ(truncate(world_path(&w, "card/a.bin"), INT64_C(30) << 30), 0);
+    CHECK_EQ(world_apart(offload_one_pack, NULL), WORLD_KILLED);
+    CHECK(plant_abandoned_shards() > 9);
+    world_file(&w, "card/a.bin", 1, 1000);
+    CHECK_EQ(world_offload(&w, NULL, "A002", &verdict), SL_OK);
+    CHECK_EQ(count_files("on-set/*/*/packing/*.plan"), 1);
+    CHECK(read_all(&w, NULL) == SL_OK && found.unknown == 0);
+    for (uint8_t i = 1; i <= 9; i++) {
+        plant_shard((const uint8_t[SL_PACKING_LIST_PREFIX_BYTES]){ 0, i });
+        if (i == 1)
+            CHECK(read_all(&w, NULL) == SL_OK && found.unknown == 1);
+    }
     CHECK_EQ(read_all(&w, NULL), SL_OK);
     CHECK_EQ(found.unknown, 9 * 128);
     world_end(&w);
@@ -383,7 +455,7 @@ int main(void)
         CASE(offload__is_safe_without_a_list_and_the_source_says_so),
         CASE(source__never_takes_a_roll_with_a_damaged_list_for_whole),
         CASE(source__finds_lists_in_the_top_folder),
-        CASE(source__estimates_unlisted_footage_on_a_large_disk),
+        CASE(source__counts_other_footage_but_no_abandoned_shards),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -11,7 +11,8 @@ import age
 import vault
 
 HEAD_BYTES, KEEPER_COUNT_AT, BYTES_PER_KEEPER = 62, 56, 32 + 65 * 32
-MAGICS = {"index": b"SLROLLS\n", "entries": b"SLNAMES\n", ".list": b"SLPLIST\n"}
+MAGICS = {"index": b"SLROLLS\n", "entries": b"SLNAMES\n", ".list": b"SLPLIST\n",
+          ".plan": b"SLPLANS\n"}
 
 
 def file_id(state_key: bytes, path: pathlib.Path) -> bytes:

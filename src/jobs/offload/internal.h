@@ -221,6 +221,7 @@ struct offload {
         struct sl_packing_lists *lists;    /* NULL if this run writes none */
         uint64_t run;                      /* orders the rolls */
         uint64_t sound_bytes, other_bytes; /* of the card's files */
+        struct sl_buf failed_attempts;     /* the names of shards that were stored again */
         bool has_warned;
     } packing;
     struct keeper_choice choice;
@@ -440,6 +441,14 @@ void sl_offload_record_entry_names(struct offload *o, bool has_ended);
 void sl_offload_record_holders(struct offload *o);
 /* Call this when the roll in `state` starts again, so that no disk is behind for lacking it. */
 void sl_offload_drop_replaced_roll(const struct offload *o);
+
+/* planned_shards.c */
+/* Returns how many packs a run may store after the last finished part, with a margin. */
+uint64_t sl_offload_count_planned_packs(const struct offload *o);
+/* Call this before a session's first pack, and after each list is committed. */
+void sl_offload_plan_shards(const struct offload *o, bool more_follow);
+/* A shard that was stored again under another name leaves its first copy at the keeper. */
+void sl_offload_note_failed_attempts(struct offload *o, struct pending_part *p);
 
 /* absent_disks.c */
 size_t sl_offload_absent_memory_bytes(const struct offload *o);

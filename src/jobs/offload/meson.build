@@ -24,6 +24,7 @@ sources = files(
   'pack_buffers.c',
   'packing_list.c',
   'part.c',
+  'planned_shards.c',
   'progress.c',
   'proxies.c',
   'proxies_chain.c',

@@ -179,6 +179,7 @@ static sl_rc copy_card(struct offload *o, bool resuming, struct sl_err *err)
 {
     SL_TRY(sl_offload_write_session_start(o, resuming, err));
     SL_TRY(sl_offload_write_misread_entry(o, err));
+    sl_offload_plan_shards(o, true);
     SL_TRY(sl_offload_begin_part(o, err));
     if (o->reader.in_file)
         sl_offload_start_split_file_line(o);
@@ -482,6 +483,7 @@ sl_rc sl_offload_store_card(struct offload *o, struct sl_err *err)
     }
     SL_TRY(sl_offload_await_entries_stored(o, err));
     sl_offload_commit_packing_list(o);
+    sl_offload_plan_shards(o, false);
     return finish_copying(o, err);
 }
 
@@ -529,6 +531,7 @@ static void free_offload(struct offload *o)
     sl_pace_free(o->pace);
     sl_buf_clear(&o->spooled);
     sl_buf_clear(&o->checksums);
+    sl_buf_clear(&o->packing.failed_attempts);
     sl_packing_lists_free(o->packing.lists);
     sl_ledger_free(o->ledger);
     sl_state_slot_free(o->state_file);
@@ -585,6 +588,7 @@ sl_rc sl_offload_open(const struct sl_offload_args *args, struct offload **ret, 
     o->mhl.locations = sl_mhl_locations_make_empty(&o->mhl.pager);
     o->spooled = sl_buf_upto(SIZE_MAX / 2);
     o->checksums = sl_buf_upto(SIZE_MAX / 2);
+    o->packing.failed_attempts = sl_buf_upto(1u << 20);
     o->start_ns = args->os->monotonic_ns(args->os->self);
     o->spill =
         sl_scratch_spill_in_home(&o->scratch, args->dry_run ? NULL : args->home, args->vault);

@@ -21,6 +21,7 @@ void sl_offload_warn_packing_list_not_saved(struct offload *o, const struct sl_e
     if (o->packing.has_warned)
         return;
     o->packing.has_warned = true;
+    sl_offload_plan_shards(o, false);
     sl_reporter_warn(
         o->args->reporter, SL_TAG("packing-list-unsaved", .cause = cause),
         _("cannot save this roll's packing list: %.400s\n"

@@ -271,13 +271,16 @@ sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, str
     o->state.reused_bytes = p->end.reused_bytes;
     o->state.complete = p->last;
     SL_TRY(sl_offload_flag_bad_areas_in_ledger(o, err));
+    sl_offload_note_failed_attempts(o, p);
     sl_offload_save_supplements(o, &entry, p);
     sl_offload_save_pending_packing_list(o, p, &entry);
     SL_TRY(save_resume_state(o, &entry, err));
     o->saved_bytes = p->end.bytes + p->end.offset;
     SL_TRY(sl_offload_queue_entry_upload(o, &entry, err));
     /* The last list says that the roll is finished, so it waits until this entry is delivered. */
-    if (!p->last)
+    if (!p->last) {
         sl_offload_commit_packing_list(o);
+        sl_offload_plan_shards(o, true);
+    }
     return SL_OK;
 }

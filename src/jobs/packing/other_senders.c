@@ -83,8 +83,7 @@ sl_rc sl_other_senders_report(struct sl_packing *run, struct sl_err *err)
         (void)sl_fail_as(
             &cause, SL_E_MISSING, SL_TAG("earlier-kit"),
             _("about %s on the disks has no packing list here, and does NOT go into these parcels\n"
-              "  it may be from an earlier kit or version, another kit or computer, or an "
-              "interrupted offload\n"
+              "  it may be from an earlier kit or version, or another kit or computer\n"
               "  send it with the kit and the computer that offloaded it, or with a member's key "
               "folder"),
             sl_amount_format_bytes(*packs * run->prod.vault->need * SL_SHARD_BYTES).text);

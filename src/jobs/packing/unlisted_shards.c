@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Counts the shards that no packing list has. Names are random, so two of a disk's 256 folders are
- * a fair sample, in which a card of 64 GB has over a hundred shards (SHOOT-11).
+ * Counts the shards that no packing list has, except those that this key abandoned (PLIST-14).
+ * Names are random, so two of a disk's 256 folders are a fair sample, in which a card of 64 GB has
+ * over a hundred shards (SHOOT-11).
  */
 #include "packing/unlisted_shards.h"
 
@@ -16,18 +17,62 @@
 
 /* A disk with no more shards than this in its sample is small enough to be listed. */
 #define SMALL_SAMPLE 8u
-/* Names are random, so their first bytes distinguish them. These take 4 MB for a disk of 2 TB. */
-#define PREFIX_BYTES 8u
+/* The names take 4 MB for a disk of 2 TB. */
+#define PREFIX_BYTES SL_PACKING_LIST_PREFIX_BYTES
 
-struct unknown_count {
+struct unlisted_search {
     const struct sl_reporter *reporter;
     struct sl_view listed; /* the first bytes of each shard name in the packing lists, sorted */
-    uint64_t shards;
+    struct sl_buf *unlisted;
 };
 
 static int compare_prefixes(const void *a, const void *b)
 {
     return memcmp(a, b, PREFIX_BYTES);
+}
+
+static void sort_prefixes(struct sl_buf *names)
+{
+    if (names->len > 0)
+        qsort(names->at, names->len / PREFIX_BYTES, PREFIX_BYTES, compare_prefixes);
+}
+
+static const uint8_t *find_prefix(struct sl_view sorted, const uint8_t *name)
+{
+    if (sorted.len == 0)
+        return NULL;
+    return bsearch(name, sorted.at, sorted.len / PREFIX_BYTES, PREFIX_BYTES, compare_prefixes);
+}
+
+static sl_rc append_prefix(struct sl_buf *names, const uint8_t *name, struct sl_err *err)
+{
+    return sl_buf_put(names, (struct sl_view){ name, PREFIX_BYTES }, err);
+}
+
+struct plan_search {
+    struct sl_view sorted;
+    uint64_t planned;
+};
+
+/* No name is in two plans, because each session has its own name key. */
+static void count_planned(void *ctx, struct sl_view plan)
+{
+    struct plan_search *search = ctx;
+
+    for (size_t at = 0; at < plan.len; at += PREFIX_BYTES)
+        search->planned += find_prefix(search->sorted, plan.at + at) != NULL;
+}
+
+static sl_rc count_unplanned(struct sl_roll_index *index, struct sl_buf *names, uint64_t *ret,
+                             struct sl_err *err)
+{
+    struct plan_search search = { sl_buf_view(names), 0 };
+
+    sort_prefixes(names);
+    if (index->lists != NULL && names->len > 0)
+        SL_TRY(sl_packing_lists_each_plan(index->lists, count_planned, &search, err));
+    *ret = names->len / PREFIX_BYTES - search.planned;
+    return SL_OK;
 }
 
 static sl_rc collect_prefixes_of_roll(struct sl *sl, struct sl_roll_index *index,
@@ -47,90 +92,84 @@ static sl_rc collect_prefixes_of_roll(struct sl *sl, struct sl_roll_index *index
         if (!sl_roll_parts_find_column(&list, keeper, &column))
             continue;
         for (size_t i = 0; i < list.pack_count; i++)
-            SL_TRY(sl_buf_put(
-                ret,
-                (struct sl_view){ list.shards[i * list.keeper_count + column].name, PREFIX_BYTES },
-                err));
+            SL_TRY(append_prefix(ret, list.shards[i * list.keeper_count + column].name, err));
     }
     return SL_OK;
 }
 
-static sl_rc count_shard_if_in_no_packing_list(void *ctx, const struct sl_object *name,
-                                               uint64_t bytes, struct sl_err *err)
+static sl_rc collect_if_unlisted(void *ctx, const struct sl_object *name, uint64_t,
+                                 struct sl_err *err)
 {
-    struct unknown_count *count = ctx;
-    const size_t listed = count->listed.len / PREFIX_BYTES;
+    const struct unlisted_search *search = ctx;
 
-    (void)bytes;
-    if (listed == 0 ||
-        bsearch(name->name, count->listed.at, listed, PREFIX_BYTES, compare_prefixes) == NULL)
-        count->shards++;
-    return sl_reporter_check_cancelled(count->reporter, err);
+    if (find_prefix(search->listed, name->name) == NULL)
+        SL_TRY(append_prefix(search->unlisted, name->name, err));
+    return sl_reporter_check_cancelled(search->reporter, err);
 }
 
 static sl_rc count_exactly(struct sl_source *source, struct sl_roll_index *index, size_t keeper,
                            uint64_t *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) listed = sl_buf_upto(SIZE_MAX / 2);
+    SL_AUTO_CLEAR(buf) listed = sl_buf_upto(SIZE_MAX / 2), unlisted = sl_buf_upto(SIZE_MAX / 2);
     const struct sl_keeper_info *info = &index->vault->keepers[keeper];
 
     for (size_t i = 0; i < index->count; i++)
         if (index->rolls[i].set == sl_sets_number_of(info))
             SL_TRY(collect_prefixes_of_roll(source->sl, index, &index->rolls[i], &info->id, &listed,
                                             err));
-    if (listed.len > 0)
-        qsort(listed.at, listed.len / PREFIX_BYTES, PREFIX_BYTES, compare_prefixes);
-    struct unknown_count count = { &source->prod->reporter, sl_buf_view(&listed), 0 };
-    const sl_rc rc = sl_keeper_list(source->keepers[keeper], SL_OBJECT_SHARD,
-                                    count_shard_if_in_no_packing_list, &count, NULL, NULL);
-    SL_TRY(sl_reporter_check_cancelled(count.reporter, err));
+    sort_prefixes(&listed);
+    struct unlisted_search search = { &source->prod->reporter, sl_buf_view(&listed), &unlisted };
+    const sl_rc rc = sl_keeper_list(source->keepers[keeper], SL_OBJECT_SHARD, collect_if_unlisted,
+                                    &search, NULL, NULL);
+    SL_TRY(sl_reporter_check_cancelled(search.reporter, err));
     if (rc != SL_OK || source->keepers[keeper]->list_error.text[0] != '\0')
         sl_source_warn_of_damaged_keeper(source, keeper);
-    *ret = count.shards;
-    return SL_OK;
+    return count_unplanned(index, &unlisted, ret, err);
 }
 
 struct sample {
     uint8_t prefix;
-    uint64_t shards;
+    struct sl_buf *names;
 };
 
-static sl_rc count_if_shard(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
+static sl_rc collect_if_shard(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     struct sample *sample = ctx;
     struct sl_object name;
 
-    sample->shards +=
-        sl_keeper_parse_object_name(SL_OBJECT_SHARD, sample->prefix, entry->name, &name);
-    return SL_OK;
+    if (!sl_keeper_parse_object_name(SL_OBJECT_SHARD, sample->prefix, entry->name, &name))
+        return SL_OK;
+    return append_prefix(sample->names, name.name, err);
 }
 
-/* Returns 0 after an error, so that the full listing reports it. */
-static uint64_t count_sample(const struct sl_os *os, struct sl_keeper *k)
+static bool list_sample(const struct sl_os *os, struct sl_keeper *k, struct sl_buf *names)
 {
     SL_AUTO_FREE(filestore) *store = NULL;
     SL_AUTO_FD dir = { os, os->open(os->self, sl_keeper_folder_fd(k), ".", O_RDONLY | O_DIRECTORY,
                                     0, 0) };
-    struct sample sample = { 0 };
+    struct sample sample = { .names = names };
 
     if (dir.fd < 0 || sl_filestore_new(os, dir.fd, &store, NULL) != SL_OK)
-        return 0;
+        return false;
     dir.fd = -1;
     for (; sample.prefix < SL_ROLL_INDEX_SAMPLE_PREFIXES; sample.prefix++) {
         char folder[8];
         (void)snprintf(folder, sizeof folder, "%c/%02x", (char)SL_OBJECT_SHARD, sample.prefix);
-        if (sl_filestore_list(store, folder, count_if_shard, &sample, NULL) != SL_OK)
-            return 0;
+        if (sl_filestore_list(store, folder, collect_if_shard, &sample, NULL) != SL_OK)
+            return false;
     }
-    return sample.shards;
+    return true;
 }
 
 static sl_rc count_at_disk(struct sl_source *source, struct sl_roll_index *index, size_t keeper,
                            uint64_t *ret, struct sl_err *err)
 {
-    const uint64_t found = count_sample(sl_context_os(source->sl), source->keepers[keeper]);
-    uint64_t own = 0;
+    SL_AUTO_CLEAR(buf) sample = sl_buf_upto(SIZE_MAX / 2);
+    uint64_t found = 0, own = 0;
 
+    /* After an error nothing is found, so the full listing reports it. */
+    if (list_sample(sl_context_os(source->sl), source->keepers[keeper], &sample))
+        SL_TRY(count_unplanned(index, &sample, &found, err));
     for (size_t i = 0; i < index->count; i++) {
         const struct sl_indexed_copy *copy = &index->rolls[i].copies[keeper];
         if (copy->was_given ||

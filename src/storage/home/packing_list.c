@@ -20,6 +20,8 @@
 #define INDEX_NAME         "index"
 #define PREPARED_SUFFIX    ".new"
 #define COMMITTED_SUFFIX   ".list"
+#define PLAN_SUFFIX        ".plan"
+#define PLAN_MAGIC         "SLPLANS\n"
 #define MAGIC              "SLPLIST\n"
 #define SUPPLEMENT_MAGIC   "SLSUPPL\n"
 #define VERSION            3u
@@ -201,6 +203,17 @@ sl_rc sl_packing_list_parse_supplement(struct sl_view plain, struct sl_supplemen
     if (!sl_cur_done(&c) || (s.pack_count > 0 && !s.is_part))
         return fail_damaged(err);
     *ret = s;
+    return SL_OK;
+}
+
+sl_rc sl_packing_list_parse_plan(struct sl_view plain, struct sl_view *ret, struct sl_err *err)
+{
+    struct sl_cur c = sl_cur_over(plain);
+
+    SL_TRY(sl_field_read_magic(&c, PLAN_MAGIC, _("packing list"), err));
+    if (c.left % SL_PACKING_LIST_PREFIX_BYTES != 0)
+        return fail_damaged(err);
+    *ret = sl_cur_take(&c, c.left);
     return SL_OK;
 }
 
@@ -586,4 +599,61 @@ sl_rc sl_packing_lists_load_entry_names(struct sl_packing_lists *lists, struct s
                                         struct sl_view *ret, struct sl_err *err)
 {
     return load_file(lists, name_entry_names(lists), file, ret, err);
+}
+
+/* ---- plans ---- */
+
+static struct file name_plan(const struct sl_packing_lists *lists,
+                             const uint8_t session[SL_SESSION_BYTES])
+{
+    const struct sl_id id = derive_id(lists, session, SL_SESSION_BYTES);
+
+    return name_file("", &id, PLAN_SUFFIX);
+}
+
+sl_rc sl_packing_lists_store_plan(struct sl_packing_lists *lists,
+                                  const uint8_t session[SL_SESSION_BYTES], struct sl_view names,
+                                  struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(FILE_BYTES_MAX);
+    struct sl_writer w = sl_writer_to(&body, err);
+
+    sl_writer_magic(&w, PLAN_MAGIC);
+    sl_writer_view(&w, names);
+    SL_TRY(sl_writer_finish(&w));
+    SL_TRY(check_may_store(lists, body.len, err));
+    return store_file(lists, name_plan(lists, session), &body, err);
+}
+
+void sl_packing_lists_remove_plan(struct sl_packing_lists *lists,
+                                  const uint8_t session[SL_SESSION_BYTES])
+{
+    (void)sl_filestore_remove_without_sync(lists->store, name_plan(lists, session).path, NULL);
+}
+
+struct plan_reader {
+    struct sl_packing_lists *lists;
+    sl_packing_plan_fn *each;
+    void *ctx;
+};
+
+static sl_rc read_plan(void *ctx, const struct sl_id *id, struct sl_err *)
+{
+    const struct plan_reader *r = ctx;
+    const struct file file = name_file("", id, PLAN_SUFFIX);
+    struct sl_view plain = { 0 }, names = { 0 };
+
+    if (load_file(r->lists, file, &r->lists->loaded, &plain, NULL) == SL_OK &&
+        sl_packing_list_parse_plan(plain, &names, NULL) == SL_OK)
+        r->each(r->ctx, names);
+    return SL_OK;
+}
+
+sl_rc sl_packing_lists_each_plan(struct sl_packing_lists *lists, sl_packing_plan_fn *each,
+                                 void *ctx, struct sl_err *err)
+{
+    struct plan_reader reader = { lists, each, ctx };
+    struct visitor visitor = { .suffix = PLAN_SUFFIX, .each = read_plan, .ctx = &reader };
+
+    return sl_filestore_list(lists->store, "", visit_name, &visitor, err);
 }

@@ -14,6 +14,7 @@
 #define SL_PACKING_LIST_BLOCK_ROWS     65u /* files grow by this many packs at a time */
 #define SL_PACKING_LIST_CHECKSUM_BYTES 16u
 #define SL_PACKING_LIST_HEAD_BYTES     1056u /* the rest of a shard's head is zero */
+#define SL_PACKING_LIST_PREFIX_BYTES   8u    /* names are random, so this much distinguishes them */
 #define SL_PACKING_LIST_INDEX_LOCK     "index.lock"
 #define SL_PACKING_LIST_LOCK_WAIT_MS   10000u
 
@@ -52,6 +53,8 @@ struct sl_supplement {
 sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, struct sl_err *err);
 sl_rc sl_packing_list_parse_supplement(struct sl_view plain, struct sl_supplement *ret,
                                        struct sl_err *err);
+/* *ret gets the names in a plan, of SL_PACKING_LIST_PREFIX_BYTES each. */
+sl_rc sl_packing_list_parse_plan(struct sl_view plain, struct sl_view *ret, struct sl_err *err);
 
 struct sl_packing_lists; /* the folder of one kit's or production's lists; serves one thread */
 
@@ -105,6 +108,17 @@ sl_rc sl_packing_lists_load_supplement(struct sl_packing_lists *lists, const str
                                        struct sl_err *err);
 sl_rc sl_packing_lists_remove_supplement(struct sl_packing_lists *lists, const struct sl_id *id,
                                          const struct sl_id *keeper, struct sl_err *err);
+
+/* A session's plan names the shards that it may store without listing them (PLIST-14). */
+sl_rc sl_packing_lists_store_plan(struct sl_packing_lists *lists,
+                                  const uint8_t session[SL_SESSION_BYTES], struct sl_view names,
+                                  struct sl_err *err);
+void sl_packing_lists_remove_plan(struct sl_packing_lists *lists,
+                                  const uint8_t session[SL_SESSION_BYTES]);
+/* Calls `each` with the names in every plan that can be read. It overwrites the loaded list. */
+typedef void sl_packing_plan_fn(void *ctx, struct sl_view names);
+sl_rc sl_packing_lists_each_plan(struct sl_packing_lists *lists, sl_packing_plan_fn *each,
+                                 void *ctx, struct sl_err *err);
 
 /* Read and replace the index of rolls (update/roll_index.h). *ret points into `file`. */
 sl_rc sl_packing_lists_load_index(struct sl_packing_lists *lists, struct sl_buf *file,
