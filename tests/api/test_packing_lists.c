@@ -441,6 +441,19 @@ static void source__counts_other_footage_but_no_abandoned_shards(void)
     world_end(&w);
 }
 
+static void resumed_offload__drops_abandoned_shards_from_the_spool(void)
+{
+    static const char spooled[] = "on-set/*/*/spool/*/f/*/*";
+
+    begin(3, 1, 1000);
+    world_hide(&w, 1, true);
+    CHECK_EQ(world_apart(offload_one_pack, NULL), WORLD_KILLED);
+    CHECK_EQ(count_files(spooled), 1);
+    CHECK_EQ(world_offload(&w, NULL, "A001", &verdict), SL_OK);
+    CHECK_EQ(count_files(spooled), verdict.packs);
+    world_end(&w);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -456,6 +469,7 @@ int main(void)
         CASE(source__never_takes_a_roll_with_a_damaged_list_for_whole),
         CASE(source__finds_lists_in_the_top_folder),
         CASE(source__counts_other_footage_but_no_abandoned_shards),
+        CASE(resumed_offload__drops_abandoned_shards_from_the_spool),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -560,7 +560,7 @@ sl_rc sl_offload_list_card_as_in_saved_run(struct offload *o, const struct saved
 /* Presents the card as it is, for a new roll. */
 sl_rc sl_offload_reset_card_listing(struct offload *o, struct sl_err *err);
 
-/* resume_cleanup.c: removes the files that a kill in a browser left half-written at the keepers. */
+/* resume_cleanup.c: removes a killed run's half-written files, and its last shards in the spool. */
 void sl_offload_remove_unfinished_shards(const struct offload *o);
 
 /* misread.c */

@@ -264,6 +264,16 @@ sl_rc sl_spool_delete_unverified(struct sl_spool *s, const struct sl_id *keeper,
     return delete_object(s, keeper, true, name, err);
 }
 
+void sl_spool_discard(struct sl_spool *s, const struct sl_id *keeper, const struct sl_object *name)
+{
+    char path[SPOOL_PATH_BYTES];
+
+    for (int unverified = 0; unverified <= 1; unverified++) {
+        build_object_path(keeper, unverified, name, path);
+        (void)sl_filestore_remove_without_sync(s->store, path, NULL);
+    }
+}
+
 /* The object is stored as unverified before it leaves the queue. After a kill in between, it is
  * merely sent again. */
 sl_rc sl_spool_move_to_unverified(struct sl_spool *s, const struct sl_id *group,

@@ -76,6 +76,8 @@ sl_rc sl_spool_queue_leftover_batches(struct sl_spool *s, struct sl_err *err);
 /* Deletes an accepted but unverified object, once k+1 keepers' copies of its group are verified. */
 sl_rc sl_spool_delete_unverified(struct sl_spool *s, const struct sl_id *keeper,
                                  const struct sl_object *name, struct sl_err *err);
+/* Deletes a shard that no entry refers to, and records nothing. The removal is not durable. */
+void sl_spool_discard(struct sl_spool *s, const struct sl_id *keeper, const struct sl_object *name);
 /* Records the keepers whose copies were verified, for a group that still has objects here. With k+1
  * of them, sl_spool_tidy() deletes the group's accepted but unverified objects.
  * If this is not recorded, they are merely kept longer. */
