@@ -38,7 +38,7 @@ static sl_rc get_slice(struct offload *o, const struct sl_pack *pack, uint8_t sh
 
 static uint8_t *head_in_part(const struct pending_part *p, size_t disk, size_t pack)
 {
-    return p->heads + (disk * SL_PACKING_LIST_PACKS_MAX + pack) * SL_PACKING_LIST_HEAD_BYTES;
+    return p->heads + (disk * (p->max_packs + 1) + pack) * SL_PACKING_LIST_HEAD_BYTES;
 }
 
 static sl_rc list_shard(struct offload *o, const struct pack_buffer *buffer, struct pending_part *p,
@@ -56,7 +56,7 @@ static sl_rc list_shard(struct offload *o, const struct pack_buffer *buffer, str
     if (o->absent.cipher == NULL)
         SL_TRY(sl_aead_new(&o->absent.cipher, err));
     if (p->heads == NULL) /* Rows that stay unused are never touched, and so take no memory. */
-        p->heads = malloc(o->absent.count * SL_PACKING_LIST_PACKS_MAX * SL_PACKING_LIST_HEAD_BYTES);
+        p->heads = malloc(o->absent.count * (p->max_packs + 1) * SL_PACKING_LIST_HEAD_BYTES);
     SL_TRY(sl_check_alloc(p->heads, err));
     SL_TRY(get_slice(o, buffer->pack, info->shard, &slice, err));
     sl_shard_header_make(o->absent.cipher, &id, slice, head);

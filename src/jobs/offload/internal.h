@@ -87,6 +87,7 @@ struct pending_part { /* one part of the roll, from its first pack until its ent
     bool last;
     bool ends_early; /* results of its uploads no longer count (early_end.c) */
     size_t pack_count;
+    size_t max_packs;       /* it ends here, but its manifest may add a pack */
     size_t packs_delivered; /* so many of its first packs are at every keeper or in the spool */
     uint8_t shards_delivered[SL_PART_PACKS_MAX + 1]; /* for each pack */
     unsigned shards_pending; /* queued shards whose result is not known yet */
@@ -117,7 +118,7 @@ static inline bool sl_offload_is_long_part(const struct pending_part *p)
 
 static inline size_t sl_offload_max_packs(const struct pending_part *p)
 {
-    return sl_offload_is_long_part(p) ? SL_PART_PACKS_MAX : SL_PART_SHORT_PACKS_MAX;
+    return p->max_packs;
 }
 
 struct pack_buffer {
@@ -626,5 +627,7 @@ size_t sl_offload_batch_max(const struct offload *o);
 size_t sl_offload_batch_buffer_count(const struct offload *o);
 /* Returns the uncompressed size of the manifest at which a part ends. */
 size_t sl_offload_max_manifest_bytes(const struct offload *o);
+/* Returns the number of packs at which a long part ends. */
+size_t sl_offload_max_long_part_packs(const struct offload *o);
 /* Warns if the --low-memory limit cannot be met. */
 void sl_offload_warn_of_memory_use(const struct offload *o);

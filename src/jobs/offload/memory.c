@@ -29,6 +29,9 @@
 #define BATCH_SHARDS_MIN      3u
 #define BATCH_SHARDS_MAX      6u
 
+/* A part's list and supplements may always take this much. */
+#define LIST_BYTES_MIN (1u << 20)
+
 /* memory for one file's name and hashes while its folder is being read */
 #define NAME_BYTES         128u
 /* This limits the memory for names; any more are spilled to a temporary file. */
@@ -85,6 +88,35 @@ void sl_offload_warn_of_memory_use(const struct offload *o)
         sl_handle_pool_warn_low_memory(o->args->vault, o->args->reporter);
 }
 
+/* ---- memory for the packing list and the supplements ---- */
+
+/* Two parts have a list at once, and a list or supplement is copied when it is saved. */
+static size_t list_bytes_per_pack(const struct offload *o)
+{
+    const size_t absent = (size_t)__builtin_popcount(o->choice.absent);
+
+    return 3 * (o->slot_count + absent) * sizeof(struct sl_listed_shard) +
+           (absent > 0 ? (absent + 1) * SL_PACKING_LIST_HEAD_BYTES : 0);
+}
+
+/* Each absent disk takes 4 MiB for a full part. If memory is short, parts end earlier. */
+size_t sl_offload_max_long_part_packs(const struct offload *o)
+{
+    const size_t limit = o->args->low_memory ? UPLOAD_BYTES_TIGHT : LAZY_PARITY_ABOVE;
+    const size_t used = min_upload_memory(o);
+    const size_t left = used + LIST_BYTES_MIN < limit ? limit - used : LIST_BYTES_MIN;
+    const size_t packs = min_size(left / list_bytes_per_pack(o), SL_PART_PACKS_MAX);
+
+    return packs > SL_PART_SHORT_PACKS_MAX ? packs : SL_PART_SHORT_PACKS_MAX;
+}
+
+static size_t list_memory(const struct offload *o)
+{
+    const uint64_t packs = sl_offload_bytes_per_keeper(o) / SL_SHARD_BYTES;
+
+    return min_size(packs, sl_offload_max_long_part_packs(o)) * list_bytes_per_pack(o);
+}
+
 /* ---- memory that depends on the card ---- */
 
 /* A manifest of 4 MiB lists about 16,000 files. */
@@ -119,7 +151,7 @@ static size_t card_metadata_memory(const struct offload *o)
 static size_t buffer_memory_budget(const struct offload *o)
 {
     size_t total = o->args->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
-    size_t others = card_metadata_memory(o) + sl_offload_absent_memory_bytes(o) +
+    size_t others = card_metadata_memory(o) + list_memory(o) + sl_offload_absent_memory_bytes(o) +
                     sl_handle_pool_estimate_memory(o->args->vault, 1);
 
     /* Allow for the spool's shard buffer, and for more upload queues than the budgets were measured
