@@ -74,16 +74,22 @@ static sl_rc append_packs_of_part(const struct sl_journal *j, const struct sl_jo
 
 /* The length of a part's encrypted body shows, without the locker's key, whether the manifest can
  * be in it. Every age header in the body is as long as its own, and a manifest that lists a file is
- * longer than any roll's name. */
+ * longer than any roll's name. The length does not show the version: a long part has one header,
+ * and a short part one for each pack. */
 static bool is_too_short_for_manifest(struct sl_view body, size_t packs)
 {
     size_t header = 0;
 
+    if (packs == 0)
+        return false;
     if (sl_age_header_length(body, &header, NULL) != SL_OK)
         return true;
     const size_t encryption = header + SL_AGE_NONCE_BYTES + SL_AGE_TAG_BYTES + SL_SALT_BYTES;
-    return body.len <=
-           encryption + PART_FIXED_BYTES + SL_ALIAS_MAX + packs * (PACK_FIXED_BYTES + header);
+    const size_t fixed = encryption + PART_FIXED_BYTES, pack_bytes = PACK_FIXED_BYTES + header;
+    const size_t short_part = fixed + packs * pack_bytes;
+    return body.len <= fixed + pack_bytes + SL_ALIAS_MAX ||
+           (packs <= SL_PART_SHORT_PACKS_MAX + 1 && body.len > short_part &&
+            body.len <= short_part + SL_ALIAS_MAX);
 }
 
 bool sl_journal_packs_hold_manifest(struct sl_journal *j, const struct sl_journal_entry *part)

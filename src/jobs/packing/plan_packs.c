@@ -215,15 +215,19 @@ void sl_packing_report_rolls_on_absent_disks(struct sl_packing *run)
 }
 
 /* No clip of a part can be restored without the part's manifest, and a long manifest is in the
- * part's last pack. If that pack is still waiting, it moves to position `next`. */
+ * part's last pack. If that pack is still waiting, it moves to position `next`. *previous is the
+ * pack that the last call found, so that a part's thousands of packs are searched only once. */
 static sl_rc move_manifest_pack_forward(struct sl_packing *run, size_t roll, size_t next,
-                                        struct sl_err *err)
+                                        uint64_t *previous, struct sl_err *err)
 {
     const struct sl_number_list *waiting = &run->rolls[roll].waiting;
     uint64_t manifest = 0;
     size_t at = next;
 
     SL_TRY(sl_source_find_manifest_pack(run->source, roll, waiting->at[next], &manifest, err));
+    if (manifest == *previous)
+        return SL_OK;
+    *previous = manifest;
     while (at + 1 < waiting->count && waiting->at[at] < manifest)
         at++;
     if (waiting->at[at] != manifest)
@@ -243,9 +247,10 @@ sl_rc sl_packing_choose_packs(struct sl_packing *run, size_t roll, struct sl_err
 {
     struct sl_packing_roll *state = &run->rolls[roll];
     size_t used = 0; /* packs in the parcel that is being filled */
+    uint64_t manifest = UINT64_MAX;
 
     while (state->chosen_packs < state->waiting.count && run->refused_bytes == 0) {
-        SL_TRY(move_manifest_pack_forward(run, roll, state->chosen_packs, err));
+        SL_TRY(move_manifest_pack_forward(run, roll, state->chosen_packs, &manifest, err));
         const uint32_t pack = state->waiting.at[state->chosen_packs];
         const uint32_t planned = sl_packing_get_pack_of_roll(run, roll, pack)->planned;
         const uint64_t bytes = sl_packing_parcel_bytes_for_packs(run, used + 1) -

@@ -368,6 +368,13 @@ static size_t part_of_pack(const struct journal_source *s, uint64_t index)
     return pack.part;
 }
 
+static int compare_parts(const void *a, const void *b, void *)
+{
+    const struct sl_journal_pack *x = a, *y = b;
+
+    return (x->part > y->part) - (x->part < y->part);
+}
+
 static sl_rc find_manifest_pack(struct sl_source *base, size_t roll, uint64_t index, uint64_t *ret,
                                 struct sl_err *err)
 {
@@ -381,8 +388,10 @@ static sl_rc find_manifest_pack(struct sl_source *base, size_t roll, uint64_t in
         s->manifest_in_pack = sl_journal_packs_hold_manifest(s->journal, &part);
     s->examined_part = part.index;
     *ret = index;
-    while (s->manifest_in_pack && *ret + 1 < s->packs.count && part_of_pack(s, *ret + 1) == number)
-        ++*ret;
+    if (s->manifest_in_pack) {
+        const struct sl_journal_pack next = { .part = number + 1 };
+        *ret = sl_table_lower_bound(&s->packs, &next, compare_parts, NULL) - 1;
+    }
     return sl_journal_io_status(s->journal, err);
 }
 

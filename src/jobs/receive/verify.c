@@ -120,6 +120,7 @@ static sl_rc identify_objects_of_session(struct name_search *s,
             identify_object_by_derived_name(s, SL_OBJECT_ENTRY, session->index, next, 0);
         if (e.kind != SL_ENTRY_PART || e.malformed || !has_shard)
             continue;
+        SL_TRY(sl_check_cancelled(s->run->sl, err));
         SL_TRY(sl_journal_part_fields(j, &e, &part, err));
         for (uint32_t i = 0; i < e.pack_count; i++)
             identify_object_by_derived_name(s, SL_OBJECT_SHARD, session->index, part.first_pack + i,

@@ -10,6 +10,8 @@
 #include "audit/verify.h"
 #include "reuse/internal.h"
 
+#define PACKS_PER_CALL 64u
+
 struct reverify_state {
     const struct sl_journal *journal;
     struct sl_verifier *verifier;
@@ -35,7 +37,7 @@ static sl_rc verify_pack_sequence(struct reverify_state *state, struct sl_part_p
 {
     struct sl_journal_entry e = { 0 };
     bool found = false;
-    uint64_t packs[SL_PART_PACKS_MAX];
+    uint64_t packs[PACKS_PER_CALL];
 
     SL_TRY(sl_journal_find_part_by_hash(state->journal, run.entry, &e, &found, err));
     state->verified &= found && e.trust == SL_TRUST_YES
@@ -44,7 +46,7 @@ static sl_rc verify_pack_sequence(struct reverify_state *state, struct sl_part_p
     for (uint32_t done = 0, count = 0; done < run.pack_count && state->verified != 0;
          done += count) {
         uint64_t before = state->packs;
-        for (count = 0; count < SL_PART_PACKS_MAX && done + count < run.pack_count; count++)
+        for (count = 0; count < PACKS_PER_CALL && done + count < run.pack_count; count++)
             packs[count] = run.first_pack + done + count;
         SL_TRY(sl_verifier_check_packs(state->verifier, e.session, packs, count,
                                        intersect_verified_keepers, state, err));

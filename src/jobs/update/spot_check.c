@@ -159,7 +159,7 @@ static void confirm_loss(const struct check *c)
             : SL_HOLDING_DAMAGED;
 }
 
-/* Looks up every name of the last parts, or of all parts if an update here has left gaps. */
+/* Looks up the last shards and their entries, or all of them if an update here has left gaps. */
 static enum sl_holding examine_parts(const struct check *c)
 {
     SL_AUTO_CLEAR(roll_parts) parts = { 0 };
@@ -173,8 +173,8 @@ static enum sl_holding examine_parts(const struct check *c)
         if (sl_roll_parts_load_list(c->index->lists, &parts.at[p - 1], &list, NULL) != SL_OK ||
             !sl_roll_parts_find_column(&list, &c->disks->vault->keepers[c->keeper].id, &column))
             return SL_HOLDING_UNKNOWN;
-        for (size_t i = 0; i < list.pack_count; i++, seen++)
-            if (lacks_shard(c, list.shards[i * list.keeper_count + column].name))
+        for (size_t i = list.pack_count; i > 0 && seen < wanted; i--, seen++)
+            if (lacks_shard(c, list.shards[(i - 1) * list.keeper_count + column].name))
                 return SL_HOLDING_LACKING;
         if (lacks(c->disks, c->keeper, SL_OBJECT_ENTRY, list.entry_names[column]))
             return SL_HOLDING_LACKING;
