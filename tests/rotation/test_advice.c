@@ -239,6 +239,23 @@ static void room__counts_the_fullest_disk_after_its_update(void)
     CHECK_EQ(look(5).cards_left, 4);
 }
 
+/* SHOOT-10 */
+static void room__allows_for_one_kill_but_counts_a_last_card_that_fits(void)
+{
+    static const struct {
+        uint64_t card_gb, free_gb;
+        int64_t cards;
+    } rows[] = { { 64, 274, 4 }, { 64, 272, 3 }, { 64, 64, 1 }, { 64, 63, 0 }, { 2, 9, 3 } };
+
+    set_up(1, 3, 1);
+    back_up(7);
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        rolls[0].bytes_each = rows[i].card_gb * 1000000000;
+        table.free_bytes[0] = rows[i].free_gb * 1000000000;
+        CHECK_EQ(look(7).cards_left, rows[i].cards);
+    }
+}
+
 static void full_set__is_updated_and_stored_before_the_next_begins(void)
 {
     set_up(1, 3, 2);
@@ -266,6 +283,7 @@ int main(void)
         CASE(losses__follow_from_the_cells),
         CASE(older_kit__takes_a_complete_disk_to_the_one_that_is_behind),
         CASE(room__counts_the_fullest_disk_after_its_update),
+        CASE(room__allows_for_one_kill_but_counts_a_last_card_that_fits),
         CASE(full_set__is_updated_and_stored_before_the_next_begins),
     };
 

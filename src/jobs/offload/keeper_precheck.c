@@ -121,10 +121,11 @@ static void probe_all_keepers(struct precheck *precheck)
         report_probe_results(o, &results);
 }
 
-/* Each keeper receives one shard for each pack, and a few journal entries. */
+/* Each keeper receives one shard for each pack, and a few journal entries. Parts also end by time,
+ * so this allows for short ones. */
 static uint64_t stored_bytes_for_packs(uint64_t packs)
 {
-    return packs * SL_SHARD_BYTES + (packs / SL_PART_PACKS_MAX + 8) * SL_STORED_ENTRY_BYTES;
+    return packs * SL_SHARD_BYTES + (packs / SL_PART_SHORT_PACKS_MAX + 8) * SL_STORED_ENTRY_BYTES;
 }
 
 static uint64_t stored_bytes_for_card(const struct offload *o, uint64_t done_bytes)

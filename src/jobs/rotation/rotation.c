@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits.h"
 #include "rotation/internal.h"
 
 /* The largest of this many recent cards stands for the next ones, because a sound card or a short
@@ -98,6 +99,18 @@ uint64_t sl_rotation_missing_bytes(const struct sl_copy_table *table, unsigned s
     return bytes;
 }
 
+/* SHOOT-10: the count allows for one killed offload, which abandons the shards of a long part. The
+ * last card needs no such margin, because 0 means that the disks are full. */
+static uint64_t count_cards_in(uint64_t space, uint64_t card)
+{
+    const uint64_t first_part = (uint64_t)SL_PART_SHORT_PACKS_MAX * SL_SHARD_BYTES;
+    const uint64_t long_part = (uint64_t)SL_PART_PACKS_MAX * SL_SHARD_BYTES;
+    const uint64_t rest = card > first_part ? card - first_part : 0;
+    const uint64_t abandoned = rest < long_part ? rest : long_part;
+
+    return space < card + abandoned ? space / card : (space - abandoned) / card;
+}
+
 /* Every disk of a set gets every roll, so the fullest decides, once it has been updated. */
 static int64_t count_cards_left(const struct sl_copy_table *table, unsigned set)
 {
@@ -113,7 +126,7 @@ static int64_t count_cards_left(const struct sl_copy_table *table, unsigned set)
         space -= missing < space ? missing : space;
         smallest = space < smallest ? space : smallest;
     }
-    return card == 0 || smallest == UINT64_MAX ? -1 : (int64_t)(smallest / card);
+    return card == 0 || smallest == UINT64_MAX ? -1 : (int64_t)count_cards_in(smallest, card);
 }
 
 /* Returns the oldest set after `set` that has disks and is not closed, or 0. */

@@ -154,8 +154,8 @@ static uint64_t estimate_keeper_space(uint64_t card_bytes)
 {
     uint64_t packs = card_bytes / ((uint64_t)SL_REHEARSE_NEED * SL_SLICE_BYTES) + 3;
 
-    /* The last pack of each part of a roll may be only partly full. */
-    packs += packs / SL_PART_PACKS_MAX + 1;
+    /* The last pack of each part of a roll may be only partly full, and parts also end by time. */
+    packs += packs / SL_PART_SHORT_PACKS_MAX + 1;
     return packs * SL_REHEARSE_KEEPERS * SL_SHARD_BYTES;
 }
 
