@@ -106,6 +106,7 @@ static void read_card(struct scene *s, struct pack_buffer *f)
     memcpy(head.production, s->vault->production, sizeof head.production);
     memcpy(head.session, s->o.session->session.session, sizeof head.session);
     sl_pack_begin(f->pack, &head);
+    CHECK_EQ(sl_secret_new_random(SL_AGE_PAYLOAD_KEY_BYTES, &f->pack->key, NULL), SL_OK);
     f->ranges.count = 0;
     f->ranges.paths.len = 0;
     CHECK_EQ(sl_offload_add_pack_range(f, path, &here, NULL), SL_OK);
@@ -173,10 +174,10 @@ static void alter_shard(struct scene *s, struct pack_buffer *f)
     ((uint8_t *)(uintptr_t)f->slices[seat_altered])[byte_altered] ^= 8;
 }
 
-static void alter_nonce(struct scene *s, struct pack_buffer *f)
+static void alter_key(struct scene *s, struct pack_buffer *f)
 {
     (void)s;
-    f->pack->nonce[5] ^= 1;
+    sl_secret_fill(f->pack->key)[5] ^= 1;
 }
 
 static void alter_head(struct scene *s, struct pack_buffer *f)
@@ -213,7 +214,7 @@ static void check__lets_a_good_pack_through(void)
         struct sl_err err = { 0 };
         CHECK_EQ(run(&s, &err), SL_OK);
         CHECK_EQ(s.left, 1);
-        CHECK(s.o.buffers[0].pack->key.bytes == NULL); /* wiped when its check has passed */
+        CHECK(s.o.buffers[0].pack->key == NULL); /* wiped when its check has passed */
         if (err.text[0] != '\0')
             printf("# %s\n", err.text);
     }
@@ -254,7 +255,7 @@ static void check__finds_what_else_is_altered(void)
         void (*between)(struct scene *s, struct pack_buffer *f);
         const char *kind, *words;
     } rows[] = {
-        { "the nonce", NULL, alter_nonce, "", "" },
+        { "the key", NULL, alter_key, "", "" },
         { "what the entry will say", NULL, alter_head, "", "its header says that it is pack" },
         { "content before it is sealed", alter_content, NULL, "card-read", "'a.bin'" },
         { "how much content there is", NULL, alter_claim, "", "follows its content" },
