@@ -17,6 +17,7 @@ struct found {
     struct sl_source_roll roll;
     struct sl_source_shard shards[2];
     struct sl_id first_pack;
+    uint64_t manifest_pack; /* of the second pack */
     size_t roll_count, shard_count;
 };
 
@@ -44,6 +45,8 @@ static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, bool locked
         ret->roll = s->rolls[0];
     for (uint64_t pack = 0; pack < ret->roll.packs && pack < 2; pack++)
         SL_TRY(sl_source_read_shards_of_pack(s, 0, pack, note_shard, ret, err));
+    if (ret->roll.packs > 1)
+        SL_TRY(sl_source_find_manifest_pack(s, 0, 1, &ret->manifest_pack, err));
     return ret->roll.packs > 0 ? sl_source_get_pack_id(s, 0, 0, &ret->first_pack, err) : SL_OK;
 }
 
@@ -128,11 +131,32 @@ static void missing_entry__never_shortens_a_roll_silently(void)
     world_end(&w);
 }
 
+/* The resumed run writes one long part. Only the many files make its manifest need a pack. */
+static void long_part__shows_where_its_manifest_is_without_the_key(void)
+{
+    for (unsigned files = 0; files <= 1000; files += 1000) {
+        begin();
+        world_file(&w, "card/b.bin", 2, files == 0 ? 7 * TWO_PACKS : TWO_PACKS);
+        for (unsigned i = 0; i < files; i++) {
+            char name[32];
+            (void)snprintf(name, sizeof name, "card/c%u.txt", i);
+            world_file(&w, name, 3 + i, 8);
+        }
+        CHECK_EQ(world_apart(offload_until_killed, NULL), WORLD_KILLED);
+        CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
+        const struct found found = read_first_roll("abroad", true);
+        CHECK_EQ(found.manifest_pack, read_first_roll("on-set", false).manifest_pack);
+        CHECK_EQ(found.manifest_pack > 1, files > 0);
+        world_end(&w);
+    }
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(resumed_roll__is_one_roll_in_the_cards_order_even_if_revoked_halfway),
         CASE(missing_entry__never_shortens_a_roll_silently),
+        CASE(long_part__shows_where_its_manifest_is_without_the_key),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);
