@@ -146,5 +146,4 @@ def main() -> None:
                 given.mib)
 
 
-if __name__ == "__main__":
-    main()
+main()

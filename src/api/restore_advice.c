@@ -12,6 +12,8 @@
 #include "base/message.h"
 #include "context/received.h"
 #include "journal/answered.h"
+#include "journal/missing_parts.h"
+#include "journal/newer_entries.h"
 #include "journal/unsent_entries.h"
 #include "restore/holders.h"
 #include "select/hidden_rolls.h"
@@ -234,6 +236,29 @@ void sl_restore_advice_warn_of_unsent_original(struct sl *sl, const struct sl_re
                 _("only the proxy clips of roll '%s' have come in parcels"), name);
 }
 
+/* An argument that does not begin with a locker may mean any of them. */
+static bool may_mean_newer_parts(const struct sl_restore *job, const struct sl_journal *j)
+{
+    const char *const *args = job->words != NULL ? job->words : &job->what;
+    const size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;
+
+    for (size_t i = 0; i < count; i++) {
+        char first[SL_ALIAS_MAX + 2];
+        (void)snprintf(first, sizeof first, "%.*s", (int)strcspn(args[i], "/"), args[i]);
+        if (sl_newer_entries_may_hide_parts(j, sl_vault_find_locker(j->vault, first)))
+            return true;
+    }
+    return count == 0 && sl_newer_entries_may_hide_parts(j, -1);
+}
+
+sl_rc sl_restore_advice_fail_entries_missing(struct sl_err *err)
+{
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("journal-incomplete"),
+        _("some journal entries are known to exist, but no reachable keeper has them\n"
+          "  connect the other keepers"));
+}
+
 sl_rc sl_restore_advice_require_every_roll(struct sl *sl, const struct sl_production *prod,
                                            const struct sl_restore *job,
                                            const struct sl_selection *selection, sl_rc rc,
@@ -246,6 +271,11 @@ sl_rc sl_restore_advice_require_every_roll(struct sl *sl, const struct sl_produc
     if (rc == SL_OK && hidden.whole_set)
         return sl_hidden_rolls_fail(prod->vault, hidden, err);
     sl_hidden_rolls_warn(sl, prod->vault, hidden);
+    if (rc == SL_OK && may_mean_newer_parts(job, selection->journal))
+        return sl_newer_entries_fail(selection->journal, err);
+    if (rc == SL_OK && !sl_journal_is_only_from_parcels(selection->journal) &&
+        sl_missing_parts_may_hide_roll(selection->journal))
+        return sl_restore_advice_fail_entries_missing(err);
     return rc;
 }
 

@@ -40,3 +40,6 @@ void sl_restore_advice_warn_of_unsent_original(struct sl *sl, const struct sl_re
 void sl_restore_advice_record_gaps(const struct sl_production *prod, const struct sl_roll *roll,
                                    const uint64_t missing_before[SL_KEEPERS_MAX],
                                    const struct sl_restored *result);
+
+/* Returns SL_E_RETRY, for a restore that cannot know every roll. */
+sl_rc sl_restore_advice_fail_entries_missing(struct sl_err *err);

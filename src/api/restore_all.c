@@ -15,6 +15,7 @@
 #include "context/private_path.h"
 #include "context/received.h"
 #include "home/scratch.h"
+#include "journal/newer_entries.h"
 #include "members/revoked_rolls.h"
 #include "select/hidden_rolls.h"
 #include "select/restore_warnings.h"
@@ -77,7 +78,8 @@ static enum sl_roll_outcome explain_missing_data(const struct film_restore *run,
 
     if (run->result->from_parcels)
         return report->outcome == SL_ROLL_PENDING ? SL_ROLL_DAMAGED : report->outcome;
-    if (!roll->complete && !sl_meaning_has_kind(&cause->meaning, "files-failed"))
+    if (!roll->complete && !roll->lacks_parts &&
+        !sl_meaning_has_kind(&cause->meaning, "files-failed"))
         return SL_ROLL_UNFINISHED;
     sl_restore_survey_find_keepers(run->prod, run->selection->journal, roll, &run->result->total,
                                    report);
@@ -188,10 +190,7 @@ static sl_rc fail_if_rolls_may_be_unlisted(const struct film_restore *run, struc
                           _("there is no roll that this key folder can read"));
     /* Parcels bring the journal in parts, and have their own account of what is late. */
     if (!result->from_parcels && run->selection->journal->missing > 0)
-        return sl_fail_as(
-            err, SL_E_RETRY, SL_TAG("journal-incomplete"),
-            _("some journal entries are known to exist, but no reachable keeper has them\n"
-              "  connect the other keepers"));
+        return sl_restore_advice_fail_entries_missing(err);
     return SL_OK;
 }
 
@@ -200,6 +199,8 @@ static sl_rc restore_and_judge(struct film_restore *run, struct sl_hidden_rolls 
 {
     sl_rc rc = restore_surveyed_rolls(run, err);
 
+    if (rc == SL_OK && sl_newer_entries_may_hide_parts(run->selection->journal, -1))
+        return sl_newer_entries_fail(run->selection->journal, err);
     if (rc == SL_OK)
         rc = fail_if_film_incomplete(run->result, err);
     /* With --new, the next run brings what this one could not see (AWAY-6). */

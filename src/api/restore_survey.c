@@ -130,8 +130,6 @@ static sl_rc assess_roll(const struct roll_survey *s, const struct sl_roll *roll
         report->outcome = SL_ROLL_SKIPPED;
     else if (decision.rejected || (roll->revoked && !s->job->revoked))
         report->outcome = decision.rejected ? SL_ROLL_REJECTED : SL_ROLL_UNTRUSTED;
-    else if (roll->locker < 0 && roll->part_count == 0) /* Its first part would have its name. */
-        report->outcome = s->result->from_parcels ? SL_ROLL_NOT_ARRIVED : SL_ROLL_DAMAGED;
     else if (roll->locker < 0)
         report->outcome = SL_ROLL_LOCKED;
     else if (is_testimony_roll(roll->name))

@@ -32,7 +32,10 @@ struct hostile {
     size_t first_pack; /* of the next part: those before are other parts' */
     char *text;        /* manifest of the next part */
     size_t text_bytes, text_room;
-    bool in_pack;                       /* the next manifest goes into a pack of its own */
+    bool in_pack; /* the next manifest goes into a pack of its own */
+    bool is_lost; /* the next parts reach no keeper */
+    /* if not 0: the versions that the next parts claim */
+    uint8_t body_version, journal_version;
     struct sl_id roll;                  /* of the part before, ... */
     uint8_t last_hash[SL_SHA256_BYTES]; /* ... and its entry */
 };
@@ -208,12 +211,16 @@ static inline void hostile_entry(struct hostile *h, const struct sl_part *part)
     struct sl_entry_args in = { .kind = SL_ENTRY_PART };
 
     insider_must(&h->in, sl_part_write(part, &body, &h->in.err), "part");
+    if (h->body_version != 0)
+        body.at[8] = h->body_version;
     insider_must(&h->in,
                  sl_stored_entry_encrypt_body(sl_buf_view(&body),
                                               &h->in.vault->lockers[0].recipient, 1, &sealed,
                                               in.body_hash, &h->in.err),
                  "body");
     insider_must(&h->in, sl_part_journal_body_write(&listed, &care, &h->in.err), "care");
+    if (h->journal_version != 0)
+        care.at[8] = h->journal_version;
     insider_must(
         &h->in,
         sl_stored_entry_salt_body(sl_buf_view(&care), &salted, in.journal_body_hash, &h->in.err),
@@ -221,7 +228,8 @@ static inline void hostile_entry(struct hostile *h, const struct sl_part *part)
     in.encrypted_body = sl_buf_view(&sealed);
     in.journal_body = sl_buf_view(&salted);
     insider_must(&h->in, sl_session_writer_make_entry(h->writing, &in, &out, &h->in.err), "entry");
-    hostile_send(h, &out);
+    if (!h->is_lost)
+        hostile_send(h, &out);
     memcpy(h->last_hash, out.hash, sizeof h->last_hash);
 }
 

@@ -238,7 +238,7 @@ static void restore__loses_only_the_file_of_a_wrong_part(void)
     } cases[] = {
         { wrong_hash, "'cut' was not restored: the restored file does not match the checksum "
                       "that was recorded when its card was offloaded" },
-        { other_name, "'cat' was not restored: the beginning of this file could not be restored" },
+        { other_name, "'cat' was not restored" },
         { no_manifest, "a part of roll 'LONG' could not be restored" },
     };
     const size_t parts = 5;

@@ -4,6 +4,7 @@
  */
 #include "fixed_keys.h"
 #include "format/internal.h"
+#include "format/newer_entry.h"
 #include "fuzz/fuzz.h"
 
 static int within(struct sl_view piece, const uint8_t *data, size_t size)
@@ -25,6 +26,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (sl_session_heads_read(view_of(data, size), heads, &count, &err) == SL_OK &&
         count > SL_HEADS_MAX)
         abort();
+    (void)sl_newer_entry_read(view_of(data, size), &(struct sl_newer_entry){ 0 });
     if (sl_stored_entry_parse(view_of(data, size), &s, &err) != SL_OK)
         return 0;
     if (!within(s.session, data, size) || !within(s.heads, data, size) ||

@@ -5,6 +5,8 @@
 #include "journal/compare_entries.h"
 #include "journal/entry_copies.h"
 #include "journal/fixture.h"
+#include "journal/missing_parts.h"
+#include "journal/newer_entries.h"
 
 static struct writer p;
 
@@ -56,40 +58,68 @@ static void roll__without_its_end_is_not_whole(void)
     writer_end(&p);
 }
 
-/* Part 1 is not there, or cites another part 0: what follows does not count. */
-static void roll__ends_at_a_hole(void)
+/* Returns whether the roll is incomplete, and has the parts with exactly these hashes. */
+static bool has_only(struct sl_journal *j, const struct sl_roll *r, const uint8_t *const *hashes,
+                     size_t count)
 {
-    struct sl_id id, other;
-    uint8_t hash[SL_SHA256_BYTES];
+    bool same = r != NULL && !r->complete && r->lacks_parts && r->part_count == count;
 
-    writer_new(&p, 2);
-    sl_id_generate(&id);
-    sl_id_generate(&other);
-    part(p.maker, &id, "A001", 0, false, hash);
-    part(p.maker, &id, "A001", 2, true, hash);
-    part(p.maker, &other, "B001", 0, false, hash);
-    hash[0] ^= 1;
-    part(p.maker, &other, "B001", 1, true, hash);
-    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
-    const struct sl_roll *a = roll(j, "A001"), *b = roll(j, "B001");
-    CHECK(a != NULL && !a->complete && a->part_count == 1);
-    CHECK(b != NULL && !b->complete && b->part_count == 1);
-    writer_end(&p);
+    for (size_t i = 0; same && i < count; i++)
+        same = memcmp(said_part(j, COPY(sl_journal_roll_part(j, r, i))).hash, hashes[i],
+                      SL_SHA256_BYTES) == 0;
+    return same;
 }
 
-/* A part without any before it is a roll of nothing, not a crash. */
-static void roll__without_its_beginning_has_no_parts(void)
+/* PART-25: the first session was resumed twice after part 0, and part 2 of one branch is lost. */
+static void roll__goes_on_after_a_gap_in_its_own_branch(void)
 {
-    struct sl_id id;
-    uint8_t hash[SL_SHA256_BYTES] = { 1 };
+    for (unsigned turn = 0; turn < 4; turn++) { /* hashes decide the order, so more than once */
+        const struct sl_id id = { { 9 } };
+        uint8_t zero[SL_SHA256_BYTES], one[SL_SHA256_BYTES], dead[SL_SHA256_BYTES],
+            end[SL_SHA256_BYTES] = { 1 };
+        writer_new(&p, 2);
+        part(p.maker, &id, "A001", 0, false, zero);
+        memcpy(one, zero, sizeof one);
+        memcpy(dead, zero, sizeof dead);
+        part(p.maker, &id, "A001", 1, false, dead);
+        part(p.maker, &id, "A001", 2, false, dead);
+        struct sl_session_writer *second = writer_goes_on(&p, p.maker->session.session);
+        part(second, &id, "A001", 1, false, one);
+        struct sl_session_writer *third = writer_goes_on(&p, second->session.session);
+        part(third, &id, "A001", 3, true, end);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, true);
+        CHECK(has_only(j, roll(j, "A001"), (const uint8_t *[]){ zero, one, end }, 3));
+        sl_session_writer_free(second);
+        sl_session_writer_free(third);
+        writer_end(&p);
+    }
+}
 
-    writer_new(&p, 2);
-    sl_id_generate(&id);
-    part(p.maker, &id, "A001", 3, true, hash);
-    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
-    const struct sl_roll *r = roll(j, "A001");
-    CHECK(r != NULL && !r->complete && r->part_count == 0);
-    writer_end(&p);
+/* PART-19, PART-25: neither a member nor a stranger adds a part, before or after the others. */
+static void roll__takes_no_other_authors_part_through_a_gap(void)
+{
+    for (unsigned is_member = 0; is_member < 2; is_member++) {
+        const struct sl_id id = { { 9 } };
+        uint8_t one[SL_SHA256_BYTES] = { 1 }, five[SL_SHA256_BYTES] = { 2 };
+        struct sl_sign_key key = { 0 };
+        writer_new(&p, 2);
+        struct sl_session_writer *other = writer_author(&p, &key);
+        if (is_member)
+            writer_names_author(&p, p.maker, &key, SL_ROLE_MEMBER);
+        part(p.maker, &id, "A001", 1, false, one);
+        part(p.maker, &id, "A001", 5, false, five);
+        part(other, &id, "A001", 3, false, (uint8_t[SL_SHA256_BYTES]){ 3 });
+        part(other, &id, "A001", 7, true, (uint8_t[SL_SHA256_BYTES]){ 4 });
+        SL_AUTO_FREE(journal) *j = writer_read(&p, true);
+        CHECK(has_only(j, roll(j, "A001"), (const uint8_t *[]){ one, five }, 2));
+        size_t strays = 0;
+        for (size_t i = 0; i < j->entry_count; i++)
+            strays += sl_journal_entry_at(j, i).stray;
+        CHECK_EQ(strays, 2 * is_member);
+        sl_session_writer_free(other);
+        sl_secret_free(key.bytes);
+        writer_end(&p);
+    }
 }
 
 /* A machine put back to yesterday writes part 1 twice; the one that ends the roll counts. */
@@ -331,6 +361,95 @@ static struct sl_journal *read_without_locker(void)
     return j;
 }
 
+/* PART-26: the ledger records verifications under `last_part_hash`. */
+static void roll__with_a_gap_has_neither_the_verdict_nor_the_hash_of_the_whole(void)
+{
+    struct sl_verdict_body v = {
+        .flags = SL_VERDICT_ALL, .roll = { { 9 } }, .parts = 3, .need = 1
+    };
+
+    writer_new(&p, 2);
+    for (uint64_t i = 0; i < 3; i++)
+        part(p.maker, &v.roll, "A001", i, i == 2, v.last_part);
+    verdict(p.maker, &v);
+    writer_lose(&p, p.maker, 1, WRITER_ALL);
+    for (int locked = 0; locked < 2; locked++) {
+        SL_AUTO_FREE(journal) *j = locked ? read_without_locker() : writer_read(&p, true);
+        const struct sl_roll r = sl_journal_roll_at(j, 0);
+        CHECK(r.part_count == 2 && r.lacks_parts && !r.complete && !r.has_verdict);
+        CHECK(memcmp(r.last_part_hash, v.last_part, sizeof v.last_part) != 0);
+        CHECK(!sl_missing_parts_may_hide_roll(j));
+    }
+    writer_end(&p);
+}
+
+/* PART-28 */
+static void roll__that_lost_its_only_part_is_missed(void)
+{
+    struct sl_verdict_body v = { .roll = { { 9 } }, .parts = 1, .need = 1 };
+
+    writer_new(&p, 2);
+    part(p.maker, &v.roll, "A001", 0, true, v.last_part);
+    verdict(p.maker, &v);
+    writer_lose(&p, p.maker, 0, WRITER_ALL);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
+    CHECK(j->roll_count == 0 && sl_missing_parts_may_hide_roll(j));
+    writer_end(&p);
+}
+
+/* Raises the version at this offset of the content of the session's entry 0, at one keeper. */
+static void raise_version(const struct sl_session_writer *w, unsigned keeper, size_t offset,
+                          bool signs_again)
+{
+    static uint8_t stored[SL_STORED_ENTRY_BYTES];
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(sizeof stored), changed = sl_buf_upto(2 * sizeof stored);
+    char path[WRITER_PATH];
+
+    writer_entry_path(&p, w, 0, keeper, path);
+    FILE *file = chmod(path, 0600) == 0 ? fopen(path, "r+b") : NULL;
+    if (file == NULL || fread(stored, sizeof stored, 1, file) != 1 ||
+        sl_age_decrypt((struct sl_view){ stored, sizeof stored }, &p.vault->journal_identity, 1,
+                       &plain, NULL) != SL_OK)
+        abort();
+    plain.at[offset] = 200;
+    if (signs_again)
+        sl_entry_record_sign(&w->sign_key, plain.at + 16, plain.at + 16 + SL_ENTRY_RECORD_BYTES);
+    CHECK_EQ(sl_age_encrypt(&w->journal_recipient, 1, sl_buf_view(&plain), &changed, NULL), SL_OK);
+    CHECK(fseek(file, 0, SEEK_SET) == 0 && fwrite(changed.at, changed.len, 1, file) == 1);
+    CHECK_EQ(fclose(file), 0);
+}
+
+/* ENTRY-15 */
+static void entry__of_a_newer_layout_counts_if_a_trusted_key_signed_it(void)
+{
+    enum { CONTENT = 8, RECORD = 16 + 8 };
+    static const struct {
+        size_t offset;
+        unsigned copies;
+        bool is_signed, by_stranger, counts;
+    } cases[] = { { CONTENT, 2, true, false, true },
+                  { RECORD, 2, true, false, true },
+                  { RECORD, 2, false, false, false },
+                  { RECORD, 2, true, true, false },
+                  { CONTENT, 1, true, false, false } };
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct sl_sign_key key = { 0 };
+        writer_new(&p, 2);
+        struct sl_session_writer *stranger = writer_author(&p, &key);
+        struct sl_session_writer *w = cases[i].by_stranger ? stranger : p.maker;
+        writer_opened(&p, w, WRITER_ALL);
+        for (unsigned k = 0; k < cases[i].copies; k++)
+            raise_version(w, k, cases[i].offset, cases[i].is_signed);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, true);
+        CHECK_EQ(sl_newer_entries_affect_health(j), cases[i].counts);
+        CHECK_EQ(sl_newer_entries_may_hide_parts(j, 0), cases[i].counts);
+        sl_session_writer_free(stranger);
+        sl_secret_free(key.bytes);
+        writer_end(&p);
+    }
+}
+
 /* BODY-26 */
 static void proxies__of_several_runs_are_one_roll_without_the_locker(void)
 {
@@ -415,8 +534,11 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(roll__is_a_chain_of_parts),
         CASE(roll__without_its_end_is_not_whole),
-        CASE(roll__ends_at_a_hole),
-        CASE(roll__without_its_beginning_has_no_parts),
+        CASE(roll__goes_on_after_a_gap_in_its_own_branch),
+        CASE(roll__takes_no_other_authors_part_through_a_gap),
+        CASE(roll__with_a_gap_has_neither_the_verdict_nor_the_hash_of_the_whole),
+        CASE(roll__that_lost_its_only_part_is_missed),
+        CASE(entry__of_a_newer_layout_counts_if_a_trusted_key_signed_it),
         CASE(roll__that_forked_follows_what_leads_to_its_end),
         CASE(roll__that_forked_is_not_led_astray),
         CASE(roll__with_two_ends_shows_the_better_proved),

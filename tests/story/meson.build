@@ -47,6 +47,7 @@ foreach story, suites : {
   '57-withdrawn-consent': ['main'],
   '58-misread': ['long'],
   '58-missing-data': ['long'],
+  '58-missing-part': ['long'],
   '58-one-clip': ['long'],
   '58-read-errors': ['long'],
   '58-find-a-clip': ['main'],

@@ -61,7 +61,7 @@ static void verdict__is_withheld_by_each_condition_alone(void)
         /* SAFE-22 */ { SL_UNSAFE_OTHER_PARTITIONS, "partition", "as it was told" },
         { SL_UNSAFE_LEFT_OUT, "left-out", "part of the card was left out" },
         /* SAFE-6 */ { SL_UNSAFE_UNFINISHED, "unfinished", "its offload did not finish" },
-        { SL_UNSAFE_EMPTY, "damaged", "no part of the roll" },
+        { SL_UNSAFE_LACKS_PARTS, "damaged", "a part of the roll is missing" },
         { SL_UNSAFE_DISPUTED, "disputed", "the keepers disagree" },
         /* SAFE-7 */ { SL_UNSAFE_LOCKER, "locker", "as it was told" },
         /* SAFE-8 */ { SL_UNSAFE_OTHER_OFFLOAD, "offered-again", "was started on this machine" },
@@ -135,7 +135,7 @@ static void word__says_of_the_card_what_was_known_of_it(void)
         sl_verdict_flag_unsafe_reason(&knew, (enum sl_verdict_reason)why);
         sl_verdict_reasons_from_flags(&hears, sl_verdict_flags_from_facts(&knew));
         bool of_card =
-            why != SL_UNSAFE_REVOKED && why != SL_UNSAFE_NO_VERDICT && why < SL_UNSAFE_EMPTY;
+            why != SL_UNSAFE_REVOKED && why != SL_UNSAFE_NO_VERDICT && why < SL_UNSAFE_LACKS_PARTS;
         CHECK_EQ(hears.reasons != 0, of_card);
         CHECK_EQ(sl_verdict_flags_from_facts(&hears), sl_verdict_flags_from_facts(&knew));
     }

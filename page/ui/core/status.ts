@@ -12,7 +12,7 @@ import { session } from "./session";
 
 export type HealthLevel = "good" | "unknown" | "weak" | "damaged" | "disputed";
 export type HealthStep = "none" | "repair" | "send" | "reconnect" | "add-keeper" | "salvage" |
-    "restore" | "mark-lost" | "fill" | "fix-keeper" | "give-up" | "decide";
+    "restore" | "mark-lost" | "fill" | "fix-keeper" | "give-up" | "decide" | "update";
 export type Obstacle = "none" | "credentials" | "storage" | "names" | "copies";
 export type ParcelState = "only-here" | "packed" | "arrived";
 

@@ -39,6 +39,8 @@ export function healthReason(health: Health): Content {
             health.keepers - health.may_be_lost, health.keepers, dateOf(health.verified_since));
     if (health.next === "decide")
         return _("A thief may have used a key of this film.");
+    if (health.next === "update")
+        return _("This needs a newer version of Safelight.");
     if (health.level === "unknown")
         return _("This key has no recent check of every copy. That is normal for a new film, key or disk.");
     if (health.roll === "")
@@ -80,5 +82,6 @@ export function healthAdvice(health: Health): Content {
         "fix-keeper": obstacleAdvice(health.obstacle, keeper),
         "give-up": _("This backup was never finished. Back up the card again."),
         "decide": false,
+        "update": false,
     }[health.next];
 }

@@ -83,6 +83,7 @@ function nextStepButtons(status: Status, health: Health, kind: string): Content 
             : health.obstacle === "credentials" ? otherKeyButton(kind) : [verify, replace()],
         "give-up": [button("next-step", _("Back up"), () => goTo("backup"), kind), giveUp],
         "decide": questionsButton(kind),
+        "update": false,
     }[health.next];
 }
 

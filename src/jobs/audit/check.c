@@ -240,9 +240,8 @@ static void save_roll_results_in_ledger(const struct audit *audit, const struct 
         else if (k->lied_shards + k->lacks_shards + k->unfilled + audit->checked->disputed > 0)
             update.failed |= 1u << i;
     }
-    if (roll->part_count > 0)
-        sl_ledger_save_roll_keeper_states(audit->args->home, audit->args->vault,
-                                          roll->last_part_hash, &update, true);
+    sl_ledger_save_roll_keeper_states(audit->args->home, audit->args->vault, roll->last_part_hash,
+                                      &update, true);
 }
 
 sl_rc sl_audit_assess_roll(struct audit *audit, const struct sl_roll *roll, struct sl_checked *ret,

@@ -11,6 +11,7 @@
 #include "audit/entry_round.h"
 #include "base/message.h"
 #include "home/lost_keepers.h"
+#include "journal/newer_entries.h"
 #include "journal/remembered.h"
 #include "transfer/findings.h"
 
@@ -138,5 +139,7 @@ sl_rc sl_audit_check_journal(const struct sl_audit_args *args, struct sl_checked
     free(audit);
     SL_TRY(rc);
     *ret = found;
+    if (found.disputed == 0 && sl_newer_entries_affect_health(args->journal))
+        return sl_newer_entries_fail(args->journal, err);
     return fail_if_entries_at_risk(ret, err);
 }

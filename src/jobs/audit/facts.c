@@ -126,7 +126,9 @@ static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_r
             _("this roll is misread: the card gave different data when it was read "
               "again; unless a later roll of the card is safe, offload the card with "
               "another reader"));
-    if (!roll->has_verdict)
+    if (roll->lacks_parts)
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_LACKS_PARTS);
+    else if (!roll->has_verdict)
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_NO_VERDICT);
     else if (f->source == SL_SOURCE_PROXIES)
         add_unsafe_reason_only_proxies(roll, f);
@@ -136,10 +138,8 @@ static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_r
     f->was_guided = roll->unplugged;
     f->unplugged_disks = roll->unplugged_disks;
     f->unplugged_together = roll->unplugged_disks < (unsigned)__builtin_popcount(roll->read_back);
-    if (!roll->has_verdict && roll->locker >= 0 && !roll->complete)
+    if (!roll->has_verdict && roll->locker >= 0 && !roll->complete && !roll->lacks_parts)
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_UNFINISHED);
-    if (roll->part_count == 0)
-        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_EMPTY);
     if (args->unlock_problem != NULL && args->unlock_problem->rc != SL_OK &&
         !has_locker_key(args->vault, roll))
         sl_verdict_set_reason_from(f, SL_UNSAFE_LOCKER, args->unlock_problem);

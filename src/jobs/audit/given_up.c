@@ -10,8 +10,7 @@
 
 bool sl_given_up_has_roll(const struct sl_journal *j, const struct sl_roll *roll)
 {
-    return roll->part_count > 0 &&
-           sl_findings_is_roll_given_up(j->findings, sl_survey_roll_item_id(j, roll));
+    return sl_findings_is_roll_given_up(j->findings, sl_survey_roll_item_id(j, roll));
 }
 
 static sl_rc collect_packs_by_given_up_state(const struct sl_journal *j, bool given_up,

@@ -11,6 +11,7 @@
 
 #include "journal/disk_sets.h"
 #include "journal/entry_copy.h"
+#include "journal/newer_entries.h"
 #include "journal/remembered.h"
 #include "journal/second_copy.h"
 #include "transfer/fetch.h"
@@ -256,8 +257,7 @@ struct sl_item_id sl_survey_entry_item_id(const struct sl_journal *j,
 
 struct sl_item_id sl_survey_roll_item_id(const struct sl_journal *j, const struct sl_roll *roll)
 {
-    const struct sl_journal_entry e = roll->part_count > 0 ? sl_journal_roll_part(j, roll, 0)
-                                                           : sl_journal_entry_at(j, roll->verdict);
+    const struct sl_journal_entry e = sl_journal_roll_part(j, roll, 0);
 
     return sl_survey_entry_item_id(j, &e);
 }
@@ -558,6 +558,17 @@ static sl_rc check_for_copies_elsewhere(struct sl_survey *s, struct sl_err *err)
     return SL_OK;
 }
 
+/* What looks like a loss may only be unreadable for this version, so no other repair is advised. */
+static void advise_update_if_newer_entries(const struct sl_journal *j, struct sl_health *h)
+{
+    if (h->level == SL_HEALTH_DISPUTED || h->next == SL_STEP_DECIDE ||
+        !sl_newer_entries_affect_health(j))
+        return;
+    h->level = h->level == SL_HEALTH_GOOD ? SL_HEALTH_UNKNOWN : h->level;
+    h->next = SL_STEP_UPDATE;
+    h->keeper[0] = '\0';
+}
+
 sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, struct sl_err *err)
 {
     struct summary sum = { .worst_roll = SIZE_MAX, .min_margin = (int)SL_KEEPERS_MAX };
@@ -586,6 +597,7 @@ sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, st
     set_fix_step_if_keeper_duplicated(s, &h);
     if (roll != SIZE_MAX)
         copy_roll_name_to_health(s->journal, roll, &h);
+    advise_update_if_newer_entries(s->journal, &h);
     h.given_up = sum.given_up;
     h.distrusted = sum.distrusted;
     SL_TRY(sl_journal_io_status(s->journal, err));

@@ -61,9 +61,7 @@ sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health 
         return lower_health_for_other_work(s->journal, h, roll, keeper, err);
     const struct sl_roll undecided = sl_journal_roll_at(s->journal, first);
     SL_TRY(sl_decision_on_roll(s->journal, &undecided, &decision, err));
-    h->restorable = false;
-    if (undecided.part_count > 0)
-        SL_TRY(can_roll_be_trusted(s->journal, &decision.part, &h->restorable, err));
+    SL_TRY(can_roll_be_trusted(s->journal, &decision.part, &h->restorable, err));
     const bool needs_reconnect = !h->restorable && unreachable != 0;
     h->level = SL_HEALTH_WEAK;
     h->next = needs_reconnect ? SL_STEP_RECONNECT : SL_STEP_DECIDE;

@@ -34,8 +34,6 @@ static uint32_t keepers_with_spool_fully_verified(const struct audit *audit, uin
 static struct sl_ledger_roll_record look_up_roll_in_ledger(struct audit *audit,
                                                            const struct sl_roll *roll)
 {
-    if (roll->part_count == 0)
-        return (struct sl_ledger_roll_record){ 0 };
     if (!audit->uses_listings)
         return sl_ledger_get_roll_keeper_states(audit->args->home, audit->args->vault,
                                                 roll->last_part_hash);

@@ -75,8 +75,8 @@ static sl_rc list_manifest_line(void *ctx, const struct sl_manifest_line *l, str
         .mtime_s = l->mtime_s,
         .mtime_ns = l->mtime_ns,
         .mode = l->mode,
-        .whole = true,
-        .readable = true,
+        .whole = !sl_restore_is_fragment(l),
+        .readable = !sl_restore_is_fragment(l),
         .made = l->generated_kind,
         .misread = listing->misread.is_misread,
     };
@@ -90,7 +90,7 @@ static sl_rc list_roll_files(struct sl *sl, struct listing_state *listing, struc
     struct sl_restore_args args = sl_restore_setup_args(sl, listing->prod, j, listing->roll);
 
     args.path = listing->path_in_roll;
-    return sl_restore_list_files(&args, list_manifest_line, listing, err);
+    return sl_restore_list_files_and_fragments(&args, list_manifest_line, listing, err);
 }
 
 static struct sl_plug_in find_keepers_to_plug_in(const struct sl_production *prod,
@@ -292,6 +292,10 @@ static sl_rc list_query(struct sl *sl, struct listing_state *listing, struct sl_
     SL_TRY(sl_misread_assess(sl, listing->prod, j, path.roll, &listing->misread, err));
     if (listing->misread.is_misread)
         sl_misread_warn(sl, path.roll, &listing->misread);
+    if (path.roll->lacks_parts)
+        sl_warn(sl, SL_TAG("roll-unreadable", .roll = path.roll->name),
+                _("a part of roll '%s' is missing, so not all its files are listed"),
+                path.roll->name);
     listing->roll = path.roll;
     listing->path_in_roll = path.subpath;
     rc = list_roll_files(sl, listing, j, &cause);

@@ -38,6 +38,7 @@
 #include "journal/answered.h"
 #include "journal/decisions.h"
 #include "journal/disk_sets.h"
+#include "journal/newer_entries.h"
 #include "journal/news_count.h"
 #include "journal/remembered.h"
 #include "journal/roles.h"
@@ -393,7 +394,7 @@ static bool needs_attention(const struct sl_journal *j)
 
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
-        if (e.trust == SL_TRUST_YES || e.unread || !sl_entry_kind_is_known(e.kind))
+        if (e.trust == SL_TRUST_YES || e.unread || e.newer || !sl_entry_kind_is_known(e.kind))
             continue;
         if (!sl_decision_is_by_untrusted_key(&e) ||
             (e.decision == SL_UNDECIDED && (access >> e.kind & 1) != 0))
@@ -444,6 +445,11 @@ static void warn_of_journal_anomalies(struct sl *sl, const struct sl_journal *j)
                    "in %ju cases, two authors saw different versions of a journal entry: %s",
                    j->disagreements),
                 (uintmax_t)j->disagreements, j->disagreement_text);
+    if (j->newer > 0) {
+        struct sl_err cause = { 0 };
+        (void)sl_newer_entries_fail(j, &cause);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
+    }
     if (j->unknown_kinds > 0)
         sl_log(sl, SL_SAY_INFO,
                N_("%ju journal entry is of a kind that this version of Safelight does not know",

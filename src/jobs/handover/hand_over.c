@@ -298,7 +298,7 @@ static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_o
     ret->written = rc == SL_OK;
     sl_restore_warn_of_all_keeper_faults(sl, prod.vault, &ret->restored);
     ret->restored.elapsed_ms = (os->monotonic_ns(os->self) - start_ns) / 1000000u;
-    return rc;
+    return rc == SL_OK ? sl_selection_require_all_parts(&selection, err) : rc;
 }
 
 sl_rc sl_hand_over_cut(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,

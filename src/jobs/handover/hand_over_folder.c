@@ -79,6 +79,15 @@ static sl_rc set_current_roll(struct archive *archive, size_t roll, struct sl_er
     return SL_OK;
 }
 
+static void warn_of_fragment(const struct archive *archive, const struct sl_manifest_line *line)
+{
+    char name[150];
+
+    (void)sl_message_escape((struct sl_view){ line->path, line->path_bytes }, name, sizeof name);
+    sl_warn(archive->output->sl, SL_TAG("file-failed", .file = name),
+            _("'%s' was not restored: %s"), name, _("a part of this file is missing"));
+}
+
 static sl_rc add_manifest_line_as_tar_item(void *ctx, const struct sl_manifest_line *line,
                                            struct sl_err *err)
 {
@@ -97,6 +106,10 @@ static sl_rc add_manifest_line_as_tar_item(void *ctx, const struct sl_manifest_l
         (archive->is_proxy_roll ||
          (archive->all_selected && strcmp(line->generated_kind, SL_MANIFEST_REPORT) == 0)))
         return SL_OK;
+    if (sl_restore_is_fragment(line)) {
+        warn_of_fragment(archive, line);
+        return SL_OK;
+    }
     archive->item_count++;
     SL_TRY(sl_paged_append(&archive->paths, line->path, line->path_bytes, err));
     return sl_paged_append(&archive->items, &item, sizeof item, err);
@@ -128,7 +141,7 @@ static sl_rc check_selected_paths_exist(const struct archive *archive, struct sl
             continue;
         args.path =
             (struct sl_view){ (const uint8_t *)path, sl_name_index_get_name(paths, row, path) };
-        SL_TRY(sl_restore_list_files(&args, ignore_manifest_line, NULL, err));
+        SL_TRY(sl_restore_list_files_and_fragments(&args, ignore_manifest_line, NULL, err));
     }
     return sl_name_index_check_io_error(paths, err);
 }
@@ -139,8 +152,8 @@ static sl_rc collect_tar_items(struct archive *archive, struct sl_err *err)
         SL_TRY(set_current_roll(archive, roll, err));
         if (!archive->roll_restore.roll.complete && archive->roll_restore.args.paths != NULL)
             SL_TRY(check_selected_paths_exist(archive, err));
-        SL_TRY(sl_restore_list_files(&archive->roll_restore.args, add_manifest_line_as_tar_item,
-                                     archive, err));
+        SL_TRY(sl_restore_list_files_and_fragments(&archive->roll_restore.args,
+                                                   add_manifest_line_as_tar_item, archive, err));
     }
     return SL_OK;
 }

@@ -191,7 +191,7 @@ static sl_rc collect_rolls_after_replacement(const struct sl_journal *j,
 
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll r = sl_journal_roll_at(j, i);
-        if (r.part_count == 0 || r.locker != (readable ? locker : -1))
+        if (r.locker != (readable ? locker : -1))
             continue;
         const struct sl_journal_entry last = sl_journal_roll_part(j, &r, r.part_count - 1);
         if (last.claimed_time < replaced_at->claimed_time ||

@@ -61,7 +61,7 @@ static bool is_trusted_entry_by(const struct sl_journal *j, struct sl_journal_en
 
 static bool is_roll_started_by(const struct sl_journal *j, struct sl_roll r, const uint8_t *key)
 {
-    return r.part_count > 0 && is_trusted_entry_by(j, sl_journal_roll_part(j, &r, 0), key);
+    return is_trusted_entry_by(j, sl_journal_roll_part(j, &r, 0), key);
 }
 
 static void add_activity(const struct sl_journal *j, const uint8_t *key,

@@ -41,19 +41,23 @@ static void revocation_clear(struct revocation *r)
 
 /* ---- how much of each session stays trusted ---- */
 
-/* Nobody knows what is in a gap, so the trust ends there. An administrator's session is not listed
- * if its first act is still to come, because that would cancel the act (ARREST-1). */
+/* Nobody knows what is in a gap, in a newer entry or in a stray part, so the trust ends there. An
+ * administrator's session is not listed if its first act is still to come, because that would
+ * cancel the act (ARREST-1). */
 static uint64_t count_entries_to_trust(const struct sl_journal *j,
                                        const struct sl_journal_session *s)
 {
-    const uint64_t count = sl_journal_count_entries_before_gap(j, s->index);
+    uint64_t count = sl_journal_count_entries_before_gap(j, s->index);
     struct sl_journal_walk w = sl_journal_begin_session_walk(j, s->index);
     struct sl_journal_entry e;
+    bool has_act = false;
 
     while (sl_journal_walk_next(&w, &e) && e.number < count)
-        if (s->role != SL_ROLE_ADMIN || e.kind != SL_ENTRY_OPENED)
-            return count;
-    return 0;
+        if (e.newer || e.stray)
+            count = e.number;
+        else
+            has_act |= s->role != SL_ROLE_ADMIN || e.kind != SL_ENTRY_OPENED;
+    return has_act ? count : 0;
 }
 
 static void end_trust_at(struct revocation *r, size_t session, uint64_t number)

@@ -14,17 +14,15 @@
 #include "journal/decisions.h"
 #include "journal/later_lockers.h"
 
-static void format_entry_id(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_ENTRY_ID_TEXT])
+static void format_roll_id(const struct sl_journal *j, const struct sl_roll *roll,
+                           char ret[SL_ENTRY_ID_TEXT])
 {
+    const struct sl_journal_entry last = sl_journal_roll_part(j, roll, roll->part_count - 1);
+    uint8_t hash[SL_SHA256_BYTES] = { 0 };
+
+    (void)sl_journal_entry_hash(j, &last, hash, NULL);
     sl_hex_encode((struct sl_view){ hash, SL_SHA256_BYTES }, ret);
     ret[SL_ENTRY_ID_TEXT - 1] = '\0';
-}
-
-static void format_roll_id(const struct sl_roll *roll, char ret[SL_ENTRY_ID_TEXT])
-{
-    ret[0] = '\0';
-    if (roll->part_count > 0)
-        format_entry_id(roll->last_part_hash, ret);
 }
 
 static struct sl_journal_session last_session_of(const struct sl_journal *j,
@@ -35,7 +33,7 @@ static struct sl_journal_session last_session_of(const struct sl_journal *j,
 
 static bool is_kept(const struct sl_journal *j, const struct sl_roll *roll)
 {
-    return !roll->revoked && roll->part_count > 0 && last_session_of(j, roll).revoked;
+    return !roll->revoked && last_session_of(j, roll).revoked;
 }
 
 sl_rc sl_revoked_roll_get_trust(const struct sl_journal *j, const struct sl_roll *roll,
@@ -57,10 +55,6 @@ sl_rc sl_revoked_roll_refuse(const struct sl_journal *j, const struct sl_roll *r
 {
     enum sl_roll_trust trust = SL_ROLL_TRUST_UNCONFIRMED;
 
-    if (roll->part_count == 0)
-        return sl_fail_as(err, SL_E_MISSING, SL_TAG("too-few-reachable"),
-                          _("roll '%s' is not trusted, and no reachable keeper has its beginning"),
-                          roll->name);
     SL_TRY(sl_revoked_roll_get_trust(j, roll, &trust, err));
     return sl_fail_as(err, SL_E_MISSING, SL_TAG("roll-untrusted", .roll = roll->name),
                       trust == SL_ROLL_TRUST_BLOCKED
@@ -132,7 +126,7 @@ void sl_revoked_roll_warn_of_namesake(struct sl *sl, const struct sl_journal *j,
 {
     struct sl_roll other;
 
-    if (roll->revoked || roll->part_count == 0)
+    if (roll->revoked)
         return;
     const struct sl_journal_session s = last_session_of(j, roll);
     if ((s.revoked || sl_decision_find_pause(j, s.summary.author) != NULL) &&
@@ -153,7 +147,7 @@ void sl_revoked_roll_describe(struct sl_revoked_roll *ret, const struct sl_journ
     *ret = (struct sl_revoked_roll){ .claimed = roll->claimed_time };
     ret->rejected = sl_decision_on_roll(j, roll, &decision, NULL) == SL_OK && decision.rejected;
     sl_members_describe_roll(&ret->is, j, roll);
-    format_roll_id(roll, ret->entry);
+    format_roll_id(j, roll, ret->entry);
 }
 
 void sl_members_describe_roll(struct sl_status_roll *ret, const struct sl_journal *j,

@@ -101,8 +101,7 @@ sl_rc sl_journal_early_judge_roll(const struct sl_source *source, struct sl_jour
     struct sl_err cause = { 0 };
 
     *ret = !roll->revoked && (sl_source_holds_proxy_clips(roll) || holds_files_of_testimony(roll));
-    if (*ret || roll->revoked || roll->locker < 0 || roll->part_count == 0 ||
-        !is_cheap_to_list(j, roll))
+    if (*ret || roll->revoked || roll->locker < 0 || !is_cheap_to_list(j, roll))
         return SL_OK;
     const struct sl_restore_args args = sl_restore_setup_args(source->sl, source->prod, j, roll);
     const sl_rc rc = sl_restore_list_lines_with_extents(&args, count_sound_file, &sound, &cause);

@@ -128,8 +128,7 @@ static sl_rc add_starts_of_namesakes(struct describer *d, const struct sl_roll *
         char name[SL_ROLL_NAME_TEXT];
         struct sl_roll earlier;
         (void)snprintf(name, sizeof name, "%.*s~%u", (int)(suffix - roll->name), roll->name, i);
-        if (!sl_journal_find_roll(d->journal, roll->locker, sl_view_of(name), &earlier) ||
-            earlier.part_count == 0)
+        if (!sl_journal_find_roll(d->journal, roll->locker, sl_view_of(name), &earlier))
             continue;
         const struct sl_journal_entry first = sl_journal_roll_part(d->journal, &earlier, 0);
         SL_TRY(add_session(d, first.session, first.number + 1, err));

@@ -177,7 +177,7 @@ sl_rc sl_journal_packs_count(const struct sl_journal *j, const struct sl_roll *r
 
     SL_TRY(sl_journal_list_roll_packs(j, roll, &distinct, err));
     *count = distinct.packs;
-    *has_gaps = distinct.lost > 0 || roll->part_count == 0;
+    *has_gaps = distinct.lost > 0 || roll->lacks_parts;
     /* A roll that lacks a part looks unfinished, apart from the gap in its session. */
     for (size_t i = 0; i < roll->part_count && !roll->complete; i++) {
         const size_t session = sl_journal_roll_part(j, roll, i).session;

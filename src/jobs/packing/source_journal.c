@@ -118,7 +118,7 @@ static bool begins_with(const struct sl_journal *j, const struct sl_roll *whole,
 {
     const size_t last = start->part_count - 1;
 
-    return start->part_count > 0 && whole->part_count > last &&
+    return whole->part_count > last &&
            sl_journal_roll_part(j, whole, last).index == sl_journal_roll_part(j, start, last).index;
 }
 

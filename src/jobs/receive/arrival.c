@@ -149,8 +149,7 @@ static sl_rc flag_roll_if_entries_missing(struct roll_check *check, const struct
         SL_TRY(sl_journal_each_referenced_part(j, &part, flag_roll_if_reused_entry_missing, check,
                                                lacks, err));
     }
-    *lacks |= roll->part_count == 0 ||
-              first_missing < sl_journal_session_at(j, session).entry_count ||
+    *lacks |= roll->lacks_parts || first_missing < sl_journal_session_at(j, session).entry_count ||
               find_first_object_from_number(check->index, SL_OBJECT_ENTRY, session,
                                             first_missing) != NULL;
     return SL_OK;

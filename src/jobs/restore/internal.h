@@ -59,6 +59,7 @@ struct plan_line {                  /* one line of a manifest, in compact form *
     uint8_t sha256[SL_SHA256_BYTES];
     size_t first_extent, extent_count;
     size_t extra;        /* 1-based index in the plan's extras; 0: none */
+    bool lacks_start;    /* its earlier bytes are in a missing or unreadable part */
     bool wanted;         /* to be written by this run */
     bool already_exists; /* the correct file already exists */
     bool failed;         /* its data is unavailable, or it cannot be written */
@@ -241,7 +242,8 @@ struct restore {
 sl_rc sl_restore_check_mhl_conflict(struct restore *r, struct sl_err *err);
 
 /* plan.c */
-/* Replaces r->plan by the plan of one part. `part` is a 0-based index in the roll. */
+/* Replaces r->plan by the plan of one part. `part` is a 0-based index in the roll. The lines'
+ * `lacks_start` is valid if the parts are loaded in order. */
 sl_rc sl_restore_plan_load_part(struct restore *r, size_t part, struct sl_err *err);
 /* Parses a part's entry, without its manifest. The caller owns *ret. */
 sl_rc sl_restore_plan_from_entry(struct restore *r, const struct sl_journal_entry *e,
@@ -507,6 +509,9 @@ sl_rc sl_restore_existing_file_matches(struct restore *r, const struct plan_line
                                        const char *path, bool *ret, struct sl_err *err);
 void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
                                    const struct sl_err *cause);
+/* Reports and removes a file that was split at the end of a part, and that no later part
+ * continued. */
+void sl_restore_discard_unfinished_file(struct restore *r);
 /* Counts a file that was restored or already existed. */
 void sl_restore_count_done_file(struct restore *r, const struct plan_line *l, bool already_existed);
 /* Counts and reports a failure that belongs to no manifest line. */

@@ -86,7 +86,7 @@ static sl_rc add_generated_file_fields(struct plan *p, const struct sl_manifest_
 
 bool sl_restore_is_replaced_by_generated(const struct restore *r, const struct plan_line *l)
 {
-    return sl_restore_get_generated_file_info(r->plan, l)->replaced && r->args->roll->complete;
+    return sl_restore_get_generated_file_info(r->plan, l)->replaced && r->args->roll->has_last_part;
 }
 
 bool sl_restore_skips_generated(const struct restore *r, const struct plan_line *l)
@@ -268,12 +268,50 @@ sl_rc sl_restore_plan_from_entry(struct restore *r, const struct sl_journal_entr
     return SL_OK;
 }
 
+/* Identifies a place in a split file. The hash saves keeping the path when its plan is freed. */
+struct split_point {
+    uint8_t path_hash[SL_SHA256_BYTES];
+    uint64_t size, offset;
+};
+
+static struct split_point make_split_point(const struct plan *p, const struct plan_line *l,
+                                           uint64_t offset)
+{
+    struct split_point point = { .size = l->size, .offset = offset };
+
+    sl_sha256_of(sl_restore_line_path(p, l), point.path_hash);
+    return point;
+}
+
+/* Returns where the next part may continue a file, or zeros. */
+static struct split_point find_open_end(const struct plan *p)
+{
+    for (size_t i = p != NULL ? p->count : 0; i-- > 0;)
+        if (p->lines[i].until < p->lines[i].size && !p->lines[i].lacks_start)
+            return make_split_point(p, &p->lines[i], p->lines[i].until);
+    return (struct split_point){ 0 };
+}
+
+static void mark_file_that_lacks_start(struct plan *p, const struct split_point *open_end)
+{
+    for (size_t i = 0; i < p->count; i++) {
+        struct plan_line *l = &p->lines[i];
+        if (l->from == 0)
+            continue;
+        const struct split_point start = make_split_point(p, l, l->from);
+        l->lacks_start = memcmp(&start, open_end, sizeof start) != 0;
+    }
+}
+
 sl_rc sl_restore_plan_load_part(struct restore *r, size_t part, struct sl_err *err)
 {
+    const struct split_point open_end = find_open_end(part > 0 ? r->plan : NULL);
     const struct sl_journal_entry e = sl_journal_roll_part(r->args->journal, r->args->roll, part);
 
     sl_restore_plan_free(SL_TAKE(r->plan));
 
     SL_TRY(sl_restore_plan_from_entry(r, &e, &r->plan, err));
-    return sl_restore_plan_read_manifest(r, r->plan, err);
+    SL_TRY(sl_restore_plan_read_manifest(r, r->plan, err));
+    mark_file_that_lacks_start(r->plan, &open_end);
+    return SL_OK;
 }

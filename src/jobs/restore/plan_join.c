@@ -89,6 +89,7 @@ static void merge_split_file_lines(struct plan *p, struct plan_line *last,
     memcpy(p->other_parts[next_index - 1].boundary_hash, last->sha256, sizeof last->sha256);
     merged.path_offset = last->path_offset;
     merged.from = last->from;
+    merged.lacks_start = last->lacks_start;
     merged.first_extent = last->first_extent;
     merged.extent_count += last->extent_count;
     *last = merged;

@@ -3,7 +3,18 @@
  * Decides which files of a plan must be fetched: those that were requested and are not at the
  * destination yet. Also creates the requested folders.
  */
+#include <string.h>
+
+#include "base/message.h"
 #include "restore/internal.h"
+
+/* The same file may have begun before the gap. It is then reported only once. */
+static sl_rc fail_without_start(struct restore *r, const char *path, struct sl_err *err)
+{
+    if (r->continued_file != NULL && strcmp(r->continued_file->path, path) == 0)
+        sl_restore_discard_open_file(r, SL_TAKE(r->continued_file));
+    return sl_fail(err, SL_E_BROKEN, _("a part of this file is missing"));
+}
 
 static void mark_wanted_unless_at_dest(struct restore *r, struct plan_line *l)
 {
@@ -16,6 +27,8 @@ static void mark_wanted_unless_at_dest(struct restore *r, struct plan_line *l)
         rc = sl_restore_check_fat_size_limit(r, l, &cause);
     if (rc == SL_OK && !r->args->dry_run)
         rc = sl_restore_existing_file_matches(r, l, path, &exists, &cause);
+    if (rc == SL_OK && !exists && l->lacks_start)
+        rc = fail_without_start(r, path, &cause);
     if (rc != SL_OK) {
         sl_restore_report_failed_file(r, l, &cause);
         return;

@@ -108,7 +108,7 @@ static sl_rc collect_manifest_line(void *ctx, const struct sl_manifest_line *sou
                                            .extent_count = source->extent_count } };
 
     /* Skip a file of the card that a generated file replaces. */
-    if (source->replaced && builder->roll->complete)
+    if (source->replaced && builder->roll->has_last_part)
         return SL_OK;
     SL_TRY(sl_reporter_check_cancelled(builder->reader->args.reporter, err));
     for (size_t i = 0; i < source->path_bytes; i++)

@@ -76,22 +76,12 @@ static sl_rc restore_all_parts(struct restore *r, struct sl_err *err)
     return SL_OK;
 }
 
-/* Reports and removes a file that was split at the end of a part, and that no later part
- * continued. */
-static void discard_unfinished_file(struct restore *r)
+sl_rc sl_restore_fail_incomplete_roll(const char *name, struct sl_err *err)
 {
-    struct sl_err cause = { 0 };
-    char name[DISPLAY_PATH_TEXT];
-
-    if (r->continued_file == NULL)
-        return;
-    r->result->failed_files++;
-    const char *file = sl_restore_display_path(r->continued_file->path, name);
-    (void)sl_fail(&cause, SL_E_BROKEN, _("its end is missing"));
-    (void)sl_fail_as(&cause, SL_E_BROKEN, SL_TAG("file-failed", .file = file, .cause = &cause),
-                     _("'%s' was not restored: %s"), file, cause.text);
-    sl_restore_report_failure(r, &cause);
-    sl_restore_discard_open_file(r, SL_TAKE(r->continued_file));
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("roll-incomplete", .roll = name),
+                      _("roll '%s' is incomplete: its offload was interrupted, or parts of it are "
+                        "missing; the available files were restored"),
+                      name);
 }
 
 static sl_rc decide_restore_result(const struct restore *r, struct sl_err *err)
@@ -104,6 +94,11 @@ static sl_rc decide_restore_result(const struct restore *r, struct sl_err *err)
     if (!r->found && roll->complete && !sl_restore_wants_whole_roll(r) && !r->rebuild_failed)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
                           _("roll '%s' has no such file or folder"), roll->name);
+    const bool may_lack_files =
+        !roll->complete && r->found_files < (r->args->paths != NULL ? r->args->path_count : 1);
+    /* The files of a missing part cannot be counted, so no count of failed files is right. */
+    if (may_lack_files && roll->lacks_parts && !r->write_failed)
+        return sl_restore_fail_incomplete_roll(roll->name, err);
     if (r->rebuild_failed)
         return sl_fail_as(
             err, SL_E_BROKEN, SL_TAG("files-failed", .count = SL_NUMBER(r->result->failed_files)),
@@ -116,13 +111,7 @@ static sl_rc decide_restore_result(const struct restore *r, struct sl_err *err)
               "  fix the problems above (such as a full disk) and run the same command "
               "again: restored files are kept and are not fetched again"),
             r->result->failed_files);
-    if (!roll->complete && r->found_files < (r->args->paths != NULL ? r->args->path_count : 1))
-        return sl_fail_as(
-            err, SL_E_BROKEN, SL_TAG("roll-incomplete", .roll = roll->name),
-            _("roll '%s' is incomplete: its offload was interrupted, or parts of it are "
-              "missing; the available files were restored"),
-            roll->name);
-    return SL_OK;
+    return may_lack_files ? sl_restore_fail_incomplete_roll(roll->name, err) : SL_OK;
 }
 
 sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *ret,
@@ -140,7 +129,7 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
     }
     SL_TRY(restore_all_parts(r, err));
     if (!args->dry_run) {
-        discard_unfinished_file(r);
+        sl_restore_discard_unfinished_file(r);
         sl_restore_remove_temp_dir(r);
         SL_TRY(sl_restore_apply_folder_metadata(r, err));
         sl_restore_report_rename_total(r);

@@ -77,12 +77,25 @@ sl_rc sl_restore_count_bytes_needed(const struct sl_restore_args *args, uint64_t
 sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *ret,
                       struct sl_err *err);
 
+/* Returns SL_E_BROKEN, for a restore that may lack files of this roll. */
+sl_rc sl_restore_fail_incomplete_roll(const char *name, struct sl_err *err);
+
 /* Calls `callback` for every line of a roll's manifests, in the card's order (for ls). A file split
  * between parts appears once, with the line of its last part. */
 typedef sl_rc sl_restore_line_fn(void *ctx, const struct sl_manifest_line *line,
                                  struct sl_err *err);
 sl_rc sl_restore_list_files(const struct sl_restore_args *args, sl_restore_line_fn *callback,
                             void *ctx, struct sl_err *err);
+
+/* Like sl_restore_list_files(), but includes each file of which a missing part has some bytes, and
+ * the folders that only a missing part lists (PART-27). */
+sl_rc sl_restore_list_files_and_fragments(const struct sl_restore_args *args,
+                                          sl_restore_line_fn *callback, void *ctx,
+                                          struct sl_err *err);
+static inline bool sl_restore_is_fragment(const struct sl_manifest_line *line)
+{
+    return line->until < line->size;
+}
 
 /* Like sl_restore_list_files(), but with extents. A large file appears in several lines, each with
  * a range of it, and only the last has the file's hash. Every extent is in one pack, and names the

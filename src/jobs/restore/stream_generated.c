@@ -17,20 +17,26 @@ struct generated_stream {
 };
 
 /* Generated files follow the card's own files. So the first part that may have any is the last part
- * with a file of the card. */
+ * with a file of the card. *ret is the number of parts if a part is missing after that one. */
 static sl_rc find_first_generated_part(struct restore *r, size_t *ret, struct sl_err *err)
 {
     const struct sl_roll *roll = r->args->roll;
     bool reached_card_files = false;
     size_t i = roll->part_count;
 
-    while (i > 0 && !reached_card_files) {
+    *ret = roll->part_count;
+    if (roll->lacks_parts && !roll->has_last_part)
+        return SL_OK;
+    for (uint64_t next = 0; i > 0 && !reached_card_files; next = r->plan->part.number) {
         SL_TRY(sl_restore_plan_load_part(r, --i, err));
+        if (next > r->plan->part.number + 1)
+            return SL_OK;
         for (size_t n = 0; n < r->plan->count && !reached_card_files; n++)
             reached_card_files = sl_restore_get_generated_file_info(r->plan, &r->plan->lines[n])
                                      ->generated_kind[0] == '\0';
     }
-    *ret = i;
+    if (reached_card_files || !roll->lacks_parts)
+        *ret = i;
     return SL_OK;
 }
 

@@ -56,6 +56,22 @@ void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
     sl_restore_report_failure(r, &message);
 }
 
+void sl_restore_discard_unfinished_file(struct restore *r)
+{
+    struct sl_err cause = { 0 };
+    char name[DISPLAY_PATH_TEXT];
+
+    if (r->continued_file == NULL)
+        return;
+    r->result->failed_files++;
+    const char *file = sl_restore_display_path(r->continued_file->path, name);
+    (void)sl_fail(&cause, SL_E_BROKEN, _("its end is missing"));
+    (void)sl_fail_as(&cause, SL_E_BROKEN, SL_TAG("file-failed", .file = file, .cause = &cause),
+                     _("'%s' was not restored: %s"), file, cause.text);
+    sl_restore_report_failure(r, &cause);
+    sl_restore_discard_open_file(r, SL_TAKE(r->continued_file));
+}
+
 void sl_restore_count_done_file(struct restore *r, const struct plan_line *l, bool already_existed)
 {
     if (l->until < l->size)
@@ -142,7 +158,7 @@ static sl_rc finish_large_file(struct restore *r, struct plan_line *l, struct sl
     /* The file continues in the next part, so keep it open. */
     if (rc == SL_OK && l->until < l->size) {
         f->until = l->until;
-        sl_restore_discard_open_file(r, r->continued_file);
+        sl_restore_discard_unfinished_file(r);
         r->continued_file = SL_TAKE(l->file);
         return SL_OK;
     }

@@ -162,8 +162,7 @@ static sl_rc detect_roll_name_mixups(const struct reuse_search *search, struct s
     for (size_t i = 0; i < j->roll_count; i++) {
         const struct sl_roll r = sl_journal_roll_at(j, i);
         ret->name_is_taken |=
-            r.locker == args->locker && r.part_count > 0 &&
-            memcmp(&r.id, &args->roll, sizeof r.id) != 0 &&
+            r.locker == args->locker && memcmp(&r.id, &args->roll, sizeof r.id) != 0 &&
             sl_view_is((struct sl_view){ (const uint8_t *)r.name, strcspn(r.name, "~") },
                        args->name);
     }

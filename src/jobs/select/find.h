@@ -29,8 +29,8 @@ enum sl_find_kind {
 struct sl_find_match {
     size_t term_index; /* index of the search term */
     enum sl_find_kind match_kind;
-    const struct sl_roll *roll; /* valid during this call */
-    const struct sl_manifest_line *line;
+    const struct sl_roll *roll;          /* valid during this call */
+    const struct sl_manifest_line *line; /* may be a fragment: see sl_restore_is_fragment() */
     bool indirect; /* found by the rules of clip_name.h, not by its own name */
 };
 typedef sl_rc sl_find_match_fn(void *ctx, const struct sl_find_match *found, struct sl_err *err);
@@ -43,6 +43,9 @@ sl_rc sl_find_files_by_name(struct sl *sl, const struct sl_production *prod, str
  * alone also counts. */
 bool sl_find_pattern_matches_roll(const struct sl_vault *v, const struct sl_roll *roll,
                                   const char *query, bool without_locker);
+/* Returns false if the term is limited to other rolls. */
+bool sl_find_term_may_match_in_roll(const struct sl_journal *j, const struct sl_find_term *term,
+                                    const struct sl_roll *roll);
 bool sl_find_has_wildcards(const char *query);
 /* Fails with *cause, which says that the given path does not exist, and suggests files with the
  * same name elsewhere or with a similar name. */

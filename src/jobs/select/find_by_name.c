@@ -143,6 +143,34 @@ static struct term_variants term_variants_for_roll(const struct sl_find_term *te
     return variants;
 }
 
+/* Returns whether the term begins with this roll, or is a file's name in this roll's locker. */
+static bool is_term_limited_to_roll(const char *text, const struct sl_vault *v,
+                                    const struct sl_roll *roll)
+{
+    const char *in_locker = skip_locker_component(text, v, roll->locker);
+    const char *in_roll = skip_matching_component(in_locker, roll->name);
+
+    if (in_roll == NULL)
+        in_roll = skip_matching_component(text, roll->name);
+    return (in_roll != NULL && in_roll[0] != '\0') ||
+           (in_locker != NULL && in_locker[0] != '\0' && strchr(in_locker, '/') == NULL);
+}
+
+bool sl_find_term_may_match_in_roll(const struct sl_journal *j, const struct sl_find_term *term,
+                                    const struct sl_roll *roll)
+{
+    if (!term_applies_to_roll(term, roll))
+        return false;
+    if (term->roll != NULL || is_term_limited_to_roll(term->text, j->vault, roll))
+        return true;
+    for (size_t i = 0; i < j->roll_count; i++) {
+        const struct sl_roll other = sl_journal_roll_at(j, i);
+        if (is_term_limited_to_roll(term->text, j->vault, &other))
+            return false;
+    }
+    return true;
+}
+
 /* Returns as many of the last components of `path` as `query` has: two for
  * "100CANON/MVI_0002.MP4". */
 static const char *path_tail_with_depth_of_query(const char *path, const char *query)
@@ -316,10 +344,11 @@ static sl_rc match_terms_in_each_roll(struct sl *sl, const struct sl_production 
             search->variants[k] =
                 term_variants_for_roll(&search->terms[k], prod->vault, search->roll);
         struct sl_restore_args args = sl_restore_setup_args(sl, prod, j, search->roll);
-        sl_rc rc = sl_restore_list_files(&args, match_line_against_terms, search, &cause);
+        sl_rc rc =
+            sl_restore_list_files_and_fragments(&args, match_line_against_terms, search, &cause);
         if (rc != SL_OK && rc != SL_E_MISSING && rc != SL_E_BROKEN && rc != SL_E_REFUSED)
             return sl_fail_from(err, rc, &cause);
-        if (rc == SL_E_BROKEN)
+        if (rc == SL_E_BROKEN || search->roll->lacks_parts)
             search->unreadable_roll = *search->roll;
         if (!search->second_pass && (rc != SL_OK || !search->roll->complete))
             SL_TRY(report_uncertain_matches(search, err));

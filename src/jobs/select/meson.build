@@ -22,6 +22,7 @@ sources = files(
   'restore_warnings.c',
   'restored_rolls.c',
   'selection.c',
+  'selection_gaps.c',
   'selection_misread.c',
   'selection_totals.c',
   'sound_reels.c',

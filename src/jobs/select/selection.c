@@ -25,8 +25,8 @@ struct search_hit {
     size_t path_bytes;
     size_t term_index;
     enum sl_find_kind match_kind;
-    bool indirect;
-    size_t roll; /* the roll's index in the journal, plus 1 */
+    bool indirect, is_certain; /* certain: the term is the path of a whole file */
+    size_t roll;               /* the roll's index in the journal, plus 1 */
     struct sl_selection_path info;
 };
 
@@ -358,6 +358,7 @@ static sl_rc record_search_hit(void *ctx, const struct sl_find_match *found, str
     resolver->found[found->term_index] = true;
     resolver->best[found->term_index] = found->match_kind;
     h.info.is_file = l != NULL && l->type == SL_MANIFEST_FILE;
+    h.is_certain = h.match_kind == SL_FIND_PATH && h.info.is_file && !sl_restore_is_fragment(l);
     h.info.bytes = h.info.is_file ? l->size : 0;
     if (l != NULL && (found->match_kind == SL_FIND_NAME || found->match_kind == SL_FIND_PATTERN))
         memcpy(&h.info.hash_prefix, l->sha256, sizeof h.info.hash_prefix);
@@ -419,7 +420,7 @@ struct same_name_state {
     /* in the latest roll: the first match by the file's own name [0], and the first by its clip's
      * name [1] */
     struct search_hit first[2];
-    bool reported;
+    bool reported, has_hit;
 };
 
 static void report_same_name_clips(const struct resolver *resolver, const struct search_hit *h,
@@ -461,6 +462,11 @@ static sl_rc select_best_hits(struct resolver *resolver, struct same_name_state 
         SL_TRY(sl_paged_copy_to_buf(&resolver->hits, at - h.path_bytes, h.path_bytes, &path, err));
         const struct sl_roll roll = roll_of_hit(resolver, &h);
         SL_TRY(sl_selection_add_path(resolver->selection, &roll, sl_buf_view(&path), &h.info, err));
+        if (!h.is_certain && roll.lacks_parts)
+            memcpy(resolver->selection->lacking_roll, roll.name, sizeof roll.name);
+        else if (!h.is_certain && h.match_kind != SL_FIND_NAME && !seen[h.term_index].has_hit)
+            sl_selection_note_missing_parts(resolver->selection, &resolver->terms[h.term_index]);
+        seen[h.term_index].has_hit = true;
         if (!roll.misread)
             report_same_name_clips(resolver, &h, &seen[h.term_index]);
     }

@@ -39,8 +39,10 @@ struct sl_selection {
      * sl_selection_finish() */
     struct sl_table positions;
     size_t unconfirmed; /* matching rolls that are left out; set by sl_selection_resolve() */
-    bool in_folders;    /* each roll gets its own folder, even if there is only one */
-    bool proxies;       /* the journal has its proxy rolls under the names of their originals */
+    /* a roll whose missing part may list more of what the arguments mean; or "" */
+    char lacking_roll[SL_ROLL_NAME_TEXT];
+    bool in_folders; /* each roll gets its own folder, even if there is only one */
+    bool proxies;    /* the journal has its proxy rolls under the names of their originals */
     struct sl_name_index proxy_rolls;         /* see sl_proxies_rename_rolls_as_originals() */
     struct sl_name_index proxy_versions;      /* see proxy_versions.h */
     const struct sl_restore_renames *renames; /* borrowed; or NULL */
@@ -78,6 +80,15 @@ struct sl_selection_roll sl_selection_roll_at(const struct sl_selection *selecti
 struct sl_roll sl_selection_journal_roll(const struct sl_selection *selection, size_t index);
 /* Checks the selection's pager and the journal's for I/O errors. */
 sl_rc sl_selection_io_status(const struct sl_selection *selection, struct sl_err *err);
+
+/* Sets `lacking_roll` if this pattern or folder may match in a roll that lacks parts
+ * (selection_gaps.c). */
+struct sl_find_term;
+void sl_selection_note_missing_parts(struct sl_selection *selection,
+                                     const struct sl_find_term *term);
+/* Returns SL_E_BROKEN if a missing part may list a requested file (PART-28). Call it after the
+ * available files were delivered. */
+sl_rc sl_selection_require_all_parts(const struct sl_selection *selection, struct sl_err *err);
 
 /* the selected part of one roll, as input for restore/; must not be moved */
 struct sl_selection_item {

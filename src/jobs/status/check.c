@@ -168,7 +168,7 @@ static sl_rc assess_roll(struct check_run *run, const struct sl_roll *roll, stru
         run->args, roll, run->result, &cause);
     if (rc != SL_OK && rc != SL_E_UNSAFE && rc != SL_E_BROKEN)
         return sl_fail_from(err, rc, &cause);
-    if (!run->use_known_results && roll->part_count > 0)
+    if (!run->use_known_results)
         record_which_keepers_hold_roll(run, roll);
     if (rc == SL_E_BROKEN && sl_given_up_has_roll(run->args->journal, roll)) {
         (void)sl_fail_as(&cause, rc, SL_TAG("roll-given-up"),

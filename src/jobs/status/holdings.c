@@ -222,7 +222,7 @@ static sl_rc adopt_answers(struct holdings_query *q, struct sl_err *err)
                                               .partial = gaps & held.at.partial,
                                               .absent = gaps & ~held.at.partial };
         memcpy(seen->last_part, roll.last_part_hash, sizeof seen->last_part);
-        count += roll.part_count > 0 && (seen->whole | gaps) != 0 ? 1 : 0;
+        count += (seen->whole | gaps) != 0 ? 1 : 0;
         if (count == ROLLS_PER_SAVE || i + 1 == q->holdings->rolls.count) {
             sl_ledger_seen_save_rolls(q->prod->home, q->prod->vault, changes, count);
             count = 0;

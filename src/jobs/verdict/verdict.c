@@ -112,8 +112,10 @@ static struct reason_info lookup_reason(enum sl_verdict_reason reason)
         [SL_UNSAFE_UNFINISHED] = { "unfinished", SL_VERDICT_COMPLETE,
                                    _("the roll is incomplete: its offload did not finish"),
                                    .kind = "backup-unfinished" },
-        [SL_UNSAFE_EMPTY] = { "damaged", 0, _("no part of the roll was found"),
-                              .kind = "backup-unfinished" },
+        [SL_UNSAFE_LACKS_PARTS] = { "damaged", 0,
+                                    _("a part of the roll is missing: connect the other keepers, "
+                                      "or offload the card again"),
+                                    .kind = "journal-incomplete" },
         [SL_UNSAFE_DISPUTED] = { "disputed", 0,
                                  _("the keepers disagree about this roll, so a shard is forged: "
                                    "restore the roll to see which keeper lies"),

@@ -47,7 +47,7 @@ enum sl_verdict_reason {
     SL_UNSAFE_CARD_NOT_PULLED, /* this and the next two: in a guided offload */
     SL_UNSAFE_CARD_NOT_READ,
     SL_UNSAFE_CARD_DIFFERS, /* caller's text */
-    SL_UNSAFE_EMPTY,
+    SL_UNSAFE_LACKS_PARTS,
     SL_UNSAFE_DISPUTED,
     SL_UNSAFE_LOCKER, /* caller's text */
     SL_UNSAFE_KEY_IN_MEMORY,

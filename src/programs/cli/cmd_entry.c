@@ -43,8 +43,7 @@ static const char *trust_status_text(enum sl_entry_belief trust)
         return _(
             "  untrusted: its author signed two conflicting journal entries with the same number");
     case SL_BELIEF_MALFORMED: return _("  untrusted: it is malformed");
-    case SL_BELIEF_UNKNOWN_KIND:
-        return _("  a journal entry of a kind that this version of Safelight does not know");
+    case SL_BELIEF_UNKNOWN_KIND: return _("  from a newer Safelight");
     }
     return "";
 }

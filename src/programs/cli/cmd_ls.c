@@ -88,7 +88,9 @@ static sl_rc print_listed_path_with_details(struct sl_cli_out *o, const struct s
     else
         sl_cli_print(o, "%10s  %s  %s%s\n", sl_amount_format_bytes(item->bytes).text,
                      sl_cli_format_local_time(item->mtime_s).text, name,
-                     item->misread ? _("  misread") : "");
+                     item->misread ? _("  misread")
+                     : item->whole ? ""
+                                   : _("  incomplete"));
     free(name);
     return SL_OK;
 }
@@ -134,6 +136,8 @@ static void write_listed_path_json(struct sl_json_writer *writer, const struct s
         sl_json_put_u64(writer, NULL, item->mtime_ns);
         sl_json_end(writer);
     }
+    if (item->what == SL_LISTED_FILE && !item->whole)
+        sl_json_put_bool(writer, "whole", false);
     if (item->what == SL_LISTED_FILE)
         sl_json_put_hex(writer, "sha256", (struct sl_view){ item->sha256, sizeof item->sha256 });
     if (item->made != NULL && item->made[0] != '\0')

@@ -123,7 +123,9 @@ static void describe_health(struct text_buffer line, const struct sl_health *hea
                     sl_cli_format_local_time(health->verified_since).text);
         break;
     case SL_HEALTH_UNKNOWN:
-        if (health->roll[0] != '\0')
+        if (health->next == SL_STEP_UPDATE)
+            append_text(line, "%s", _("health: unknown"));
+        else if (health->roll[0] != '\0')
             append_text(line, _("health: unknown: too few copies of roll %s were ever verified"),
                         roll.text);
         else
@@ -322,7 +324,10 @@ static void advise_next_step(struct text_buffer line, const struct sl_health *he
               "'safelight send': offload the card again, then run: %s"),
             command);
         break;
-    case SL_STEP_UPDATE: break;
+    case SL_STEP_UPDATE:
+        append_text(line, "%s",
+                    _("; a newer version wrote part of the journal. Next: update Safelight"));
+        break;
     case SL_STEP_DECIDE: advise_on_undecided_work(line, health, detail, command); break;
     }
 }
@@ -355,7 +360,7 @@ void sl_cli_health_print_with_parcel_advice(struct sl_cli *c, const struct sl_he
     struct sl_health without_step = *health;
 
     if (health->restorable || detail->parcels_exhausted || health->level == SL_HEALTH_DISPUTED ||
-        health->next == SL_STEP_DECIDE) {
+        health->next == SL_STEP_DECIDE || health->next == SL_STEP_UPDATE) {
         sl_cli_health_print(c, health, detail);
         return;
     }

@@ -11,7 +11,6 @@
 #include "format/internal.h"
 
 #define MAGIC          "SLENTRY\n"
-#define PURPOSE        "safelight/1 entry"
 #define RESERVED_BYTES 32u /* The record ends with this many zero bytes. */
 
 bool sl_entry_kind_is_known(uint32_t kind)
@@ -76,7 +75,8 @@ void sl_entry_record_sign(const struct sl_sign_key *session,
                           uint8_t ret[SL_SIGNATURE_BYTES])
 {
     /* The session's key signs the record exactly as it is stored (ENTRY-6). */
-    sl_sign_message(session, PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES }, ret);
+    sl_sign_message(session, SL_ENTRY_PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES },
+                    ret);
 }
 
 bool sl_entry_record_verify(const uint8_t record[SL_ENTRY_RECORD_BYTES],
@@ -87,8 +87,8 @@ bool sl_entry_record_verify(const uint8_t record[SL_ENTRY_RECORD_BYTES],
     if (sl_entry_record_read((struct sl_view){ record, SL_ENTRY_RECORD_BYTES }, &r, NULL) != SL_OK)
         return false;
     /* The record must be signed by the session that it names (ENTRY-6). */
-    return sl_sign_verify(r.session, PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES },
-                          signature);
+    return sl_sign_verify(r.session, SL_ENTRY_PURPOSE,
+                          (struct sl_view){ record, SL_ENTRY_RECORD_BYTES }, signature);
 }
 
 void sl_entry_record_hash(const uint8_t record[SL_ENTRY_RECORD_BYTES],

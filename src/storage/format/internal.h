@@ -8,6 +8,8 @@
 #include "base/bytes.h"
 #include "format/field_writer.h"
 
+#define SL_ENTRY_PURPOSE "safelight/1 entry" /* of the signature on a record (ENTRY-6) */
+
 /* ---- also used by tests and fuzz targets ---- */
 
 struct sl_age_key;

@@ -19,6 +19,7 @@ sources = files(
   'manifest_read.c',
   'manifest_write.c',
   'misread.c',
+  'newer_entry.c',
   'next_set.c',
   'object_name.c',
   'pack_header.c',

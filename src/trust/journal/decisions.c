@@ -257,34 +257,16 @@ void sl_decision_format_id(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_DECI
     ret[SL_DECISION_ID_DIGITS] = '\0';
 }
 
-static void look_up_decision_on_part(struct sl_journal_entry part,
-                                     const uint8_t hash[SL_SHA256_BYTES],
-                                     struct sl_roll_decision *ret)
-{
-    ret->part = part;
-    ret->rejected = part.decision == SL_REJECTED;
-    sl_decision_format_id(hash, ret->id);
-}
-
 sl_rc sl_decision_on_roll(const struct sl_journal *j, const struct sl_roll *roll,
                           struct sl_roll_decision *ret, struct sl_err *err)
 {
-    struct sl_roll_decision found = { 0 };
+    const struct sl_journal_entry part = sl_journal_roll_part(j, roll, roll->part_count - 1);
+    uint8_t hash[SL_SHA256_BYTES];
 
-    if (roll->part_count > 0)
-        look_up_decision_on_part(sl_journal_roll_part(j, roll, roll->part_count - 1),
-                                 roll->last_part_hash, &found);
-    for (size_t i = 0; roll->part_count == 0 && !found.rejected && i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
-        struct sl_part_fields fields;
-        if (e.kind != SL_ENTRY_PART || !e.readable || !sl_decision_is_by_untrusted_key(&e))
-            continue;
-        SL_TRY(sl_journal_part_fields(j, &e, &fields, err));
-        if (sl_id_equal(&fields.body.roll, &roll->id))
-            look_up_decision_on_part(e, fields.hash, &found);
-    }
+    SL_TRY(sl_journal_entry_hash(j, &part, hash, err));
     SL_TRY(sl_journal_io_status(j, err));
-    *ret = found;
+    *ret = (struct sl_roll_decision){ .part = part, .rejected = part.decision == SL_REJECTED };
+    sl_decision_format_id(hash, ret->id);
     return SL_OK;
 }
 

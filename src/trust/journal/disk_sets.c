@@ -14,8 +14,6 @@ unsigned sl_disk_sets_of_roll(const struct sl_journal *j, const struct sl_roll *
         if (((roll->verified_keepers | roll->read_back) >> i & 1) != 0 &&
             sl_sets_number_of(&j->vault->keepers[i]) != SL_SET_EVERY)
             return sl_sets_number_of(&j->vault->keepers[i]);
-    if (roll->part_count == 0)
-        return 1;
     const struct sl_journal_entry last = sl_journal_roll_part(j, roll, roll->part_count - 1);
     const struct sl_journal_session s = sl_journal_session_at(j, last.session);
     return sl_sets_of_session(&s.summary);

@@ -203,8 +203,7 @@ static size_t find_untrusted_roll_ending_with(const struct sl_journal *j,
 {
     for (size_t i = sl_journal_trusted_roll_count(j); i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (roll.part_count > 0 &&
-            sl_journal_roll_part(j, &roll, roll.part_count - 1).index == part->index)
+        if (sl_journal_roll_part(j, &roll, roll.part_count - 1).index == part->index)
             return i;
     }
     return SIZE_MAX;
@@ -258,8 +257,6 @@ sl_rc sl_key_work_list_trusted(struct sl_journal *j, const struct sl_key_set *ke
             SL_TRY(add_session_acts(j, i, UINT64_MAX, can_lose_trust, ret, err));
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (roll.part_count == 0)
-            continue;
         const struct sl_journal_entry last = sl_journal_roll_part(j, &roll, roll.part_count - 1);
         if (sl_key_set_contains(keys, sl_journal_session_at(j, last.session).summary.author))
             SL_TRY(add_act(j, &last, i, ret, err));

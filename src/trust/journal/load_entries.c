@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "format/field_writer.h"
 #include "journal/internal.h"
+#include "journal/newer_entries.h"
 #include "transfer/fetch.h"
 
 /* Fewer entries than this, which is about one large card, are read without progress reports. */
@@ -26,14 +27,16 @@ static sl_rc add_new_entry(struct sl_journal *j, size_t session,
                                          /* A zero hash means that there is no body (SLIP-10). */
                                          .has_body = !sl_view_is_all_zero(body),
                                          .locker = -1 } };
+    struct sl_err cause = { 0 };
 
     memset(&e.row, 0, sizeof e.row);
-    sl_rc rc = sl_journal_parse_entry(j, decrypted, &e, err);
+    sl_rc rc = sl_journal_parse_entry(j, decrypted, &e, &cause);
     if (rc == SL_E_SYSTEM)
-        return rc;
+        return sl_fail_from(err, rc, &cause);
     /* Invalid content is the author's fault, not the keeper's. The entry is kept, but not
      * trusted. */
     e.entry.malformed = rc != SL_OK;
+    e.entry.newer = rc != SL_OK && sl_meaning_has_kind(&cause.meaning, "newer-version");
     e.entry.readable = e.entry.readable && !e.entry.malformed;
     SL_TRY(sl_journal_record_entry_heads(j, decrypted, &e.entry, err));
     SL_TRY(sl_spare_note_entry(j, session, decrypted, err));
@@ -132,6 +135,9 @@ static sl_rc import_unknown_entry(struct sl_journal *j, const struct entry_reque
         rc = import_fetched_entry(j, request, &decrypted, err);
     else
         sl_keep_first_error(&request->keeper->first_error, &cause);
+    if (fetch_error->rc == SL_OK && cause.rc == SL_E_BROKEN &&
+        sl_meaning_has_kind(&cause.meaning, "newer-version"))
+        rc = sl_newer_entries_note(j, stored, err);
     sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }

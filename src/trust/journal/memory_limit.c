@@ -7,6 +7,7 @@
 
 #include "base/aligned_memory.h"
 #include "base/message.h"
+#include "format/newer_entry.h"
 #include "journal/internal.h"
 #include "pipeline/threads.h"
 
@@ -46,6 +47,7 @@ static void init_tables(struct journal_tables *t, struct sl_pager *p)
     t->part_index = sl_hash_index_new(p);
     t->verdicts = sl_table_new(p, sizeof(struct verdict));
     t->unread = sl_table_new(p, sizeof(struct unread_entry));
+    t->newer = sl_table_new(p, sizeof(struct sl_newer_entry));
     t->spare.unread = sl_table_new(p, sizeof(struct unread_bundle));
 }
 
@@ -79,7 +81,7 @@ void sl_journal_free_tables(struct journal_tables *t)
     struct sl_table *const tables[] = { &t->by_session,      &t->session_starts, &t->load_states,
                                         &t->expected,        &t->rolls,          &t->parts,
                                         &t->pack_references, &t->verdicts,       &t->unread,
-                                        &t->retried };
+                                        &t->retried,         &t->newer };
     for (size_t i = 0; i < sizeof tables / sizeof(struct sl_table *); i++)
         sl_table_clear(tables[i]);
     sl_paged_clear(&t->entries);

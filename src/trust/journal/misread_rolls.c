@@ -64,8 +64,6 @@ static bool untrusted_misread_mark_still_counts(const struct sl_journal *j,
         return false;
     for (size_t i = sl_journal_trusted_roll_count(j); i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll other = sl_journal_roll_at(j, i);
-        if (other.part_count == 0)
-            continue;
         const struct sl_journal_entry last = sl_journal_roll_part(j, &other, other.part_count - 1);
         if (is_same_author(j, mark->session, last.session) && last.decision == SL_UNDECIDED)
             return true;
@@ -132,11 +130,10 @@ sl_rc sl_journal_flag_misread_rolls(struct sl_journal *j, struct sl_err *err)
     SL_TRY(index_misread_marks(j, &marks, err));
     for (size_t i = 0; marks.count > 0 && i < sl_journal_total_roll_count(j); i++) {
         struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (roll.part_count == 0)
-            continue;
-        flag_roll_if_validly_marked_misread(
-            j, &marks, make_misread_index_row(roll.last_part_hash, sizeof roll.last_part_hash, 0),
-            &roll);
+        const struct sl_journal_entry last = sl_journal_roll_part(j, &roll, roll.part_count - 1);
+        struct mark_row by_hash = { 0 };
+        SL_TRY(sl_journal_entry_hash(j, &last, by_hash.key, err));
+        flag_roll_if_validly_marked_misread(j, &marks, by_hash, &roll);
         /* Also match by roll id, because the part that the mark names may be at an unreachable
          * keeper. */
         if (roll.locker >= 0)

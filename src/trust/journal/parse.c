@@ -185,6 +185,7 @@ static sl_rc read_part_body(struct entry_parser *p, struct sl_err *err)
         if (rc == SL_E_REFUSED)
             continue; /* The part is encrypted to another locker, so try the next key. */
         SL_TRY(rc);
+        p->entry->locker = (int16_t)i; /* This holds even if the body is of a later version. */
         SL_TRY(sl_part_read(sl_buf_view(&body), p->decrypted->session.need, &part, err));
         if (sl_vault_find_locker_by_id(v, &part.locker, part.epoch) == (int)i)
             return copy_part_fields(p, &part, (int)i, err);
@@ -201,7 +202,10 @@ static sl_rc parse_part(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_part_journal_body journal_body;
 
-    SL_TRY(sl_part_journal_body_read(p->journal_body, &journal_body, err));
+    const sl_rc rc = sl_part_journal_body_read(p->journal_body, &journal_body, err);
+    /* The journal body may be of a later version, and the part's locker then matters. */
+    if (rc != SL_OK)
+        return read_part_body(p, NULL) == SL_E_SYSTEM ? sl_fail_memory(err) : rc;
     p->row->part.first_pack = journal_body.first_pack;
     /* The cast is safe, because a part spans at most 1024 packs (PART-12). */
     p->entry->pack_count = (uint32_t)journal_body.pack_count;

@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "journal/internal.h"
+#include "journal/newer_entries.h"
 #include "journal/roles.h"
 
 /* This is the only table of the kinds of entry that each role may write (ENTRY-9). Bit n stands for
@@ -170,6 +171,8 @@ static enum sl_trust evaluate_entry_trust(const struct sl_journal *j,
         return SL_TRUST_UNKNOWN_KIND;
     if (!sl_journal_role_may_write(s->role, e->kind))
         return SL_TRUST_NOT_ALLOWED;
+    if (e->newer)
+        return SL_TRUST_UNKNOWN_KIND;
     if (e->malformed || has_wrong_trustee_number(j, s, e))
         return SL_TRUST_MALFORMED;
     /* The setup entry must be the first in its session, and must hash to the production id
@@ -215,6 +218,7 @@ static sl_rc evaluate_session_entries(struct sl_journal *j, size_t *next, struct
             j->unknown_kinds++;
         else
             j->untrusted += e.trust != SL_TRUST_YES && e.trust != SL_TRUST_UNKNOWN_KIND ? 1 : 0;
+        j->newer += e.newer && e.trust == SL_TRUST_UNKNOWN_KIND ? 1 : 0;
         if (s.role != 0 && e.number < s.trusted_below)
             j->gaps +=
                 has_gap_before(&e, &link, *next > first ? &previous : NULL, &previous_link) ? 1 : 0;
@@ -258,5 +262,6 @@ sl_rc sl_journal_evaluate_trust(struct sl_journal *j, struct sl_err *err)
     SL_TRY(sl_journal_index_entries_by_session(j, err));
     for (size_t next = 0; next < j->entry_count;)
         SL_TRY(evaluate_session_entries(j, &next, err));
+    sl_newer_entries_count(j);
     return SL_OK;
 }

@@ -2,8 +2,9 @@
  *
  * Assembles rolls from their parts. Each part names the entry of the previous part, so a roll is a
  * chain. A machine restored from a snapshot can fork the chain; the branch that completes the roll
- * is then shown, or else the longer one. Entries by a revoked or unknown key form separate rolls,
- * so they cannot affect the others.
+ * is then shown, or else the longer one. Where a part is missing, the chain goes on with the same
+ * author's earlier parts. Entries by a revoked or unknown key form separate rolls, so they cannot
+ * affect the others.
  */
 #include <stdio.h>
 #include <string.h>
@@ -11,6 +12,9 @@
 #include "base/message.h"
 #include "journal/decisions.h"
 #include "journal/internal.h"
+#include "journal/missing_parts.h"
+
+#define RESUMED_SESSIONS_MAX 16u /* that are followed to choose between forks (PART-25) */
 
 bool sl_journal_is_usable_part(const struct sl_journal_entry *e, bool include_untrusted)
 {
@@ -33,10 +37,12 @@ struct part_link {
     struct sl_id roll;
     uint64_t number;
     uint8_t hash[SL_SHA256_BYTES], previous_part[SL_SHA256_BYTES];
-    uint32_t entry, pack_count;
+    uint32_t entry, session, pack_count;
+    int16_t locker;
     uint8_t trust;
     bool last;
     bool orphaned; /* no unbroken chain leads from the roll's first part to this one */
+    bool in_chain; /* it is one of the roll's parts */
 };
 
 /* The range of one roll's parts in the sorted table of all parts. */
@@ -124,62 +130,132 @@ static int max_verified_keepers_in_verdicts(const struct sl_journal *j, struct p
     return max;
 }
 
-/* Returns the index of the last part of the best chain, or s.to if there is no chain. The best is
- * the complete chain with the most verified keepers, or else the longest. `trusted` selects whether
- * its last part must be trusted or untrusted. */
+static bool same_author_and_locker(const struct sl_journal *j, struct part_link a,
+                                   struct part_link b)
+{
+    return a.locker == b.locker &&
+           sl_journal_same_key(sl_journal_session_at(j, a.session).summary.author,
+                               sl_journal_session_at(j, b.session).summary.author);
+}
+
+/* A complete chain is best, then one with a last part, then one verified at more keepers. */
+static int rank_chain_end(const struct sl_journal *j, struct part_link end, bool linked)
+{
+    if (!end.last)
+        return 0;
+    return 1 + max_verified_keepers_in_verdicts(j, end) + (linked ? 1 + (int)SL_KEEPERS_MAX : 0);
+}
+
+/* Returns the index of the part that ends the roll (PART-19). `trusted` selects whether that part
+ * must be trusted or untrusted; the span has at least one of that kind. */
 static size_t find_end_of_best_part_chain(const struct sl_journal *j, struct roll_span s,
                                           bool trusted)
 {
-    size_t best = s.to;
+    size_t first = s.from, best = s.from;
+    int best_rank = -1;
 
-    for (size_t i = s.to; i > s.from; i--) {
-        const struct part_link l = part_link_at(s, i - 1);
-        if ((l.trust == SL_TRUST_YES) == trusted && l.last && trace_to_first_part(s, i - 1) &&
-            (best == s.to || max_verified_keepers_in_verdicts(j, l) >
-                                 max_verified_keepers_in_verdicts(j, part_link_at(s, best))))
-            best = i - 1;
+    while (first + 1 < s.to && (part_link_at(s, first).trust == SL_TRUST_YES) != trusted)
+        first++;
+    for (size_t i = s.to; i-- > first;) {
+        const struct part_link l = part_link_at(s, i);
+        if ((l.trust == SL_TRUST_YES) != trusted || (!l.last && best_rank >= 0))
+            continue;
+        const bool linked = trace_to_first_part(s, i);
+        const int rank = rank_chain_end(j, l, linked);
+        if (rank > best_rank && (linked || same_author_and_locker(j, l, part_link_at(s, first)))) {
+            best = i;
+            best_rank = rank;
+        }
     }
-    if (best < s.to)
-        return best;
-    for (size_t i = s.to; i > s.from; i--)
-        if ((part_link_at(s, i - 1).trust == SL_TRUST_YES) == trusted &&
-            trace_to_first_part(s, i - 1))
-            return i - 1;
-    return s.to;
+    return best;
 }
 
-static sl_rc collect_roll_parts(struct sl_journal *j, struct roll_span s, struct sl_roll *roll,
-                                struct sl_err *err)
+/* Returns how many resumptions lead from session `later` back to `earlier`, up to the limit. */
+static unsigned count_resumptions(const struct sl_journal *j, size_t later, size_t earlier)
 {
-    struct sl_table *parts = &j->tables->parts;
-    size_t i = find_end_of_best_part_chain(j, s, !roll->revoked);
-
-    if (i == s.to)
-        return SL_OK;
-    roll->complete = part_link_at(s, i).last;
-    roll->first_part = parts->count;
-    roll->part_count = (size_t)part_link_at(s, i).number + 1;
-    SL_TRY(sl_table_grow_to_row_count(parts, roll->first_part + roll->part_count, err));
-    for (size_t left = roll->part_count; left > 0; left--) {
-        const struct part_link l = part_link_at(s, i);
-        sl_table_set_number(parts, roll->first_part + left - 1, l.entry);
-        roll->packs += l.pack_count;
-        if (left > 1)
-            i = find_previous_part(s, i);
+    for (unsigned steps = 0; steps <= RESUMED_SESSIONS_MAX && later < j->session_count; steps++) {
+        if (later == earlier)
+            return steps;
+        later = sl_journal_find_session_resumed_by(j, later);
     }
+    return RESUMED_SESSIONS_MAX + 1;
+}
+
+/* The predecessor of part `after` is missing. Returns the index of the part with which the chain
+ * goes on, or s.to (PART-25). A part with the missing one's number is on another branch. */
+static size_t find_part_before_gap(const struct sl_journal *j, struct roll_span s, size_t after)
+{
+    const struct part_link next = part_link_at(s, after);
+    size_t best = s.to;
+    unsigned best_steps = 0;
+
+    for (size_t i = after; i-- > s.from;) {
+        const struct part_link l = part_link_at(s, i);
+        if (best < s.to && l.number < part_link_at(s, best).number)
+            break;
+        if (next.number - l.number < 2 || !same_author_and_locker(j, l, next))
+            continue;
+        const unsigned steps = count_resumptions(j, next.session, l.session);
+        if (best == s.to || steps < best_steps) {
+            best = i;
+            best_steps = steps;
+        }
+    }
+    return best;
+}
+
+/* Appends the roll's parts to the journal's table of parts. Sets *has_gap if a part before its
+ * newest one is missing. */
+static sl_rc collect_roll_parts(struct sl_journal *j, struct roll_span s, struct sl_roll *roll,
+                                bool *has_gap, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(table) backwards = sl_table_new_numbers(j->pager);
+    size_t i = find_end_of_best_part_chain(j, s, !roll->revoked);
+    const struct part_link end = part_link_at(s, i);
+
+    while (i < s.to) {
+        struct part_link l = part_link_at(s, i);
+        SL_TRY(sl_table_add_number(&backwards, l.entry, err));
+        roll->packs += l.pack_count;
+        l.in_chain = true;
+        sl_table_set(s.all, i, &l);
+        if (l.number == 0)
+            break;
+        const size_t previous = find_previous_part(s, i);
+        i = previous < s.to ? previous : find_part_before_gap(j, s, i);
+    }
+    *has_gap = backwards.count - 1 < end.number;
+    roll->has_last_part = end.last;
+    roll->complete = end.last && !*has_gap;
+    roll->first_part = j->tables->parts.count;
+    roll->part_count = backwards.count;
+    for (size_t n = backwards.count; n-- > 0;)
+        SL_TRY(sl_table_add_number(&j->tables->parts, sl_table_get_number(&backwards, n), err));
     return SL_OK;
+}
+
+/* Nobody sees such a part, but it could join the roll when another part is lost. So a revocation
+ * must not keep it. */
+static void flag_stray_parts(struct sl_journal *j, struct roll_span s)
+{
+    for (size_t i = s.from; i < s.to; i++) {
+        const struct part_link l = part_link_at(s, i);
+        if (l.in_chain || trace_to_first_part(s, i))
+            continue;
+        struct sl_journal_entry e = sl_journal_entry_at(j, l.entry);
+        e.stray = true;
+        sl_journal_update_entry(j, &e);
+    }
 }
 
 sl_rc sl_journal_set_roll_totals(const struct sl_journal *j, struct sl_roll *r, struct sl_err *err)
 {
+    const struct sl_journal_entry last = sl_journal_roll_part(j, r, r->part_count - 1);
     struct sl_part_fields fields;
 
-    if (r->part_count == 0)
-        return SL_OK;
-    const struct sl_journal_entry last = sl_journal_roll_part(j, r, r->part_count - 1);
     SL_TRY(sl_journal_part_fields(j, &last, &fields, err));
-    r->files = fields.body.files;
-    r->bytes = fields.body.bytes;
+    r->files = r->complete ? fields.body.files : 0;
+    r->bytes = r->complete ? fields.body.bytes : 0;
     memcpy(r->last_part_hash, fields.hash, sizeof r->last_part_hash);
     return SL_OK;
 }
@@ -187,21 +263,26 @@ sl_rc sl_journal_set_roll_totals(const struct sl_journal *j, struct sl_roll *r, 
 static sl_rc assemble_roll(struct sl_journal *j, struct roll_span s, bool revoked,
                            struct sl_table *to, struct sl_err *err)
 {
-    const struct sl_journal_entry first = sl_journal_entry_at(j, part_link_at(s, s.from).entry);
+    struct sl_roll r = { .revoked = revoked };
     struct sl_part_fields fields;
+    bool has_gap = false;
 
+    SL_TRY(collect_roll_parts(j, s, &r, &has_gap, err));
+    if (!revoked)
+        flag_stray_parts(j, s);
+    const struct sl_journal_entry first = sl_journal_roll_part(j, &r, 0);
     SL_TRY(sl_journal_part_fields(j, &first, &fields, err));
-    struct sl_roll r = { .locker = first.locker,
-                         .id = fields.body.roll,
-                         .claimed_time = first.claimed_time,
-                         .author = sl_journal_session_at(j, first.session).author,
-                         .revoked = revoked };
+    r.locker = first.locker;
+    r.id = fields.body.roll;
+    r.claimed_time = first.claimed_time;
+    r.author = sl_journal_session_at(j, first.session).author;
     memcpy(r.name, fields.body.roll_name, sizeof fields.body.roll_name);
-    SL_TRY(collect_roll_parts(j, s, &r, err));
-    sl_journal_roll_number(
-        j, r.part_count > 0 ? sl_journal_roll_part(j, &r, 0).session : first.session, r.number);
+    sl_journal_roll_number(j, first.session, r.number);
     SL_TRY(sl_journal_set_roll_totals(j, &r, err));
-    (void)sl_journal_set_latest_verdict_on_roll(j, &r);
+    if (has_gap)
+        SL_TRY(sl_missing_parts_mark_gap(j, &r, err));
+    else
+        (void)sl_journal_set_latest_verdict_on_roll(j, &r);
     return sl_table_add(to, &r, err);
 }
 
@@ -217,6 +298,8 @@ static sl_rc collect_readable_parts(const struct sl_journal *j, bool include_unt
         struct part_link l = { .roll = fields.body.roll,
                                .number = fields.body.number,
                                .entry = e.index,
+                               .session = e.session,
+                               .locker = e.locker,
                                .pack_count = e.pack_count,
                                .trust = e.trust,
                                .last = fields.body.last };
@@ -316,6 +399,7 @@ sl_rc sl_journal_assemble_rolls(struct sl_journal *j, struct sl_err *err)
         SL_TRY(append_rolls_with_unique_names(j, &readable, true, err));
         SL_TRY(sl_journal_assemble_locked_rolls(j, true, err));
     }
+    SL_TRY(sl_missing_parts_mark_lost_ends(j, err));
     sl_table_clear(&j->tables->verdicts);
     return SL_OK;
 }

@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "journal/internal.h"
+#include "journal/missing_parts.h"
 
 size_t sl_journal_find_session_resumed_by(const struct sl_journal *j, size_t session)
 {
@@ -73,6 +74,27 @@ static size_t previous_session_of_roll(const struct sl_journal *j, const struct 
     return link > 0 ? link - 1 : sl_journal_find_session_resumed_by(j, session);
 }
 
+/* Returns whether an entry before the roll's newest part is missing. It may have been a part. */
+static bool may_have_gap(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    struct sl_journal_entry previous = { .session = UINT32_MAX };
+
+    for (size_t i = 0; i < roll->part_count; i++) {
+        const struct sl_journal_entry part = sl_journal_roll_part(j, roll, i);
+        const struct sl_journal_session s = sl_journal_session_at(j, part.session);
+        if (part.session != previous.session && s.resumes && s.resumed.entries > 0 &&
+            sl_journal_find_entry(j, sl_journal_find_session_resumed_by(j, part.session),
+                                  s.resumed.entries - 1) == j->entry_count)
+            return true;
+        for (uint64_t n = part.session == previous.session ? previous.number : 0; n < part.number;
+             n++)
+            if (sl_journal_find_entry(j, part.session, n) == j->entry_count)
+                return true;
+        previous = part;
+    }
+    return false;
+}
+
 /* Assembles the roll that ends in `last_session`. The length of the chain is limited, because a
  * stolen key can link sessions in a cycle. */
 static sl_rc assemble_locked_roll(struct sl_journal *j, const struct sl_table *proxies,
@@ -107,7 +129,9 @@ static sl_rc assemble_locked_roll(struct sl_journal *j, const struct sl_table *p
     r.author = sl_journal_session_at(j, first.session).author;
     const struct sl_verdict_body verdict = sl_journal_set_latest_verdict_on_roll(j, &r);
     r.id = verdict.roll;
-    r.complete = (verdict.flags & SL_VERDICT_COMPLETE) != 0;
+    r.complete = r.has_last_part = (verdict.flags & SL_VERDICT_COMPLETE) != 0;
+    if (!r.has_verdict && j->missing > 0 && may_have_gap(j, &r))
+        SL_TRY(sl_missing_parts_mark_gap(j, &r, err));
     return sl_journal_append_roll(j, &r, err);
 }
 

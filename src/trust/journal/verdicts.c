@@ -161,8 +161,7 @@ struct sl_verdict_body sl_journal_set_latest_verdict_on_roll(const struct sl_jou
     struct sl_verdict_body chosen = { 0 };
     struct verdict v;
 
-    for (size_t i = first;
-         roll->part_count > 0 && sl_journal_get_verdict(j, roll->last_part_hash, i, &v); i++) {
+    for (size_t i = first; sl_journal_get_verdict(j, roll->last_part_hash, i, &v); i++) {
         if (!verdict_matches_roll(j, &v, roll))
             continue;
         roll->verified_keepers |= slots_to_keeper_mask(j, &v, v.body.verified);

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Finds the rolls that lack a part, as opposed to those whose offload was only interrupted.
+ */
+#pragma once
+
+#include "journal/load.h"
+
+/* For a roll that lacks a part before its newest one. Replaces its `last_part_hash`. */
+sl_rc sl_missing_parts_mark_gap(const struct sl_journal *j, struct sl_roll *roll,
+                                struct sl_err *err);
+/* Sets `lacks_parts` of the rolls whose newest parts are missing. It needs the verdicts' index. */
+sl_rc sl_missing_parts_mark_lost_ends(struct sl_journal *j, struct sl_err *err);
+
+/* Returns whether a verdict shows that a roll may have lost all its parts. Nothing then shows the
+ * roll's locker. A loss that the user has given up does not count. */
+bool sl_missing_parts_may_hide_roll(const struct sl_journal *j);
