@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What an answer costs in a production of many small rolls, for bench/table.
 
-Trustees, a member and a kit are as in a real production. Rolls have a file of 3 kB in each part,
+Trustees, a member and a kit are as in a real production. Rolls have one file in each part,
 and are written by bench_rolls; the last is a real offload, and comes back. No home has a
 passphrase.
 """

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a click costs in the app, with one small card and with many large ones: waiting time, and
-calls of the browser's file API. Any 1 of 3 keepers is needed, one of them is elsewhere, and the key
-has a passphrase.
+"""What a click costs in the app, with one small card and with many large ones: waiting time, the
+browser's processor time, and calls of its file API. Any 1 of 3 keepers is needed, one of them is
+elsewhere, and the key has a passphrase.
 
 The large cards are simulated by bench_rolls. Each has the journal entries of 64 GB, and its shards
 as sparse files. One small, real clip is played."""
@@ -14,18 +14,19 @@ import subprocess
 import sys
 import tempfile
 import time
+from typing import NamedTuple
 
 sys.dont_write_bytecode = True
 TOP = pathlib.Path(__file__).resolve().parents[1]
 os.environ.setdefault("SL_SOURCE", str(TOP))
 sys.path.append(str(TOP / "tests/page"))
+from app_cost import used_so_far  # noqa: E402
 from app_counts import start_counting, take_counts  # noqa: E402
 from app_screens import AppUser  # noqa: E402
 
 KEEPERS = ["a", "b", "c"]
 PASSPHRASE = "orbit velvet maple candle harbor river"
 KEY = "--home=stick/safelight --passphrase-file=passphrase "
-CARD_PARTS, PART_PACKS = 240, 64
 ROUNDS = 3
 # The player would refuse the clip, which is not a video. This is the job that it runs.
 FETCH_CLIP = """(async () => {
@@ -39,10 +40,18 @@ FETCH_CLIP = """(async () => {
         throw new Error(text);
 })()""" % PASSPHRASE
 
+# Simulated shards are damaged, so each picture would search a folder of shards for another copy.
+NO_PICTURES = "FootageReader.prototype.read = () => Promise.reject(new Error()), true"
+
 IS_FRESH = "document.querySelector('#risk-disk') && !document.querySelector('#looking')"
 PATIENCE_S = 3600
 
-Cost = tuple[float, int]  # seconds, and file calls
+
+class Cost(NamedTuple):
+    """Of one step."""
+    seconds: float
+    processor_seconds: float
+    file_calls: int
 
 
 def run(top: pathlib.Path, command: str) -> bytes:
@@ -50,7 +59,7 @@ def run(top: pathlib.Path, command: str) -> bytes:
                           capture_output=True).stdout
 
 
-def store_film(top: pathlib.Path, rolls: str, cards: int) -> None:
+def store_film(top: pathlib.Path, rolls: str, cards: int, layout: list[str]) -> None:
     """The key folder on the stick has seen none of the cards."""
     for name in *KEEPERS, "stick", "kit", "card":
         (top / name).mkdir(parents=True)
@@ -59,9 +68,14 @@ def store_film(top: pathlib.Path, rolls: str, cards: int) -> None:
     run(top, KEY + "init film --need=1 --locker=camera " +
         " ".join(f"--keeper={name}={top / name},device={name}" for name in KEEPERS))
     run(top, KEY + "kit camera --out=kit/cards.kit --new-no-passphrase")
-    subprocess.run([rolls, "kit/cards.kit", *map(str, (0, cards, CARD_PARTS, PART_PACKS)),
-                    "linked"], cwd=top, check=True)
+    subprocess.run([rolls, "kit/cards.kit", "0", str(cards), *layout, "linked"], cwd=top,
+                   check=True)
     run(top, "--home=kit/safelight-state offload card --kit=kit/cards.kit --to=camera --roll=REAL")
+
+
+def format_cost(cost: Cost) -> str:
+    """Three cells of the table."""
+    return f"{cost.seconds:.1f} s | {cost.processor_seconds:.1f} s | {cost.file_calls:,}"
 
 
 class Clicks:
@@ -73,15 +87,17 @@ class Clicks:
 
     def note(self, name: str, until: str, action: str = "true") -> None:
         take_counts(self.page)
-        began = time.monotonic()
+        before = used_so_far(self.page)
         self.page.run(action)
         while not self.page.run(f"guardWork(true), Boolean({until})"):  # Prevents the lock.
-            if time.monotonic() - began > PATIENCE_S:
+            waited = time.monotonic() - before.clock
+            if waited > PATIENCE_S:
                 raise TimeoutError(f"{name}: {self.page.text()}")
-            time.sleep(0.02)
-        cost = time.monotonic() - began, take_counts(self.page).file_calls
+            time.sleep(0.02 + waited / 50)  # Asking costs processor time too.
+        used = used_so_far(self.page).since(before)
+        cost = Cost(used.clock, used.tab + used.rest_of_browser, take_counts(self.page).file_calls)
         self.costs.setdefault(name, []).append(cost)
-        print(f"{name}: {cost[0]:.2f} s, {cost[1]} file calls", file=sys.stderr)
+        print(f"{name}: {format_cost(cost)}", file=sys.stderr)
 
     def click(self, name: str, button: str, shown: str) -> None:
         self.note(name, f"document.querySelector('{shown}')",
@@ -91,6 +107,7 @@ class Clicks:
         """The time begins once the passphrase is typed and the disks are chosen."""
         self.page.again()
         start_counting(self.page)
+        self.page.run(NO_PICTURES)
         self.page.click("open-film")
         self.page.drop_folders(self.top / stick)
         if stick == "stick":
@@ -156,33 +173,32 @@ def measure(top: pathlib.Path, first_opening: bool) -> dict[str, Cost]:
         clicks.everyday_use()
         if first_opening:
             clicks.after_a_raid()
-    return {name: (statistics.median(one[0] for one in each),
-                   statistics.median_low(one[1] for one in each))
+    return {name: Cost(*map(statistics.median_low, zip(*each)))
             for name, each in clicks.costs.items()}
 
 
 def print_table(one: dict[str, Cost], many: dict[str, Cost], cards: int) -> None:
     """In Markdown."""
-    print(f"| click | 1 small card | {cards} cards | ratio | file calls, 1 | {cards} cards |\n"
-          "|---|---|---|---|---|---|")
-    for name, (seconds, calls) in one.items():
-        more_seconds, more_calls = many[name]
-        print(f"| {name} | {seconds:.1f} s | {more_seconds:.1f} s | {more_seconds / seconds:.1f} | "
-              f"{calls:,} | {more_calls:,} |")
+    print(f"| step | 1 small card: wait | processor | file calls | {cards} cards: wait | "
+          "processor | file calls |\n|---|---|---|---|---|---|---|")
+    for name, cost in one.items():
+        print(f"| {name} | {format_cost(cost)} | {format_cost(many[name])} |")
 
 
 def main() -> None:
-    """Needs 25 MB on the disk for each card."""
+    """Needs 3 MB on the disk for each card, or 25 MB with --old."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rolls", required=True, help="bench_rolls")
     parser.add_argument("--cards", type=int, default=30)
+    parser.add_argument("--packs", default="3824", help="of each long part; fewer are made sooner")
+    parser.add_argument("--old", action="store_true", help="in the layout of earlier releases")
     parser.add_argument("--folder", default="/var/tmp", help="where to work; on a disk")
     parser.add_argument("--no-first-opening", action="store_true", help="skip the slowest steps")
     given = parser.parse_args()
-    results = []
+    layout, results = ["240", "64", "old"] if given.old else ["5", given.packs], []
     for cards in 0, given.cards:
         with tempfile.TemporaryDirectory(dir=given.folder) as name:
-            store_film(pathlib.Path(name), os.path.abspath(given.rolls), cards)
+            store_film(pathlib.Path(name), os.path.abspath(given.rolls), cards, layout)
             results.append(measure(pathlib.Path(name), not given.no_first_opening))
     print_table(results[0], results[1], given.cards)
 

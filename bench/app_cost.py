@@ -146,4 +146,5 @@ def main() -> None:
                 given.mib)
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Many small rolls of a production, as if its kit had offloaded them, for bench/answers.py.
- * Entries are real. Each part of a roll has one file of 3 kB, said to lie in its first pack. Shards
- * have the right names and lengths, and are holes. What a keeper that is no folder stores lies
- * under its name here.
+ * Writes many rolls of a production, as if its kit had offloaded them. Entries are real. Each part
+ * has one file, which fills its packs except for the last, where it has 3 kB. Shards have the right
+ * names and lengths, and are holes. A keeper that is no folder gets a folder with its name here.
  *
- * usage: rolls KIT FIRST COUNT PARTS PACKS [linked]    KIT: without a passphrase. Rolls are called
- * R and their number; each has so many parts, and each part so many packs. linked: all keepers have
- * one file of each entry together, which takes a fifth of the disk, and a roll's shards are hard
- * links to a few holes, which saves millions of inodes. A card of 64 GB at k = 1 is 240 parts of
- * 64.
+ * usage: rolls KIT FIRST COUNT PARTS PACKS [linked] [old] [no-shards]
+ *
+ * KIT has no passphrase. Rolls are called R and their number. Each has PARTS parts of PACKS packs,
+ * but its first part has at most 64. A card of 64 GB at k = 1 is "5 3824", or "240 64 old".
+ *
+ *   linked      all keepers share one file for each entry, and a roll's shards are hard links to a
+ *               few holes, which saves millions of inodes
+ *   old         every part is of version 1, as earlier releases wrote it
+ *   no-shards   only the entries are written
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,6 +22,7 @@
 
 #include "base/os.h"
 #include "format/manifest.h"
+#include "format/pack_header.h"
 #include "format/setup.h"
 #include "home/keys.h"
 #include "journal/session_writer.h"
@@ -36,9 +40,18 @@ struct film {
     const struct sl_os *os;
     struct sl_vault *vault;
     struct sl_session_writer *session;
-    unsigned long parts, packs; /* of each roll, of each part */
-    bool linked;
+    unsigned long parts, packs; /* of each roll, of each later part */
+    uint64_t roll_bytes;        /* in the parts so far */
+    bool linked, old, no_shards;
 };
+
+static unsigned long packs_before(const struct film *f, unsigned long part)
+{
+    const unsigned long first =
+        f->packs < SL_PART_SHORT_PACKS_MAX ? f->packs : SL_PART_SHORT_PACKS_MAX;
+
+    return part == 0 ? 0 : first + (part - 1) * f->packs;
+}
 
 _Noreturn static void fail(const char *why)
 {
@@ -106,10 +119,13 @@ static void write_entry(struct film *f, struct sl_entry_args *in, struct sl_view
     }
 }
 
-static void write_manifest(struct sl_part *part, struct sl_buf *out)
+/* Returns the size of the part's file. */
+static uint64_t write_manifest(const struct film *f, struct sl_part *part, struct sl_buf *out)
 {
     SL_AUTO_FREE(manifest_writer) *writer = NULL;
     struct sl_manifest_line *line = calloc(1, sizeof *line);
+    const uint64_t pack_bytes = sl_pack_content_bytes(f->vault->need);
+    uint64_t size = 0;
     struct sl_err err = { 0 };
 
     if (line == NULL)
@@ -117,11 +133,16 @@ static void write_manifest(struct sl_part *part, struct sl_buf *out)
     line->type = SL_MANIFEST_FILE;
     line->path_bytes = (size_t)snprintf((char *)line->path, sizeof line->path, "clip-%02lu.mov",
                                         (unsigned long)part->number);
-    line->size = line->until = FILE_BYTES;
     line->mode = 0600;
-    line->extent_count = 1;
-    line->extents[0].pack = part->packs[0].number;
-    line->extents[0].bytes = FILE_BYTES;
+    line->pack_bytes = part->is_long ? pack_bytes : 0;
+    for (size_t i = 0; i < part->pack_count; i++) {
+        const struct sl_extent piece = { .pack = part->packs[0].number + i,
+                                         .bytes =
+                                             i + 1 < part->pack_count ? pack_bytes : FILE_BYTES };
+        sl_manifest_line_add_extent(line, &piece);
+        size += piece.bytes;
+    }
+    line->size = line->until = size;
     sl_random_bytes(line->sha256, sizeof line->sha256);
     sl_random_bytes(line->xxh128, sizeof line->xxh128);
     MUST(sl_manifest_writer_new(&writer, &err));
@@ -132,6 +153,7 @@ static void write_manifest(struct sl_part *part, struct sl_buf *out)
     part->manifest_bytes = out->len;
     sl_sha256_of(part->inline_manifest, part->manifest_hash);
     free(line);
+    return size;
 }
 
 /* The next one; `hash` is that of the entry with the part before, and becomes its own. */
@@ -143,8 +165,7 @@ static void write_part(struct film *f, struct sl_part *part, uint8_t hash[SL_SHA
                        sealed = sl_buf_upto(SL_STORED_ENTRY_BYTES),
                        care = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     const struct sl_locker_info *locker = &f->vault->lockers[0];
-    struct sl_part_journal_body listed = { .first_pack = part->number * f->packs,
-                                           .pack_count = f->packs };
+    struct sl_part_journal_body listed = { .first_pack = packs_before(f, part->number) };
     struct sl_entry_args in = { .kind = SL_ENTRY_PART };
     struct sl_age_key key = { 0 };
     struct sl_err err = { 0 };
@@ -153,17 +174,18 @@ static void write_part(struct film *f, struct sl_part *part, uint8_t hash[SL_SHA
     part->epoch = locker->epoch;
     memcpy(part->previous_part, hash, SL_SHA256_BYTES);
     part->last = part->number + 1 == f->parts;
-    part->files = part->last ? f->parts : 0;
-    part->bytes = part->files * FILE_BYTES;
-    part->pack_count = f->packs;
+    part->is_long = part->number > 0 && !f->old;
+    part->pack_count = listed.pack_count = packs_before(f, part->number + 1) - listed.first_pack;
     MUST(sl_age_header_create_with_new_key(&locker->recipient, 1, &header, &key, &err));
     sl_secret_free(key.bytes);
-    for (size_t i = 0; i < part->pack_count; i++) {
+    for (size_t i = 0; i < (part->is_long ? 1 : part->pack_count); i++) {
         part->packs[i].number = listed.first_pack + i;
         part->packs[i].header = sl_buf_view(&header);
         sl_random_bytes(part->packs[i].nonce, sizeof part->packs[i].nonce);
     }
-    write_manifest(part, &manifest);
+    f->roll_bytes += write_manifest(f, part, &manifest);
+    part->files = part->last ? f->parts : 0;
+    part->bytes = part->last ? f->roll_bytes : 0;
     MUST(sl_part_write(part, &body, &err));
     MUST(sl_stored_entry_encrypt_body(sl_buf_view(&body), &locker->recipient, 1, &sealed,
                                       in.body_hash, &err));
@@ -177,7 +199,7 @@ static void write_shards(const struct film *f, size_t keeper_index)
     const struct sl_keeper_info *k = &f->vault->keepers[keeper_index];
     struct path hole = { "" };
 
-    for (unsigned long pack = 0; pack < f->parts * f->packs; pack++) {
+    for (unsigned long pack = 0; pack < packs_before(f, f->parts); pack++) {
         struct sl_object shard;
         sl_object_derive_name(&f->session->name_key, SL_OBJECT_SHARD, &k->id, pack, k->shard, 0,
                               &shard);
@@ -196,7 +218,7 @@ static void write_roll(struct film *f, const char *name)
     SL_AUTO_CLEAR(buf) opened = sl_buf_upto(4096), said = sl_buf_upto(4096),
                        closed = sl_buf_upto(4096);
     const struct sl_session_start_body begun = { .role = SL_ROLE_CAPTURE };
-    const struct sl_session_end_body ended = { .packs = f->parts * f->packs };
+    const struct sl_session_end_body ended = { .packs = packs_before(f, f->parts) };
     struct sl_verdict_body verdict = { .flags = SL_VERDICT_ALL,
                                        .verified =
                                            (uint32_t)((UINT64_C(1) << f->vault->keeper_count) - 1),
@@ -216,6 +238,7 @@ static void write_roll(struct film *f, const char *name)
     MUST(sl_session_start_body_write(&begun, &opened, &err));
     write_entry(f, &in, sl_buf_view(&opened), hash);
     sl_id_generate(&part->roll);
+    f->roll_bytes = 0;
     part->roll_name = (struct sl_view){ (const uint8_t *)name, strlen(name) };
     for (; part->number < f->parts; part->number++)
         write_part(f, part, verdict.last_part);
@@ -226,7 +249,7 @@ static void write_roll(struct film *f, const char *name)
     MUST(sl_session_end_body_write(&ended, &closed, &err));
     in = (struct sl_entry_args){ .kind = SL_ENTRY_CLOSED };
     write_entry(f, &in, sl_buf_view(&closed), hash);
-    for (size_t i = 0; i < f->vault->keeper_count; i++)
+    for (size_t i = 0; i < f->vault->keeper_count && !f->no_shards; i++)
         write_shards(f, i);
     sl_session_writer_free(f->session);
     free(part);
@@ -239,13 +262,17 @@ int main(int argc, char **argv)
     struct film f = { .os = sl_os_real() };
     struct sl_err err = { 0 };
 
-    f.linked = argc == 7 && strcmp(argv[6], "linked") == 0;
-    if (argc != 6 && !f.linked)
-        fail("usage: rolls KIT FIRST COUNT PARTS PACKS [linked]");
+    for (int i = 6; i < argc; i++) {
+        f.linked |= strcmp(argv[i], "linked") == 0;
+        f.old |= strcmp(argv[i], "old") == 0;
+        f.no_shards |= strcmp(argv[i], "no-shards") == 0;
+    }
+    if (argc != 6 + f.linked + f.old + f.no_shards)
+        fail("usage: rolls KIT FIRST COUNT PARTS PACKS [linked] [old] [no-shards]");
     f.parts = strtoul(argv[4], NULL, 10);
     f.packs = strtoul(argv[5], NULL, 10);
-    if (f.packs < 1 || f.packs > SL_PART_PACKS_MAX)
-        fail("so many packs are no part's");
+    if (f.packs < 1 || f.packs > (f.old ? SL_PART_SHORT_PACKS_MAX : SL_PART_PACKS_MAX))
+        fail("a part cannot have that many packs");
     MUST(sl_crypto_init(f.os, &err));
     FILE *kit = fopen(argv[1], "rb");
     size_t bytes = kit != NULL ? fread(file, 1, sizeof file, kit) : 0;

@@ -157,8 +157,8 @@ class Table:
     @contextlib.contextmanager
     def large(self, rolls: int, packs: int, linked: bool,
               parts: int = 41, served: bool = False) -> Iterator[answers.Film]:
-        """Real rolls have 44 entries, three of them no parts. The home has looked once. `served`:
-        keepers are daemons on loopback."""
+        """By default a roll has 44 entries, three of them no parts. The home has looked once.
+        `served`: keepers are daemons on loopback."""
         with tempfile.TemporaryDirectory(dir=self.at) as folder, contextlib.ExitStack() as ends:
             film = answers.Film(self.said.safelight, pathlib.Path(folder), (), parts, packs)
             if served:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measures how many megabytes of parcels must be uploaded before one named roll of 1 MB arrives,
 when another kit has stored many cards of 64 GB on the same two disks. The target is 20 MB with 100
-cards. The cards are simulated with every file (rolls.c), and each needs about 20 MB.
+cards. The cards are simulated with every file (rolls.c), and each needs about 2 MB.
 """
 import argparse
 import json
@@ -14,7 +14,7 @@ import common
 from repair import print_figures
 from run import Safelight
 
-PARTS_PER_CARD, PACKS_PER_PART = 240, 64
+PARTS_PER_CARD, PACKS_PER_PART = 5, 3824  # 64 GB, as in rolls.c
 
 
 def store_cards(ours: Safelight, rolls: str, cards: int, work: pathlib.Path) -> str:

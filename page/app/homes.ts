@@ -28,7 +28,7 @@ let homesMade = 0;
  */
 const CACHE_FILE = /^productions\/[^/]+\/(ledger\/[\w-]+|seen\/(read-\w+|(doubted|passed)\.age))$/;
 
-/** The large part of the journal cache: about 500 MB after 150 cards. */
+/** The large part of the journal cache: 500 MB after 150 cards of an earlier release. */
 const CACHED_ENTRIES = /\/seen\/read-\w+$/;
 
 /** The choice that the kept files belong to. Another stick can get the same path. */

@@ -25,13 +25,14 @@ NOTE_COPIED_BYTES = """{ const post = Worker.prototype.postMessage;
 
 
 def shoot(laptop, cards, packs=1):
-    """Each card has the entries of 64 GB, and the key has read none. Returns its phrase."""
+    """Each card has the entries that earlier releases wrote for 64 GB, and the key has read none.
+    Returns its phrase."""
     laptop.say("", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
                *(f"--keeper={name}={laptop.plug(name)},device={name}" for name in "abc"))
     laptop.say("", "kit", "camera", "--out=set.kit", "--new-no-passphrase")
     laptop.say("", "person", "words", "--way-back")
     words = laptop.say("", "person", "words")["words"]
-    subprocess.run([os.environ["SL_ROLLS"], "set.kit", "0", str(cards), "240", str(packs)],
+    subprocess.run([os.environ["SL_ROLLS"], "set.kit", "0", str(cards), "240", str(packs), "old"],
                    cwd=laptop.top, check=True)
     laptop.pull("a")
     return " ".join(one["word"] for one in words)

@@ -15,7 +15,7 @@ import { say } from "./text";
 import { type Run, world } from "./world";
 
 const SLOW_MS = 10000; // for so long nothing has moved
-/** More than the entries of one day's cards. For less, a banner would only make the screen jump. */
+/** The entries of 250 cards. For less, a banner would only make the screen jump. */
 const LONG_READ_BYTES = 128 << 20;
 
 /** The last value of each counter, and when it got that value. */
@@ -34,7 +34,7 @@ export function timeLeft({ left_s: left = 0 }: Progress) {
     return left > 0 && [" ", say(_("About %s."), minutes.format(Math.ceil(left / 60)))];
 }
 
-/** Reading a long shoot can take over ten minutes, and does not delay the lock. */
+/** Reading a long shoot in the old layout takes minutes, and does not delay the lock. */
 export function journalBanner() {
     const at = world.journalProgress, { done_bytes: done = 0, all_bytes: all = 0 } = at ?? {};
     return at && all >= LONG_READ_BYTES && make("div card stack", { id: "journal-progress" },

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The one status that all screens share (SHOOT-12). Listing the entries of a long shoot takes a
-// browser minutes, so a screen first gets what is already known, and then the fresh status.
+// browser many seconds, so a screen first gets what is already known, and then the fresh status.
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";

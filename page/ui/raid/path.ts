@@ -41,7 +41,7 @@ function readAgain() {}
 
 /** @returns the state, or the answer that failed */
 async function readAftermath(key: Key): Promise<Aftermath | Answer> {
-    show("moment", () => [pathHead(key), lookingForRolls()]); // A long shoot takes minutes.
+    show("moment", () => [pathHead(key), lookingForRolls()]);
     const status = await loadStatus(key);
     const state = { key, status, people: [], kits: [], report: raidReport(key) };
     if (status.exit !== 0 || !status.administrator)
