@@ -41,7 +41,7 @@ struct part_link {
     int16_t locker;
     uint8_t trust;
     bool last;
-    bool orphaned; /* no unbroken chain leads from the roll's first part to this one */
+    bool linked;   /* an unbroken chain leads from the roll's first part to this one */
     bool in_chain; /* it is one of the roll's parts */
 };
 
@@ -93,25 +93,14 @@ static size_t find_previous_part(struct roll_span s, size_t i)
     return s.to;
 }
 
-/* Returns whether an unbroken chain leads from part 0 to the part at `end`. The parts of a broken
- * chain are marked, so that later calls do not follow them again. */
-static bool trace_to_first_part(struct roll_span s, size_t end)
+static void mark_linked_parts(struct roll_span s)
 {
-    for (size_t i = end; i < s.to; i = find_previous_part(s, i)) {
-        const struct part_link l = part_link_at(s, i);
-        if (l.orphaned)
-            break;
-        if (l.number == 0)
-            return true;
-    }
-    for (size_t i = end; i < s.to; i = find_previous_part(s, i)) {
+    for (size_t i = s.from; i < s.to; i++) {
         struct part_link l = part_link_at(s, i);
-        if (l.orphaned)
-            break;
-        l.orphaned = true;
+        const size_t previous = l.number > 0 ? find_previous_part(s, i) : s.to;
+        l.linked = l.number == 0 || (previous < s.to && part_link_at(s, previous).linked);
         sl_table_set(s.all, i, &l);
     }
-    return false;
 }
 
 /* Returns the highest number of keepers that a verdict reports as verified, for the roll whose last
@@ -139,11 +128,12 @@ static bool same_author_and_locker(const struct sl_journal *j, struct part_link 
 }
 
 /* A complete chain is best, then one with a last part, then one verified at more keepers. */
-static int rank_chain_end(const struct sl_journal *j, struct part_link end, bool linked)
+static int rank_chain_end(const struct sl_journal *j, struct part_link end)
 {
     if (!end.last)
         return 0;
-    return 1 + max_verified_keepers_in_verdicts(j, end) + (linked ? 1 + (int)SL_KEEPERS_MAX : 0);
+    return 1 + max_verified_keepers_in_verdicts(j, end) +
+           (end.linked ? 1 + (int)SL_KEEPERS_MAX : 0);
 }
 
 /* Returns the index of the part that ends the roll (PART-19). `trusted` selects whether that part
@@ -160,9 +150,9 @@ static size_t find_end_of_best_part_chain(const struct sl_journal *j, struct rol
         const struct part_link l = part_link_at(s, i);
         if ((l.trust == SL_TRUST_YES) != trusted || (!l.last && best_rank >= 0))
             continue;
-        const bool linked = trace_to_first_part(s, i);
-        const int rank = rank_chain_end(j, l, linked);
-        if (rank > best_rank && (linked || same_author_and_locker(j, l, part_link_at(s, first)))) {
+        const int rank = rank_chain_end(j, l);
+        if (rank > best_rank &&
+            (l.linked || same_author_and_locker(j, l, part_link_at(s, first)))) {
             best = i;
             best_rank = rank;
         }
@@ -240,7 +230,7 @@ static void flag_stray_parts(struct sl_journal *j, struct roll_span s)
 {
     for (size_t i = s.from; i < s.to; i++) {
         const struct part_link l = part_link_at(s, i);
-        if (l.in_chain || trace_to_first_part(s, i))
+        if (l.in_chain || l.linked)
             continue;
         struct sl_journal_entry e = sl_journal_entry_at(j, l.entry);
         e.stray = true;
@@ -267,6 +257,7 @@ static sl_rc assemble_roll(struct sl_journal *j, struct roll_span s, bool revoke
     struct sl_part_fields fields;
     bool has_gap = false;
 
+    mark_linked_parts(s);
     SL_TRY(collect_roll_parts(j, s, &r, &has_gap, err));
     if (!revoked)
         flag_stray_parts(j, s);
