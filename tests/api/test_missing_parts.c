@@ -223,6 +223,15 @@ static sl_rc restore_all(struct world *w)
     return rc;
 }
 
+static sl_rc fill_keeper(struct world *w, const char *alias)
+{
+    const struct sl_home_at at = world_at(w, "abroad");
+    struct sl *sl = world_start(w, NULL);
+    struct sl_filled filled;
+
+    return world_finish(w, sl, sl_keeper_fill_one(sl, &at, alias, false, &filled, &w->err));
+}
+
 static void go_on_as_kit(struct world *w, struct hostile *h)
 {
     SL_AUTO_FREE(home) *home = NULL;
@@ -247,6 +256,8 @@ static void newer_part__is_never_left_out_silently_until_its_key_is_revoked(void
         go_on_as_kit(&w, &h);
         *(in_body ? &h.body_version : &h.journal_version) = 200;
         write_small_roll(&h, "NEWER");
+        CHECK_EQ(fill_keeper(&w, h.in.vault->keepers[0].alias), SL_E_BROKEN);
+        CHECK(sl_meaning_has_kind(&w.err.meaning, "newer-version"));
         hostile_end(&h);
         CHECK(is_update_advised(&w));
         CHECK_EQ(restore(&w, "camera/GOOD"), SL_OK);

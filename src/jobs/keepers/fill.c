@@ -15,6 +15,7 @@
 #include "context/follow_keepers.h"
 #include "context/received.h"
 #include "home/lost_keepers.h"
+#include "journal/newer_entries.h"
 #include "keeper/sets.h"
 
 struct fill_options {
@@ -42,6 +43,8 @@ static sl_rc copy_missing_data_to_keeper(struct sl *sl, struct sl_production *pr
                   "  the administrator adds it with: safelight keeper add NAME=PLACE"),
                 prod->vault->keepers[keeper_index].alias);
     sl_rc rc = sl_audit_fill_keeper(&args, keeper_index, options.dry_run, ret, err);
+    if (rc == SL_OK && !options.dry_run && sl_newer_entries_affect_health(j))
+        rc = sl_newer_entries_fail(j, err);
     if (!options.dry_run)
         (void)sl_access_copies_update(prod->home, j);
     bool reached = rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN;

@@ -62,6 +62,8 @@ static void warn_of_omitted_rolls(struct sl_packing *run)
 
     if (run->prod.vault->journal_identity != NULL)
         report_absent_rolls(run);
+    if (run->source->newer.rc != SL_OK)
+        sl_packing_report_omission(run, &run->source->newer);
     if (run->source->lacks_entries) {
         (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("journal-incomplete"),
                          _("the connected disks lack part of the journal, so rolls may be missing\n"

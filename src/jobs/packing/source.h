@@ -85,6 +85,7 @@ struct sl_source {
     size_t roll_count;
     size_t unreadable_rolls; /* damaged lists; each may hide a roll, or the end of one */
     bool lacks_entries;      /* some are known to exist, but not here; each may hide a roll too */
+    struct sl_err newer;     /* why a newer version's rolls are left out; SL_OK: there are none */
     bool must_find_all; /* set by the caller: even a little footage of other keys must be noticed */
     uint32_t damaged;   /* bit i: keeper i returned a damaged shard, and was reported */
     uint32_t tried;     /* bit i: sl_source_get_disk_keeper() has tried to open keeper i */

@@ -14,6 +14,7 @@
 #include "context/production_state.h"
 #include "journal/decisions.h"
 #include "journal/disk_sets.h"
+#include "journal/newer_entries.h"
 #include "journal/roll_name.h"
 #include "journal/untrusted_work.h"
 #include "keeper/sets.h"
@@ -445,6 +446,8 @@ sl_rc sl_source_open_from_journal(struct sl *sl, struct sl_production *prod, str
     s->shards = (struct sl_journal_shards){ .source = source, .journal = s->journal };
     source->lacks_entries =
         s->journal->missing > sl_findings_given_up_entry_count(s->journal->findings);
+    if (sl_newer_entries_affect_health(s->journal))
+        (void)sl_newer_entries_fail(s->journal, &source->newer);
     SL_TRY(list_rolls(s, err));
     bool omits_undecided = false;
     SL_TRY(sl_untrusted_work_list_excess_names(s->journal, &source->excess_names, &omits_undecided,
