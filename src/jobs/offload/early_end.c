@@ -4,6 +4,7 @@
  */
 #include "offload/early_end.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -123,10 +124,24 @@ static sl_rc write_shortened_part(struct offload *o, struct pending_part *p, str
     return sl_offload_write_part_entry(o, p, err);
 }
 
+/* A disk that left a guided offload may have lost the shards that it had not synced. A disk that is
+ * only full still has them. */
+static bool has_disk_left(struct offload *o)
+{
+    bool left = false;
+
+    sl_mutex_lock(o->mutex);
+    for (size_t i = 0; o->unplug != NULL && i < o->slot_count; i++) {
+        const struct sl_upload_status *queue = sl_uploader_queue_status(o->uploader, i);
+        left |= queue->state == SL_UPLOAD_UNREACHABLE && queue->first_error.system_error != ENOSPC;
+    }
+    sl_mutex_unlock(o->mutex);
+    return left;
+}
+
 void sl_early_end_save_delivered_packs(struct offload *o)
 {
-    /* A disk that left a guided offload may have lost the shards that it had not synced. */
-    if (!let_shards_arrive(o) || sl_unplug_fail_if_keeper_gone(o, NULL) != SL_OK ||
+    if (!let_shards_arrive(o) || has_disk_left(o) ||
         sl_offload_write_delivered_parts(o, NULL) != SL_OK)
         return;
     struct pending_part *p = freeze_open_part(o);
