@@ -111,6 +111,7 @@ foreach module, libraries : test_dep
     tsan_tests = [] # in ./check --all, under TSan; may be in another list too
     unfilled = []   # of all these, the ones whose buffers are too large for heap_fill
     fuzzers = []    # fuzz_<name>.c
+    link_args_of = {} # by name, for a test that wraps functions
     subdir('tests' / module)
     # ./check builds the program for the tests that get its path.
     program = module in ['api', 'journal', 'keeper', 'transfer'] ? program_path : {}
@@ -126,7 +127,8 @@ foreach module, libraries : test_dep
       simulator = name in fault_tests or (name in long_tests and name in unfilled)
       exe = executable('test_' + module + '_' + name, 'tests' / module / 'test_' + name + '.c',
         include_directories: ['tests'], dependencies: libraries,
-        c_args: simulator ? [] : unoptimised, link_with: xml_direct)
+        c_args: simulator ? [] : unoptimised, link_with: xml_direct,
+        link_args: link_args_of.get(name, []))
       test_programs += { module + ' ' + name: exe }
       # The first tier has run the fault simulator's first worlds.
       later_worlds = module + ' ' + name == 'api in_hunt' ? {'FIRST': '201', 'RUNS': '1800'} : {}
@@ -182,7 +184,8 @@ test('story spot-checks', find_program('tests/story/spot_checks.py'),
 # The first tenth of the fault simulator's worlds.
 test('api in_hunt_first', test_programs['api in_hunt'], protocol: 'tap', timeout: 600,
   suite: 'main', priority: 100,
-  env: {'SL_SOURCE': meson.current_source_dir(), 'MALLOC_PERTURB_': '0', 'RUNS': '200'})
+  env: {'SL_SOURCE': meson.current_source_dir(), 'MALLOC_PERTURB_': '0', 'RUNS': '200',
+        'WINDOWS_RUNS': '30', 'OPEN_RUNS': '0', 'LONG_RUNS': '0'})
 subdir('tests/fuzz')
 subdir('tests/repository')
 subdir('tests/page')

@@ -36,6 +36,14 @@ unfilled = ['receive_faults', 'parcels_power_cuts',
 fault_tests += ['counterfeit', 'send_parcels', 'update']
 unfilled += ['counterfeit', 'offload_absent', 'offload_evening', 'send_parcels', 'update']
 
+fault_tests += ['offload_interrupted']
+unfilled += ['offload_interrupted']
+# For fake/key_watch.h and simulator_open_part.h.
+key_watch = '-Wl,--wrap=sl_aead_seal,--wrap=sl_hkdf_sha256,--wrap=sl_part_read'
+key_watch += ',--wrap=sl_age_range_decrypt_unverified'
+link_args_of = {'in_hunt': key_watch, 'offload_guided_simulator': key_watch,
+  'offload_interrupted': key_watch}
+
 paged_table_faults = executable('test_api_paged_table_faults', 'test_paged_table_faults.c',
   include_directories: '..', dependencies: module_dep[module], c_args: unoptimised,
   link_with: xml_direct, link_args: '-Wl,--wrap=sl_paged_read')

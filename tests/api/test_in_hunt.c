@@ -10,9 +10,11 @@
  * one keeper is our own daemon. Some cards show less than they hold (simulator_hidden_data.h); some
  * worlds have two (simulator_two_cards.h), some lose the home that could read
  * (simulator_lost_keys.h), the last clear the card (simulator_clear.h). In some `send` runs in
- * between, or the machine's key is revoked: its rolls count.
+ * between, or the machine's key is revoked: its rolls count. The first worlds have larger cards,
+ * and are interrupted inside an open part (simulator_open_part.h).
  *
  *     SEED=4711 test_api_in_hunt     that one world again, with all that was said
+ *     SEED=7 PACKS=80 test_api_in_hunt   the same for a world with a larger card
  *     FIRST=2001 RUNS=100000 test_api_in_hunt   others, and more of them
  */
 #include <malloc.h>
@@ -21,6 +23,7 @@
 #include "api/simulator_clear.h"
 #include "api/simulator_events.h"
 #include "api/simulator_lost_keys.h"
+#include "api/simulator_open_part.h"
 #include "api/simulator_two_cards.h"
 #include "fake/in_process_keepd.h"
 #include "fake/machine.h"
@@ -41,7 +44,8 @@
 #define TOUCHES     8u
 #define CALM        3u /* in lives from this one on little happens */
 #define CALLS_ABOUT 600u
-#define ON_SET      1u /* who has not read what rotted */
+#define PACK_CALLS  20u /* more for each pack and keeper */
+#define ON_SET      1u  /* who has not read what rotted */
 #define ABROAD      2u
 #define NEVER       (LIVES + 1)
 
@@ -88,6 +92,8 @@ struct hunt {
     struct disk began[DISKS];  /* as this life found them */
     unsigned home;             /* the disk of the home that offloads */
     unsigned revoked_at;       /* before this life; NEVER; behind the last: once the card is safe */
+    unsigned packs;            /* of a larger card; 0: a small one */
+    bool struck;               /* its first run met the ending that was drawn for it */
 };
 
 static uint64_t draw(struct hunt *h, uint64_t below)
@@ -194,6 +200,7 @@ static int trouble(struct machine *m, struct disk *d, enum fault_call call)
     unsigned disk = (unsigned)(d - m->disks);
     int why = 0;
 
+    open_part_step();
     h->lists += call == CALL_LIST && disk == CARD ? 1 : 0;
     for (unsigned i = 0; i < h->event_count; i++) {
         struct event *e = &h->events[i];
@@ -238,7 +245,7 @@ static void draw_event(struct hunt *h, struct event *e)
 
     *e = (struct event){ .what = (enum what)draw(h, WHATS),
                          .disk = (unsigned)draw(h, HOME + 1),
-                         .at = 1 + draw(h, CALLS_ABOUT),
+                         .at = 1 + draw(h, CALLS_ABOUT + h->packs * h->shape->keepers * PACK_CALLS),
                          .why = why[draw(h, sizeof why / sizeof *why)] };
     bool card = e->what == FLIPS || e->what == TOUCHED;
     bool liar = e->what == ROTS || e->what == HOLLOW || e->what == ROLLED;
@@ -257,6 +264,11 @@ static void draw_event(struct hunt *h, struct event *e)
 static void begin_life(struct hunt *h)
 {
     h->event_count = h->life >= CALM ? (unsigned)draw(h, 2) : (unsigned)draw(h, EVENTS + 1);
+    if (h->packs > 0) {
+        open_part_draw((struct open_part){ .m = &h->m, .w = &h->w, .card = &h->m.disks[CARD] },
+                       h->seed, h->life, h->packs);
+        h->event_count /= h->life == 0 ? 2 : 1; /* or few runs would get as far as that ending */
+    }
     for (unsigned i = 0; i < h->event_count; i++)
         draw_event(h, &h->events[i]);
     for (unsigned i = 0; i < DISKS; i++) {
@@ -278,12 +290,13 @@ static void begin_life(struct hunt *h)
 static void make_card(struct hunt *h)
 {
     struct disk *card = &h->m.disks[CARD];
-    bool large = draw(h, 12) == 0;
+    bool large = draw(h, 12) == 0 && h->packs == 0;
+    size_t bytes = h->packs > 0 ? open_part_clip_bytes(h->packs, h->shape->need) : 70000;
 
     disk_clear(card);
     disk_new(card, PATHS[CARD], "card");
     disk_add(&card->nodes[0], "CLIP", disk_node_new(card, true, 0755));
-    disk_file(card, "CLIP", "a.bin", h->seed, large ? 9000000 : 70000);
+    disk_file(card, "CLIP", "a.bin", h->seed, large ? 9000000 : bytes);
     disk_file(card, "", "b", 2, 800);
     disk_sync_all(card);
     hunt_card_spoil(card, h->seed);
@@ -317,6 +330,7 @@ static void begin_world(struct hunt *h, uint64_t seed)
     h->touched = 0;
     h->m.seed = fault_mix(seed);
     h->m.drawn = h->m.now_ns = 0;
+    key_watch_forget();
     h->on_card = 0;
     h->shape = &shapes[draw(h, 4) % 3];
     if (h->shape->keepers > 2 && draw(h, 4) == 0)
@@ -517,6 +531,7 @@ static bool live(struct hunt *h)
                : hunt_clear.clears        ? hunt_clear_offload(&h->w, &h->m.os, &h->v)
                                           : world_offload(&h->w, &h->m.os, "A001", &h->v);
     bool safe = rc == SL_OK && h->v.safe && !h->m.dead;
+    h->struck |= h->life == 0 && open_part.struck;
     if (h->loud)
         printf("# life %u: %ju calls, %d %s\n# %s\n", h->life, (uintmax_t)h->m.calls, (int)rc,
                rc == SL_OK ? h->v.sentence : h->w.err.text, h->w.heard);
@@ -548,6 +563,7 @@ static void found(struct hunt *h, struct shape *s)
 
     /* A world with the same seed would generate the same "random" file names again. */
     machine_start(&h->m, UINT64_MAX - s->keepers);
+    key_watch_forget();
     h->m.os.write = hunt_write;
     for (unsigned i = 0; i < DISKS; i++)
         (void)machine_disk(&h->m, PATHS[i], PATHS[i]);
@@ -596,6 +612,60 @@ static void production__is_founded_once(void)
         found(&h, &shapes[i]);
     }
     h.m.who = &h;
+}
+
+/* Returns whether the card was called safe. */
+static bool hunt_with_open_part(unsigned *interrupted)
+{
+    const int before = check_failures;
+
+    open_part_longest = 0;
+    h.struck = false;
+    const bool said = lives_until_safe(&h);
+    *interrupted += h.struck ? 1 : 0;
+    open_part_plan((struct open_part){ 0 });
+    if (said && h.revoked_at == LIVES)
+        revoke_home(&h);
+    CHECK(!said || is_true(&h));
+    if (check_failures != before)
+        printf("# wrong: PACKS=%u SEED=%ju test_api_in_hunt\n", h.packs, (uintmax_t)h.seed);
+    return said;
+}
+
+static void hunt_with_open_parts(unsigned packs, uint64_t runs)
+{
+    const uint64_t one = hunt_number("SEED", 0), first = one > 0 ? one : hunt_first_seed();
+    unsigned safe = 0, interrupted = 0, long_parts = 0;
+
+    if (one > 0)
+        runs = hunt_number("PACKS", 0) == packs ? 1 : 0;
+    if (runs == 0)
+        return;
+    h.loud = one > 0;
+    h.packs = packs;
+    for (uint64_t i = 0, seed = first; i < runs; i++) {
+        do /* The small cards cover the worlds that cannot end well. */
+            begin_world(&h, seed++);
+        while (is_in_vain(&h) || hunt_card_is_spoilt(h.seed));
+        const bool said = hunt_with_open_part(&interrupted);
+        safe += said ? 1 : 0;
+        long_parts += said && open_part_longest > OPEN_PART_OLD_MAX ? 1 : 0;
+        if (packs == OPEN_PART_MANY_PACKS)
+            printf("# seed %ju: interrupted %d, safe %d, longest part %zu\n", (uintmax_t)h.seed,
+                   h.struck, said, open_part_longest);
+    }
+    h.packs = 0;
+    printf("#> %ju worlds of %u packs: %u stopped or pulled inside a part, %u safe, %u of these "
+           "with a part of more than 65 packs\n",
+           (uintmax_t)runs, packs, interrupted, safe, long_parts);
+    CHECK(runs < 20 || (safe >= runs / 3 && interrupted >= runs / 3));
+    CHECK(runs < 20 || packs < OPEN_PART_MANY_PACKS || long_parts >= runs / 5);
+}
+
+static void safe__is_never_said_wrongly_after_an_interrupted_part(void)
+{
+    hunt_with_open_parts(OPEN_PART_MANY_PACKS, hunt_runs("LONG_RUNS", 24, 0));
+    hunt_with_open_parts(OPEN_PART_FEW_PACKS, hunt_runs("OPEN_RUNS", 100, 1));
 }
 
 /* What waits for a keeper lies in the home: where that is pulled out, at any call, nobody knows any
@@ -690,9 +760,11 @@ int main(void)
     (void)mallopt(M_TRIM_THRESHOLD, 1 << 30);
     static const struct check_case cases[] = {
         CASE(production__is_founded_once),
+        CASE(safe__is_never_said_wrongly_after_an_interrupted_part),
         CASE(safe__is_not_said_by_a_home_that_went_away),
         CASE(safe__is_never_said_wrongly),
         CASE(safe__is_not_said_on_windows_and_is_true_when_linux_continues),
+        CASE(packs__never_share_a_number_and_a_file_key),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

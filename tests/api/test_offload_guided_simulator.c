@@ -6,20 +6,25 @@
  * as the verdict allows: every byte must still be restored.
  *
  * An evening does the same with several cards, which return in any order, and checks each verdict.
+ * Other worlds have a larger card, and are interrupted inside an open part (simulator_open_part.h).
  *
  *     FIRST=101 RUNS=5000 EVENINGS=1000 test_api_offload_guided_simulator     other seeds, and more
  */
 #include "api/evening_fixture.h"
+#include "api/simulator_open_part.h"
 #include "sample.h"
 
-#define RUNS     sample_size(100, 24)
-#define EVENINGS sample_size(40, 2)
-#define LIVES    4u
+#define RUNS      sample_size(100, 24)
+#define EVENINGS  sample_size(40, 2)
+#define OPEN_RUNS sample_size(20, 0)
+#define LONG_RUNS sample_size(6, 0)
+#define LIVES     4u
 
 static uint64_t seed, drawn, trouble_at;
 static unsigned life;
-static bool on_linux;    /* it syncs in earnest, and a life may end with a power cut */
-static uint32_t damaged; /* keepers that a fault has changed */
+static unsigned packs, interrupted; /* of a larger card, or 0; worlds whose first run ended early */
+static bool on_linux;               /* it syncs in earnest, and a life may end with a power cut */
+static uint32_t damaged;            /* keepers that a fault has changed */
 
 static unsigned draw(unsigned below)
 {
@@ -28,6 +33,7 @@ static unsigned draw(unsigned below)
 
 static int trouble(struct machine *m, struct disk *, enum fault_call)
 {
+    open_part_step();
     if (m->calls != trouble_at)
         return 0;
     struct disk *d = &m->disks[draw(CARD + 1)];
@@ -74,8 +80,15 @@ static void begin_life(unsigned cards)
     desk.user.refuses = draw(4 + life) == 0 ? 1u << draw(STEPS) : 0;
     desk.user.stays_out = draw(5) == 0 ? 1u << draw(KEEPERS) : 0;
     desk.user.stops_at = draw(8) == 0 ? 1 + draw(9 + 5 * cards) : 0;
+    /* A large card takes long, so its later runs are more likely to reach a verdict. */
+    if (packs == OPEN_PART_MANY_PACKS && life >= 2)
+        desk.user.pretends = desk.user.refuses = desk.user.stays_out = desk.user.stops_at = 0;
     desk.m.trouble = trouble;
-    trouble_at = draw(2 + life) == 0 ? 1 + draw(1500 * cards) : 0;
+    trouble_at = draw(2 + life) == 0 ? 1 + draw(1500 * cards + 100 * packs) : 0;
+    if (packs > 0)
+        open_part_draw(
+            (struct open_part){ .m = &desk.m, .w = &desk.w, .card = &desk.m.disks[CARD] }, seed,
+            life, packs);
     desk_system(!on_linux);
     if (on_linux)
         machine_boot(&desk.m, draw(2) == 0);
@@ -143,15 +156,21 @@ static bool hunt_one(void)
 {
     drawn = damaged = 0;
     desk_reset();
+    if (packs > 0)
+        desk_card(seed, open_part_clip_bytes(packs, NEED));
     desk.m.drawn = desk.m.now_ns = 0;
     desk.m.seed = fault_mix(seed);
+    key_watch_forget();
     desk.user.returning = returning;
     if (draw(2) == 0)
         desk.user.device[draw(KEEPERS)] = draw(CARD + 1);
-    desk.user.built_in = draw(5) == 0 ? 1u << draw(KEEPERS) : 0;
+    desk.user.built_in = draw(5) == 0 && packs == 0 ? 1u << draw(KEEPERS) : 0;
     for (life = 0; life < LIVES; life++) {
         begin_life(1);
-        if (desk_offload("A001") == SL_OK && !desk.m.dead) {
+        const sl_rc rc = desk_offload("A001");
+        interrupted += life == 0 && open_part.struck ? 1 : 0;
+        open_part_plan((struct open_part){ 0 });
+        if (rc == SL_OK && !desk.m.dead) {
             CHECK(desk.v.may_be_lost > 0 && survives("A001", 0));
             return true;
         }
@@ -202,6 +221,7 @@ static unsigned hunt_evening(void)
     evening_insert(0);
     desk.m.drawn = desk.m.now_ns = 0;
     desk.m.seed = fault_mix(seed);
+    key_watch_forget();
     evening.takes = take_carelessly;
     if (draw(2) == 0)
         desk.user.device[draw(KEEPERS)] = draw(CARD + CARDS);
@@ -246,6 +266,32 @@ static void hunt_evenings(uint64_t first)
     CHECK(evenings < 40 || safe >= evenings);
 }
 
+static void hunt_with_open_parts(uint64_t first, unsigned card_packs, uint64_t runs)
+{
+    unsigned safe = 0, long_parts = 0;
+
+    if (runs == 0)
+        return;
+    packs = card_packs;
+    interrupted = 0;
+    first += runs * (desk.windows ? 2 : on_linux ? 1 : 0);
+    for (seed = first; seed < first + runs && check_failures == 0; seed++) {
+        open_part_longest = 0;
+        const bool said = hunt_one();
+        safe += said ? 1 : 0;
+        long_parts += said && open_part_longest > OPEN_PART_OLD_MAX ? 1 : 0;
+        if (packs == OPEN_PART_MANY_PACKS)
+            printf("# seed %ju: %s; longest part %zu\n", (uintmax_t)seed,
+                   said ? "safe" : desk.w.err.text, open_part_longest);
+    }
+    printf(
+        "# last seed %ju with %u packs; stopped or pulled inside a part %u; safe %u; with a part "
+        "of more than 65 packs %u\n",
+        (uintmax_t)seed - 1, packs, interrupted, safe, long_parts);
+    CHECK(runs < 6 || (interrupted > 0 && (packs == OPEN_PART_MANY_PACKS ? long_parts : safe) > 0));
+    packs = 0;
+}
+
 /* PAGE-1, PAGE-5, PAGE-6, PAGE-7, PAGE-11 */
 static void safe__is_never_said_wrongly(void)
 {
@@ -253,6 +299,8 @@ static void safe__is_never_said_wrongly(void)
                    runs = from_environment("RUNS", RUNS);
     uint64_t safe = 0, with_damage = 0;
 
+    hunt_with_open_parts(first, OPEN_PART_MANY_PACKS, from_environment("LONG_RUNS", LONG_RUNS));
+    hunt_with_open_parts(first, OPEN_PART_FEW_PACKS, from_environment("OPEN_RUNS", OPEN_RUNS));
     for (seed = first; seed < first + runs && check_failures == 0; seed++) {
         safe += hunt_one() ? 1 : 0;
         with_damage += damaged != 0 ? 1 : 0;
@@ -281,7 +329,8 @@ int main(void)
 {
     static const struct check_case cases[] = { CASE(desk_found), CASE(safe__is_never_said_wrongly),
                                                CASE(safe__is_never_said_wrongly_on_linux),
-                                               CASE(safe__is_never_said_wrongly_on_windows) };
+                                               CASE(safe__is_never_said_wrongly_on_windows),
+                                               CASE(packs__never_share_a_number_and_a_file_key) };
     const int status = check_run(cases, sizeof cases / sizeof *cases);
 
     evening_end();

@@ -132,6 +132,8 @@ static inline void disk_bytes_own(struct disk_bytes **b, size_t room)
     if (old != NULL && old->refs == 1 && old->room >= room)
         return;
     size_t len = old != NULL ? old->len : 0;
+    if (room > DISK_ROOM && room > len && len > 0) /* A long clip grows by many writes. */
+        room *= 2;
     struct disk_bytes *own = disk_bytes_new(room > len ? room : len);
     if (len > 0)
         memcpy(own->at, old->at, len);
