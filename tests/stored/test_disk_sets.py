@@ -3,7 +3,8 @@
 """Readers that know nothing of sets restore rolls from two sets, and from disks that a kit updated.
 
 The reader is the script of docs/editor/recover.md or, with an option, an earlier release. A shoot
-which that release began must also go on with this program (SHOOT-2, SHOOT-7, SHOOT-9). Prints TAP.
+which that release began must also go on with this program (SHOOT-2, SHOOT-7, SHOOT-9). The release
+must not restore a roll of format 2 in part with exit code 0. Prints TAP.
 """
 import argparse
 import contextlib
@@ -14,6 +15,7 @@ import re
 import shutil
 import subprocess
 import sys
+import tempfile
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(TOP / "tests/lives"))
@@ -102,6 +104,34 @@ def go_on_with_full_disks(user, release):
     user.shoot()
 
 
+def misjudged_rolls(program, release, top):
+    """Returns the restores whose exit code breaks promise 3 of compatibility.md."""
+    def run(who, *words):
+        return subprocess.run([who, "--home", "home", *words], cwd=top, capture_output=True,
+                              stdin=subprocess.DEVNULL).returncode
+
+    deep = top.joinpath("LONG", "M", *["0" * 200] * 4)  # Long names end a part early.
+    for folder in (deep, top / "SMALL", top / "REUSE", top / "a", top / "b"):
+        folder.mkdir(parents=True)
+    for number in range(2500):
+        (deep / f"{number}.DNG").touch()
+    (top / "SMALL/S.MP4").write_text("small")
+    (top / "LONG/Z.MP4").write_bytes(os.urandom(5_000_000))
+    shutil.copy2(top / "LONG/Z.MP4", top / "REUSE/R.MP4")
+    run(release, "init", "film", "--no-passphrase", "--need", "1", "--locker", "camera",
+        *(f"--keeper={disk}={top / disk},device={disk}" for disk in "ab"))
+    shutil.copytree(top / "home", top / "reader")
+    wrong = [roll for roll in ("SMALL", "LONG", "REUSE")
+             if run(program, "offload", roll, "--to", "camera", "--roll", roll)]
+    shutil.rmtree(top / "home")
+    (top / "reader").rename(top / "home")
+    for number, (what, code) in enumerate({"camera/SMALL": 0, "camera/LONG": 4, "camera/REUSE": 4,
+                                           "camera/LONG/Z.MP4": 4, "camera": 4}.items()):
+        if run(release, "restore", what, f"out{number}") != code:
+            wrong.append(what)
+    return wrong
+
+
 def find_release(options):
     if not options.build_in:
         return options.release
@@ -137,6 +167,12 @@ def main():
                   f"- {'release' if release else 'recover'}__{name}_at_k_{need}", flush=True)
             for kind, details in user.world.faults.items():
                 print(f"# {kind} on", *details.split())
+    if release:
+        with tempfile.TemporaryDirectory(dir=os.getenv("TMPDIR", "/var/tmp")) as top:
+            wrong = misjudged_rolls(options.program, release, pathlib.Path(top))
+        results.append(not wrong)
+        print("not ok" if wrong else "ok", len(results),
+              "- release__restores_small_rolls_and_fails_for_long_ones", *wrong)
     print(f"1..{len(results)}")
     return 0 if all(results) else 1
 
