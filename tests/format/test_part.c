@@ -299,6 +299,25 @@ static void part_care__reads_what_it_writes_and_nothing_else(void)
     CHECK_EQ(sl_part_journal_body_write(&care, &b, NULL), SL_E_BROKEN);
 }
 
+/* PART-29 */
+static void journal_body__marks_a_long_roll_with_a_range_that_readers_ignore(void)
+{
+    struct sl_part_journal_body body = { .pack_count = 64, .long_parts_follow = true }, back;
+    const uint8_t reused[SL_SHA256_BYTES] = { 0xff };
+    uint8_t mark[SL_PART_EARLIER_BYTES] = { [40] = 1 };
+    SL_AUTO_CLEAR(buf) b = sl_buf_upto(256);
+
+    memset(mark, 0xff, SL_SHA256_BYTES);
+    CHECK(sl_part_add_reused_pack(&body, reused, 5));
+    CHECK_EQ(sl_part_journal_body_write(&body, &b, NULL), SL_OK);
+    CHECK_EQ(b.len, 32 + 2 * sizeof mark);
+    CHECK(memcmp(b.at + b.len - sizeof mark, mark, sizeof mark) == 0);
+    CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_OK);
+    CHECK(back.long_parts_follow && back.earlier_count == 1 && back.earlier[0].first_pack == 5);
+    CHECK_EQ(sl_part_journal_body_read(view_of(b.at, b.len - sizeof mark), &back, NULL), SL_OK);
+    CHECK(!back.long_parts_follow && back.earlier_count == 1);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -312,6 +331,7 @@ int main(void)
         CASE(part__roll_name_is_64_bytes_at_most),
         CASE(long_part__has_one_header_for_4097_packs),
         CASE(part_care__reads_what_it_writes_and_nothing_else),
+        CASE(journal_body__marks_a_long_roll_with_a_range_that_readers_ignore),
     };
 
     fixed_start();

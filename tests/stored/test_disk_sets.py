@@ -105,13 +105,13 @@ def go_on_with_full_disks(user, release):
 
 
 def misjudged_rolls(program, release, top):
-    """Returns the restores whose exit code breaks promise 3 of compatibility.md."""
-    def run(who, *words):
-        return subprocess.run([who, "--home", "home", *words], cwd=top, capture_output=True,
+    """Returns the commands whose exit code breaks promise 3 of compatibility.md."""
+    def run(who, *words, home="home"):
+        return subprocess.run([who, "--home", home, *words], cwd=top, capture_output=True,
                               stdin=subprocess.DEVNULL).returncode
 
     deep = top.joinpath("LONG", "M", *["0" * 200] * 4)  # Long names end a part early.
-    for folder in (deep, top / "SMALL", top / "REUSE", top / "a", top / "b"):
+    for folder in (deep, top / "SMALL", *(top / name for name in "REUSE a b c parcels".split())):
         folder.mkdir(parents=True)
     for number in range(2500):
         (deep / f"{number}.DNG").touch()
@@ -120,11 +120,15 @@ def misjudged_rolls(program, release, top):
     shutil.copy2(top / "LONG/Z.MP4", top / "REUSE/R.MP4")
     run(release, "init", "film", "--no-passphrase", "--need", "1", "--locker", "camera",
         *(f"--keeper={disk}={top / disk},device={disk}" for disk in "ab"))
-    shutil.copytree(top / "home", top / "reader")
-    wrong = [roll for roll in ("SMALL", "LONG", "REUSE")
-             if run(program, "offload", roll, "--to", "camera", "--roll", roll)]
-    shutil.rmtree(top / "home")
-    (top / "reader").rename(top / "home")
+    shutil.copytree(top / "home", top / "writer")
+    wrong = [roll for roll in ("SMALL", "LONG")
+             if run(program, "offload", roll, "--to", "camera", "--roll", roll, home="writer")]
+    # PART-29. This comes before the roll with reused packs, which would fail these too.
+    wrong += [words[0] for words in (["repair"], ["send", "--parcels", "parcels"],
+                                     ["keeper", "add", f"c={top / 'c'},device=c"])
+              if run(release, *words) not in (4, 6)]
+    if run(program, "offload", "REUSE", "--to", "camera", "--roll", "REUSE", home="writer"):
+        wrong.append("REUSE")
     for number, (what, code) in enumerate({"camera/SMALL": 0, "camera/LONG": 4, "camera/REUSE": 4,
                                            "camera/LONG/Z.MP4": 4, "camera": 4}.items()):
         if run(release, "restore", what, f"out{number}") != code:

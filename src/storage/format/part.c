@@ -20,6 +20,8 @@
 #define FLAG_LAST   1u
 #define FLAG_INLINE 2u
 
+#define MARK_BYTE 0xffu
+
 #define VERSION_SHORT 1u
 #define VERSION_LONG  2u
 
@@ -355,6 +357,26 @@ static sl_rc validate_journal_body(const struct sl_part_journal_body *p, struct 
     return validate_reused_ranges(p, err);
 }
 
+/* PART-29: a release that knows only version 1 takes this range for packs that it cannot find. So
+ * it does not report success after it has copied or verified only part 0. */
+static void write_long_roll_mark(struct sl_writer *writer)
+{
+    uint8_t entry[SL_SHA256_BYTES];
+
+    memset(entry, MARK_BYTE, sizeof entry);
+    sl_writer_bytes(writer, entry, sizeof entry);
+    sl_writer_u64(writer, 0);
+    sl_writer_u32(writer, 1);
+}
+
+static bool is_long_roll_mark(const struct sl_part_pack_range *range)
+{
+    for (size_t i = 0; i < sizeof range->entry; i++)
+        if (range->entry[i] != MARK_BYTE)
+            return false;
+    return range->first_pack == 0 && range->pack_count == 1;
+}
+
 sl_rc sl_part_journal_body_write(const struct sl_part_journal_body *body, struct sl_buf *out,
                                  struct sl_err *err)
 {
@@ -370,6 +392,9 @@ sl_rc sl_part_journal_body_write(const struct sl_part_journal_body *body, struct
         sl_writer_u64(&writer, body->earlier[i].first_pack);
         sl_writer_u32(&writer, body->earlier[i].pack_count);
     }
+    assert(!body->long_parts_follow || body->earlier_count < SL_PART_EARLIER_MAX);
+    if (body->long_parts_follow)
+        write_long_roll_mark(&writer);
     return sl_writer_finish(&writer);
 }
 
@@ -394,6 +419,10 @@ sl_rc sl_part_journal_body_read(struct sl_view in, struct sl_part_journal_body *
     /* Leftover bytes mean an incomplete range (PART-11) or too many ranges (PART-14). */
     SL_TRY(sl_cur_end(&c, what, err));
     SL_TRY(validate_journal_body(&body, err));
+    if (body.earlier_count > 0 && is_long_roll_mark(&body.earlier[body.earlier_count - 1])) {
+        body.long_parts_follow = true;
+        body.earlier[--body.earlier_count] = (struct sl_part_pack_range){ 0 };
+    }
     *ret = body;
     return SL_OK;
 }
