@@ -247,11 +247,13 @@ static void list__is_written_by_a_guided_offload_in_a_browser(void)
 
 static unsigned steps_left;
 
-/* A step is the moment before or after a rename among the lists. */
+/* A step is the moment before or after a rename among the lists. A plan needs no steps of its own,
+ * because a list follows it. */
 static int rename_or_die(void *self, int dir, const char *from, int to_dir, const char *to,
                          bool replace)
 {
-    const bool counts = strstr(world_os_path(to_dir), "/packing") != NULL;
+    const bool counts =
+        strstr(world_os_path(to_dir), "/packing") != NULL && strstr(to, ".plan") == NULL;
 
     if (counts && --steps_left == 0)
         _exit(WORLD_KILLED);
