@@ -41,7 +41,11 @@ FETCH_CLIP = """(async () => {
 })()""" % PASSPHRASE
 
 # Simulated shards are damaged, so each picture would search a folder of shards for another copy.
-NO_PICTURES = "FootageReader.prototype.read = () => Promise.reject(new Error()), true"
+NO_PICTURES = """{
+    const {post} = host;
+    host.post = (route, fields, input) => post(route, fields,
+        route === "/exchange" && input.startsWith("read ") ? "read 0 0 0\\n" : input);
+}; true"""
 
 IS_FRESH = "document.querySelector('#risk-disk') && !document.querySelector('#looking')"
 PATIENCE_S = 3600
