@@ -9,7 +9,6 @@ import argparse
 import json
 import os
 import pathlib
-import statistics
 import subprocess
 import sys
 import tempfile
@@ -167,7 +166,7 @@ class Clicks:
 
 
 def measure(top: pathlib.Path, first_opening: bool) -> dict[str, Cost]:
-    """A repeated click counts with its median."""
+    """A repeated click counts with the round that has the median waiting time."""
     with AppUser() as page:
         clicks = Clicks(page, top)
         if first_opening:
@@ -177,8 +176,7 @@ def measure(top: pathlib.Path, first_opening: bool) -> dict[str, Cost]:
         clicks.everyday_use()
         if first_opening:
             clicks.after_a_raid()
-    return {name: Cost(*map(statistics.median_low, zip(*each)))
-            for name, each in clicks.costs.items()}
+    return {name: sorted(each)[len(each) // 2] for name, each in clicks.costs.items()}
 
 
 def print_table(one: dict[str, Cost], many: dict[str, Cost], cards: int) -> None:
