@@ -3,6 +3,7 @@
  * Rolls of which some parts are missing, or are of a later version. What the other parts list comes
  * back, and no restore that leaves something out succeeds.
  */
+#include <safelight/repair.h>
 #include <safelight/restore_all.h>
 
 #include "api/hostile_author.h"
@@ -190,8 +191,6 @@ static void restore__succeeds_only_if_the_missing_part_cannot_matter(void)
     world_end(&w);
 }
 
-/* ---- later versions ---- */
-
 static sl_rc note_health(void *ctx, const struct sl_status *, const struct sl_status_rolls *rolls,
                          struct sl_err *)
 {
@@ -199,7 +198,7 @@ static sl_rc note_health(void *ctx, const struct sl_status *, const struct sl_st
     return SL_OK;
 }
 
-static bool is_update_advised(struct world *w)
+static struct sl_health health_of(struct world *w)
 {
     const struct sl_home_at at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
@@ -207,6 +206,46 @@ static bool is_update_advised(struct world *w)
 
     CHECK_EQ(world_finish(w, sl, sl_status_show(sl, &at, false, note_health, &health, &w->err)),
              SL_OK);
+    return health;
+}
+
+/* PART-26, PART-28. No later entry of its session shows that the lost part existed. */
+static void part_lost_at_the_end_of_a_run__is_damage_until_the_roll_is_given_up(void)
+{
+    struct sl_given_up given_up;
+    struct hostile h;
+    struct world w;
+
+    world_new(&w, 2, 1);
+    hostile_begin(&h, &w, 0);
+    write_small_roll(&h, "GOOD");
+    whole_file(&h, "a");
+    end_part(&h, "GAP", 0, 1);
+    sl_session_writer_free(SL_TAKE(h.writing));
+    CHECK_EQ(sl_session_writer_new(sl_os_real(), h.in.vault, &h.writing, NULL), SL_OK);
+    whole_file(&h, "z");
+    hostile_part(&h, "GAP", 1, true, true);
+    hostile_end(&h);
+    CHECK_EQ(health_of(&w).level, SL_HEALTH_DAMAGED);
+    CHECK_EQ(restore(&w, "s*"), SL_E_BROKEN);
+    CHECK_EQ(restore(&w, "z"), SL_E_BROKEN);
+
+    const struct sl_give_up job = { .at = world_at(&w, "abroad"), .roll = "GAP" };
+    struct sl *sl = world_start(&w, NULL);
+    CHECK_EQ(world_finish(&w, sl, sl_repair_give_up(sl, &job, &given_up, &w.err)), SL_OK);
+    CHECK(given_up.health.level != SL_HEALTH_DAMAGED);
+    CHECK_EQ(restore(&w, "s*"), SL_OK);
+    CHECK_EQ(restore(&w, "z"), SL_OK);
+    CHECK_EQ(restore(&w, "camera/GAP"), SL_E_BROKEN);
+    world_end(&w);
+}
+
+/* ---- later versions ---- */
+
+static bool is_update_advised(struct world *w)
+{
+    const struct sl_health health = health_of(w);
+
     return health.next == SL_STEP_UPDATE && health.level != SL_HEALTH_GOOD;
 }
 
@@ -277,6 +316,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(restore__loses_only_what_the_missing_parts_list),
         CASE(restore__succeeds_only_if_the_missing_part_cannot_matter),
+        CASE(part_lost_at_the_end_of_a_run__is_damage_until_the_roll_is_given_up),
         CASE(newer_part__is_never_left_out_silently_until_its_key_is_revoked),
     };
 

@@ -21,6 +21,9 @@ while [ "$(shards)" -lt 6 ] && kill -0 $child; do sleep 0.05; done
 kill -TERM $child
 wait $child
 that "a_stop__is_not_safe" test $? -ne 0
+"$SAFELIGHT" --home editor person new --name ed --out ed.card --no-passphrase >.heard 2>&1
+that "hand_over__of_the_unfinished_roll_fails" with_json 4 \
+    abroad hand-over camera/A001 --to ed.card --out part.age
 that "the_next_run__goes_on_after_the_delivered_packs" yields 0 \
     'j.safe and j.resumed_bytes > 12_000_000 and j.parts <= 3' \
     on_set offload card --to camera --roll A001

@@ -289,7 +289,8 @@ static sl_rc grade_roll(struct grade_counter *c, const struct sl_roll *roll, str
     load_verified_keepers(c, roll);
     for (size_t i = 0; i < packs.at.count; i++)
         grade_pack_run(c, sl_pack_run_at(&packs, i));
-    if (packs.lost > 0)
+    /* A part that this version cannot read is not lost. */
+    if (packs.lost > 0 || (roll->lacks_parts && !sl_newer_entries_affect_health(j)))
         tally_copies(c, &lost_part, 1);
     for (size_t i = 0; i < roll->part_count; i++) {
         const size_t before = session;

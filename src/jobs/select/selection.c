@@ -463,7 +463,7 @@ static sl_rc select_best_hits(struct resolver *resolver, struct same_name_state 
         const struct sl_roll roll = roll_of_hit(resolver, &h);
         SL_TRY(sl_selection_add_path(resolver->selection, &roll, sl_buf_view(&path), &h.info, err));
         if (!h.is_certain && roll.lacks_parts)
-            memcpy(resolver->selection->lacking_roll, roll.name, sizeof roll.name);
+            sl_selection_note_roll_with_gap(resolver->selection, &roll);
         else if (!h.is_certain && h.match_kind != SL_FIND_NAME && !seen[h.term_index].has_hit)
             sl_selection_note_missing_parts(resolver->selection, &resolver->terms[h.term_index]);
         seen[h.term_index].has_hit = true;

@@ -81,13 +81,15 @@ struct sl_roll sl_selection_journal_roll(const struct sl_selection *selection, s
 /* Checks the selection's pager and the journal's for I/O errors. */
 sl_rc sl_selection_io_status(const struct sl_selection *selection, struct sl_err *err);
 
+/* Sets `lacking_roll` to this roll, unless the user has given it up. */
+void sl_selection_note_roll_with_gap(struct sl_selection *selection, const struct sl_roll *roll);
 /* Sets `lacking_roll` if this pattern or folder may match in a roll that lacks parts
  * (selection_gaps.c). */
 struct sl_find_term;
 void sl_selection_note_missing_parts(struct sl_selection *selection,
                                      const struct sl_find_term *term);
-/* Returns SL_E_BROKEN if a missing part may list a requested file (PART-28). Call it after the
- * available files were delivered. */
+/* Returns SL_E_BROKEN if a missing part may list a requested file (PART-28), or a whole roll is
+ * unfinished. Call it after the available files were delivered. */
 sl_rc sl_selection_require_all_parts(const struct sl_selection *selection, struct sl_err *err);
 
 /* the selected part of one roll, as input for restore/; must not be moved */

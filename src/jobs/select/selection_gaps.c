@@ -5,20 +5,25 @@
  */
 #include <string.h>
 
+#include "journal/missing_parts.h"
 #include "select/find.h"
 #include "select/selection.h"
+
+void sl_selection_note_roll_with_gap(struct sl_selection *selection, const struct sl_roll *roll)
+{
+    if (!sl_missing_parts_are_given_up(selection->journal, roll))
+        memcpy(selection->lacking_roll, roll->name, sizeof roll->name);
+}
 
 void sl_selection_note_missing_parts(struct sl_selection *selection,
                                      const struct sl_find_term *term)
 {
     const struct sl_journal *j = selection->journal;
 
-    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
+    for (size_t i = 0; i < sl_journal_total_roll_count(j) && !selection->lacking_roll[0]; i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (roll.lacks_parts && sl_find_term_may_match_in_roll(j, term, &roll)) {
-            memcpy(selection->lacking_roll, roll.name, sizeof roll.name);
-            return;
-        }
+        if (roll.lacks_parts && sl_find_term_may_match_in_roll(j, term, &roll))
+            sl_selection_note_roll_with_gap(selection, &roll);
     }
 }
 
@@ -28,7 +33,7 @@ sl_rc sl_selection_require_all_parts(const struct sl_selection *selection, struc
         return sl_restore_fail_incomplete_roll(selection->lacking_roll, err);
     for (size_t i = 0; i < selection->rolls.count; i++) {
         const struct sl_roll roll = sl_selection_journal_roll(selection, i);
-        if (roll.lacks_parts && sl_selection_roll_at(selection, i).all_files)
+        if (!roll.complete && sl_selection_roll_at(selection, i).all_files)
             return sl_restore_fail_incomplete_roll(roll.name, err);
     }
     return sl_selection_io_status(selection, err);

@@ -84,6 +84,15 @@ sl_rc sl_missing_parts_mark_lost_ends(struct sl_journal *j, struct sl_err *err)
     return sl_journal_io_status(j, err);
 }
 
+bool sl_missing_parts_are_given_up(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    const struct sl_journal_entry first = sl_journal_roll_part(j, roll, 0);
+    const struct sl_journal_session session = sl_journal_session_at(j, first.session);
+
+    return sl_findings_is_roll_given_up(j->findings,
+                                        sl_item_id_make(session.summary.session, first.number));
+}
+
 static bool has_part(const struct sl_journal *j, size_t session)
 {
     struct sl_journal_entry e;

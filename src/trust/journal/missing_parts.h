@@ -12,6 +12,9 @@ sl_rc sl_missing_parts_mark_gap(const struct sl_journal *j, struct sl_roll *roll
 /* Sets `lacks_parts` of the rolls whose newest parts are missing. It needs the verdicts' index. */
 sl_rc sl_missing_parts_mark_lost_ends(struct sl_journal *j, struct sl_err *err);
 
+/* Returns whether the user has accepted the roll's losses with `repair --lost` (REPAIR-12). */
+bool sl_missing_parts_are_given_up(const struct sl_journal *j, const struct sl_roll *roll);
+
 /* Returns whether a verdict shows that a roll may have lost all its parts. Nothing then shows the
  * roll's locker. A loss that the user has given up does not count. */
 bool sl_missing_parts_may_hide_roll(const struct sl_journal *j);
