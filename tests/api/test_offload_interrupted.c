@@ -353,7 +353,7 @@ static void kill__at_each_write_of_the_closing_costs_only_the_open_part(void)
 {
     for (unsigned i = 0; i < sample_size(MODES * 2, 1); i++) {
         unsigned at = sample_first(1, 23);
-        while (kill_while_closing((enum mode)(i % MODES), ENDINGS[i / MODES * 2], at))
+        while (kill_while_closing((enum mode)(i % MODES), ENDINGS[i < MODES ? 0 : 2], at))
             at += sample_step(1, 23);
         printf("# mode %u: no write %u after the ending\n", i % MODES, at);
         CHECK(at > 10);

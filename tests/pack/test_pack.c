@@ -366,8 +366,7 @@ static void part_keys__give_each_pack_its_own_key(void)
 
 static void part_keys__notice_a_header_that_changed_in_memory(void)
 {
-    SL_AUTO_FREE(pack) *p = sealed(1, 1000);
-
+    sl_pack_free(sealed(1, 1000));
     ((uint8_t *)(uintptr_t)part.packs[0].header.at)[40] ^= 1;
     CHECK_EQ(sl_part_keys_describe_packs(keys, &part, NULL), SL_E_BROKEN);
 }
