@@ -14,7 +14,7 @@ enum { TRUE_EARLIER_MAX = SL_PART_EARLIER_MAX };
 
 #include "api/reuse.h"
 
-#define CLIPS      sample_size(140, 11)
+#define CLIPS      sample_size(200, 11)
 #define CLIP_BYTES 1050000u
 
 /* PART-14, MANIFEST-23 in a whole journey. */
@@ -39,7 +39,7 @@ static void offload__ends_a_part_that_refers_to_too_much(void)
     w.threads = true;
     again_offload(&w, "A001", &v);
     CHECK_EQ(v.referred_files, CLIPS);
-    CHECK_EQ(v.parts, 2);
+    CHECK_EQ(v.parts, sample_size(3, 2));
     CHECK_EQ(again_check(&w, "A001~2", false, &c), SL_OK);
     CHECK_EQ(c.packs, CLIPS + v.packs);
     again_comes_back(&w, "camera/A001~2", "card");

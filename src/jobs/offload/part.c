@@ -22,6 +22,7 @@ sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err)
     p->first_pack = r->next_pack;
     p->max_packs =
         sl_offload_is_long_part(p) ? sl_offload_max_long_part_packs(o) : SL_PART_SHORT_PACKS_MAX;
+    p->journal_body.long_parts_follow = p->number == 0; /* unless it becomes the last part */
     p->manifest = sl_buf_upto(SL_MANIFEST_RAW_MAX);
     p->verified_slots = sl_session_slot_mask(o->slot_count);
     r->part = p;

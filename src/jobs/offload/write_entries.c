@@ -225,7 +225,7 @@ static sl_rc build_part_entry(struct offload *o, const struct pending_part *p,
     fields.first_pack = p->first_pack;
     fields.pack_count = p->pack_count;
     fields.verified = p->verified_slots;
-    fields.long_parts_follow = p->number == 0 && !p->last;
+    fields.long_parts_follow &= !p->last;
     fill_part_fields(o, p, &part);
     SL_TRY(sl_part_keys_describe_packs(p->keys, &part, err));
     SL_TRY(sl_part_write(&part, &body, err));

@@ -300,7 +300,7 @@ bool sl_part_add_reused_pack(struct sl_part_journal_body *p, const uint8_t entry
         ranges[at].first_pack--;
         ranges[at].pack_count++;
         return true;
-    } else if (p->earlier_count == SL_PART_EARLIER_MAX) {
+    } else if (p->earlier_count + p->long_parts_follow == SL_PART_EARLIER_MAX) {
         return false;
     }
     /* The pack filled the gap between two ranges, so the second is removed. */

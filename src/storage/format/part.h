@@ -79,7 +79,7 @@ struct sl_part_journal_body {
     size_t earlier_count;
     /* sorted; no two ranges overlap or are adjacent */
     struct sl_part_pack_range earlier[SL_PART_EARLIER_MAX];
-    bool long_parts_follow; /* PART-29 */
+    bool long_parts_follow; /* PART-29; its mark takes the place of one range */
 };
 /* Records that files of the part are in this pack of an earlier part. Returns false and changes
  * nothing if the list is full; the part must then end before that file. */
