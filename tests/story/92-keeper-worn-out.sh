@@ -16,13 +16,14 @@ rot() {
     done
 }
 
-set_up() { # PLACE of the keeper a
+set_up() { # PLACE KIND; a server keeps the test shard of `init`, which no command reads again
     rm -rf abroad a b c && mkdir a b c &&
         abroad init film --need 1 --locker camera --no-passphrase --keeper "a=$1" \
-            --keeper "b=$work/b,device=b" && abroad offload card --to camera --roll A001
+            --keeper "b=$work/b,device=b" && stored "$2" >before &&
+        abroad offload card --to camera --roll A001
 }
 rots_four_times() { # KIND of object
-    stored "$1" | head -n 1 | rot
+    stored "$1" | comm -13 before - | head -n 1 | rot
     for _ in 1 2 3; do
         stored "$1" >before && abroad keeper fill a && stored "$1" | comm -13 before - | rot ||
             return 1
@@ -43,7 +44,7 @@ is_worn_out='said("keeper-worn-out", keeper="a")'
 
 wears_out() { # NAME PLACE FOLDER KIND
     folder=$3
-    that "$1__is_stored" set_up "$2"
+    that "$1__is_stored" set_up "$2" "$4"
     that "$1__is_rebuilt_three_times" rots_four_times "$4"
     that "$1__has_a_keeper_that_lacks_a_later_roll" misses_a_roll
     that "$1__then_makes_fill_name_the_keeper_and_send_the_rest" \
