@@ -438,15 +438,16 @@ static bool is_the_card(const struct hunt *h)
     return came_back(h, &h->m.disks[CARD]);
 }
 
-/* An offload that began afresh made a roll of its own: one of them holds the card. */
+/* An offload that began afresh made a roll of its own: one of them holds the card. The plain
+ * name is refused if a revoked key wrote one of them, so the first roll is also tried as ~1. */
 static bool finds_every_byte(struct hunt *h)
 {
     unsigned rolls = (h->life + 1) * (h->w.revoked ? 2 : 1); /* a part of one may be believed */
 
-    for (unsigned roll = 1; roll <= rolls; roll++) {
+    for (unsigned roll = 0; roll <= rolls; roll++) {
         const char *card = !h->asked && hunt_wants_second(h->seed) ? "B001" : "A001";
         char what[32];
-        (void)snprintf(what, sizeof what, roll == 1 ? "camera/%s" : "camera/%s~%u", card, roll);
+        (void)snprintf(what, sizeof what, roll == 0 ? "camera/%s" : "camera/%s~%u", card, roll);
         disk_clear(&h->m.disks[BACK]);
         disk_new(&h->m.disks[BACK], PATHS[BACK], "back");
         sl_rc rc = world_restore(&h->w, &h->m.os, what, "back", NULL);
