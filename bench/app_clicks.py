@@ -137,10 +137,11 @@ class Clicks:
         for _ in range(ROUNDS):
             self.open_film("Home is usable", "stick", "#risk-disk")
         self.note("then the entries are listed", IS_FRESH)
-        for _ in range(ROUNDS):
+        for visit in range(ROUNDS):
             self.click("Keepers is usable", "place-keepers", "#keeper-tasks")
             self.click("Footage shows the rolls", "place-footage", ".library")
-            self.note("then it lists all clips", "document.querySelector('[data-listed]')")
+            if visit == 0:  # Later visits use the kept listings.
+                self.note("then it lists all clips", "document.querySelector('[data-listed]')")
         self.note("play a clip", "true", FETCH_CLIP)
         self.click("People, when the stick becomes writable", "place-people", "#at-people")
         self.click("People, again", "place-people", "#at-people")
