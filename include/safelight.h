@@ -584,6 +584,8 @@ struct sl_status {
     unsigned torn_count;
     char torn[16][65]; /* aliases */
     uint32_t have_all; /* the keepers in `here` that are `full` in every roll */
+    /* When the last of the `unfinished` offloads stopped, by the date of its state, or 0. */
+    int64_t unfinished_at;
 };
 /* Get the status from scratch: fetch every keeper's listings and all journal entries. */
 sl_rc sl_status_of(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,

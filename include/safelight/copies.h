@@ -46,6 +46,8 @@ struct sl_copies_row {
     bool is_proxy;
     char card[12];     /* of proxy clips: the number of a card in the table, or "" */
     size_t next_proxy; /* the next row of proxy clips of the same card, or SL_COPIES_NO_ROW */
+    /* When a card was backed up, or 0. A kit stores no time, so it takes the date of a file. */
+    int64_t time;
 };
 
 /* Each keeper is here, away or gone (AWAY-2). */

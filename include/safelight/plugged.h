@@ -45,6 +45,10 @@ typedef sl_rc sl_plugged_each(void *who, const struct sl_plugged *one, struct sl
  * with `trouble` set. */
 sl_rc sl_plugged_list(struct sl *sl, sl_plugged_each *each, void *who, struct sl_err *err);
 
+/* The same for one folder, wherever it is. SL_E_MISSING: it does not exist. */
+sl_rc sl_plugged_describe(struct sl *sl, const char *folder, sl_plugged_each *each, void *who,
+                          struct sl_err *err);
+
 struct sl_unmounted {
     const char *device;      /* "/dev/sdb1" */
     const char *label;       /* any bytes, not escaped; "": none, or unknown */

@@ -52,11 +52,18 @@ that "  of_its_cards" cards vvv:away vvm:nowhere
 that "  each_with_its_proxy_clips" result_has "not j.copies.other_proxies and
     [len(card.proxies) for card in j.copies.cards] == [1, 1] and
     not any(hasattr(card, 'name') for card in j.copies.cards)"
+dated_by_its_files() {
+    find crew -name entries -exec touch -d @1700000000 {} + &&
+        yields 0 "[card.time for card in j.copies.cards] == [1700000000] * 2" kit status
+}
+that "  and_dated_by_its_files" dated_by_its_files
 pairs() { python3 -c 'import json
 cards = json.load(open(".json"))["copies"]["cards"]
 print(sorted((card["number"], card["proxies"][0]["number"]) for card in cards))'; }
 by_kit=$(pairs)
 that "a_member__has_the_table_too" places admin here here away
+that "  dated_by_the_journal" result_has "sorted(card.time for card in j.copies.cards)[0] in
+    [roll.claimed for roll in j.rolls]"
 that "  and_pairs_by_name_as_the_kit_does" is "$(pairs)" "$by_kit"
 that "  but_does_not_guess_at_an_absent_disk" result_has "
     {card.name: (card.copies[2], card.after_dead_disk) for card in j.copies.cards} ==
@@ -123,13 +130,17 @@ that "a_card_abroad__survives_a_raid" yields 0 "j.copies.after_raid == 'abroad' 
     {card.abroad for card in j.copies.cards} == {'verified'} and
     j.rotation.cards.at_risk.count == 0 < j.rotation.at_risk.count" kit status
 
+that "cards__describes_one_folder" yields 0 "[(one.clips, one.files) for one in j.plugged] ==
+    [(1, 2)]" "$SAFELIGHT" cards A001
+that "  and_fails_without_it" yields 3 "not j.plugged" "$SAFELIGHT" cards nowhere
+
 # --- PLIST-1
 looks_like_sound() {
     mkdir -p sound && head -c 9000 /dev/urandom | tee memo.wav >sound/ZOOM0001.WAV &&
         echo "I saw it." >told.txt && kit offload sound --to camera --roll S001 &&
         kit testimony add told.txt memo.wav &&
         yields 0 "len(j.copies.cards) == 6 and all(
-            dict(vars(rows[-1]), number=0) == dict(vars(rows[-2]), number=0)
+            dict(vars(rows[-1]), number=0, time=0) == dict(vars(rows[-2]), number=0, time=0)
             for rows in (j.copies.cards, j.parcel_rolls))" kit status
 }
 plug green

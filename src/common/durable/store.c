@@ -87,6 +87,15 @@ int sl_filestore_dir_fd(const struct sl_filestore *store)
     return store->dir;
 }
 
+int64_t sl_filestore_modified_at(const struct sl_filestore *store, const char *path)
+{
+    struct stat st;
+
+    return store->os->fstatat(store->os->self, store->dir, path, &st) == 0 && st.st_mtime > 0
+               ? (int64_t)st.st_mtime
+               : 0;
+}
+
 /* Fills `ret` with the pieces, starting at offset `skip` of piece number `first`. Returns the
  * number of iovecs. */
 static int build_iovecs(const struct sl_view *pieces, size_t count, size_t first, size_t skip,

@@ -34,6 +34,7 @@ struct disk_list {
     sl_plugged_each *callback;
     void *ctx;
     const struct sl_mounts *mounts;
+    bool is_one_folder; /* the user has named it, so it is never passed over */
     struct {
         dev_t device;
         ino_t inode;
@@ -226,7 +227,7 @@ static sl_rc report_mounted_disk(void *ctx, const char *folder, struct sl_err *e
     if (rc == SL_OK && os->space(os->self, sl_card_fd(card), &space) != 0)
         rc = sl_fail_errno(&cause, _("cannot read '%s'"), sl_printable(folder).text);
     if (rc == SL_E_MISSING) /* The disk was unplugged, or another file system is mounted over it. */
-        return SL_OK;
+        return list->is_one_folder ? sl_fail_from(err, rc, &cause) : SL_OK;
     if (rc == SL_OK) {
         int root_fd = sl_card_fd(card);
         if (!remember_disk_if_new(list, root_fd))
@@ -242,11 +243,11 @@ static sl_rc report_mounted_disk(void *ctx, const char *folder, struct sl_err *e
         disk.system_disk = kind.system;
         disk.needs_unplugging = space.fuse && sl_file_system_needs_unplugging(os, root_fd);
         disk.keepers = count_keeper_folders(os, card, ".", true, &cause);
-        if (disk.keepers == 0 && !kind.system)
+        if (list->is_one_folder || (disk.keepers == 0 && !kind.system))
             rc = cause.rc != SL_OK ? cause.rc
                                    : describe_card(list->sl, card, &notices, &disk, &cause);
         SL_TRY(sl_check_cancelled(list->sl, err));
-        if (rc == SL_OK && space.in_memory && !disk.card)
+        if (rc == SL_OK && space.in_memory && !disk.card && !list->is_one_folder)
             return SL_OK;
     }
     if (rc != SL_OK)
@@ -281,4 +282,16 @@ sl_rc sl_plugged_list(struct sl *sl, sl_plugged_each *callback, void *ctx, struc
 
     SL_TRY(sl_mounts_read(sl_context_os(sl), &mounts, err));
     return sl_mounts_each_removable(&mounts, report_mounted_disk, &list, err);
+}
+
+sl_rc sl_plugged_describe(struct sl *sl, const char *folder, sl_plugged_each *callback, void *ctx,
+                          struct sl_err *err)
+{
+    SL_AUTO_CLEAR(mounts) mounts = { 0 };
+    struct disk_list list = {
+        .sl = sl, .callback = callback, .ctx = ctx, .mounts = &mounts, .is_one_folder = true
+    };
+
+    SL_TRY(sl_mounts_read(sl_context_os(sl), &mounts, err));
+    return report_mounted_disk(&list, folder, err);
 }

@@ -69,6 +69,7 @@ static struct sl_copies_row make_row(const struct sl_holdings *h, const struct s
                                  .lacking = (held.at.lacking | damaged) & members,
                                  .updatable = held.at.lacking & held.updatable,
                                  .set = held.at.set,
+                                 .time = roll.claimed_time,
                                  .bytes_each = roll.packs * SL_SHARD_BYTES +
                                                roll.part_count * (uint64_t)SL_STORED_ENTRY_BYTES,
                                  .is_proxy =

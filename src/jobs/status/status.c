@@ -290,7 +290,10 @@ static sl_rc count_pending_work(const struct sl_production *prod, struct sl_stat
         SL_TRY(sl_spool_count_unverified(spool, keeper, &status->lines[i].answered, err));
         status->waiting_objects += status->lines[i].waiting;
     }
-    return sl_state_count_resume_files(prod->home, prod->vault, &status->unfinished, err);
+    SL_TRY(sl_state_count_resume_files(prod->home, prod->vault, &status->unfinished, err));
+    if (status->unfinished > 0)
+        status->unfinished_at = sl_state_last_saved_at(prod->home, prod->vault);
+    return SL_OK;
 }
 
 static void fill_keeper_reachability(struct sl_status *status)

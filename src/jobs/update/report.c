@@ -215,10 +215,16 @@ sl_rc sl_update_fill_table(struct sl_home *h, const struct sl_vault *v, uint32_t
     if (ret->copies.rows == NULL)
         return sl_fail_memory(err);
     for (size_t i = 0; i < index.count; i++) {
-        if (sl_roll_index_counts(&index.rolls[i]))
-            ret->copies.rows[ret->copies.row_count++] = describe_roll(v, &index.rolls[i]);
-        else
+        if (!sl_roll_index_counts(&index.rolls[i])) {
             ret->incomplete |= index.rolls[i].damaged > 0;
+            continue;
+        }
+        struct sl_copies_row *row = &ret->copies.rows[ret->copies.row_count++];
+        *row = describe_roll(v, &index.rolls[i]);
+        if (!row->is_proxy) {
+            sl_packing_lists_select(index.lists, &index.rolls[i].folder);
+            row->time = sl_packing_lists_offloaded_at(index.lists);
+        }
     }
     return SL_OK;
 }

@@ -20,11 +20,11 @@ const char *sl_cmd_cards_help(void)
              "\n"
              "example: safelight cards --test /media/a\n"
              "\n"
-             "usage: safelight cards [--test FOLDER]\n"
+             "usage: safelight cards [FOLDER | --test FOLDER]\n"
              "\n"
              "Looks in /media, /run/media and /mnt. Reads only file names, writes nothing and\n"
              "needs no production. Also lists disks that are plugged in but not mounted, with\n"
-             "the likely reason. Exit 3: nothing is mounted.\n"
+             "the likely reason. With FOLDER, lists only that. Exit 3: nothing is mounted.\n"
              "\n"
              "      --test FOLDER  list nothing; test whether a keeper could store footage in\n"
              "                     FOLDER, by writing one file and removing it\n");
@@ -150,21 +150,23 @@ static sl_rc test_folder_for_storage(struct sl_cli *c, const char *folder, struc
 
 sl_rc sl_cmd_cards(struct sl_cli *c, struct sl_err *err)
 {
-    const char *folder_to_test = NULL;
+    const char *folder_to_test = NULL, *only = NULL;
     const struct sl_cli_option options[] = { { "test", .text = &folder_to_test }, { 0 } };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
-    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_get_args(c, 0, folder_to_test == NULL ? 1 : 0, "[FOLDER]", &only, err));
     if (folder_to_test != NULL)
         return test_folder_for_storage(c, folder_to_test, err);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "cards");
     struct sl_cli_rows mounted = { .out = &c->out, .writer = writer }, unmounted = mounted;
     sl_json_begin_array(writer, "plugged");
-    sl_rc rc = sl_plugged_list(c->sl, show_plugged_disk, &mounted, err);
+    sl_rc rc = only != NULL ? sl_plugged_describe(c->sl, only, show_plugged_disk, &mounted, err)
+                            : sl_plugged_list(c->sl, show_plugged_disk, &mounted, err);
     sl_json_end(writer);
     SL_TRY(rc);
     sl_json_begin_array(writer, "unmounted");
-    rc = sl_plugged_unmounted(c->sl, show_unmounted_disk, &unmounted, err);
+    if (only == NULL)
+        rc = sl_plugged_unmounted(c->sl, show_unmounted_disk, &unmounted, err);
     sl_json_end(writer);
     if (rc != SL_OK || mounted.count > 0)
         return rc;

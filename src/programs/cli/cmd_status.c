@@ -511,6 +511,7 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_json_put_u64(writer, "lockers", s->locker_count);
     sl_json_put_u64(writer, "waiting_objects", s->waiting_objects);
     sl_json_put_u64(writer, "unfinished", s->unfinished);
+    sl_json_put_i64(writer, "unfinished_at", s->unfinished_at);
     sl_json_put_u64(writer, "entries", s->entries);
     sl_json_put_u64(writer, "unknown_entries", s->unknown_entries);
     sl_json_put_u64(writer, "foreign_slips", s->foreign_slips);

@@ -69,6 +69,7 @@ static void write_card(struct sl_json_writer *writer, const struct sl_status *st
     if (card->roll != SL_COPIES_NO_ROW &&
         sl_status_roll_at(rolls, card->roll, &roll, NULL) == SL_OK && roll.readable)
         sl_cli_json_name(writer, "name", "name64", roll.roll);
+    sl_json_put_i64(writer, "time", card->time);
     sl_json_put_string(writer, "now", REMAINS[card->now]);
     sl_json_put_string(writer, "after_raid", REMAINS[card->after_raid]);
     sl_json_put_string(writer, "after_dead_disk", REMAINS[card->after_dead_disk]);

@@ -601,6 +601,11 @@ sl_rc sl_packing_lists_load_entry_names(struct sl_packing_lists *lists, struct s
     return load_file(lists, name_entry_names(lists), file, ret, err);
 }
 
+int64_t sl_packing_lists_offloaded_at(const struct sl_packing_lists *lists)
+{
+    return sl_filestore_modified_at(lists->store, name_entry_names(lists).path);
+}
+
 /* ---- plans ---- */
 
 static struct file name_plan(const struct sl_packing_lists *lists,

@@ -166,6 +166,9 @@ sl_rc sl_state_delete_by_roll_id(struct sl_home *h, const struct sl_vault *v,
 sl_rc sl_state_count_resume_files(struct sl_home *h, const struct sl_vault *v, unsigned *ret,
                                   struct sl_err *err);
 
+/* Returns the date of the newest of those states, or 0. */
+int64_t sl_state_last_saved_at(struct sl_home *h, const struct sl_vault *v);
+
 /* Abandons a roll by deleting every state with its name, for any card and locker, and counts them
  * in *deleted. What the keepers hold remains; the part that was in progress when the run was killed
  * is lost. `dry_run` only counts. SL_E_RETRY: an offload of it is running. */

@@ -229,3 +229,30 @@ sl_rc sl_state_count_resume_files(struct sl_home *h, const struct sl_vault *v, u
     SL_TRY(sl_state_open_folder(h, v, &store, err));
     return sl_filestore_list(store, "", count_if_resume_state_file, ret, err);
 }
+
+struct newest_state {
+    const struct sl_filestore *store;
+    int64_t time;
+};
+
+static sl_rc note_date_of_state(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
+{
+    struct newest_state *newest = ctx;
+    const int64_t time = state_file_stem_length(entry) > 0
+                             ? sl_filestore_modified_at(newest->store, entry->name)
+                             : 0;
+
+    newest->time = time > newest->time ? time : newest->time;
+    return SL_OK;
+}
+
+int64_t sl_state_last_saved_at(struct sl_home *h, const struct sl_vault *v)
+{
+    SL_AUTO_FREE(filestore) *store = NULL;
+
+    if (sl_state_open_folder(h, v, &store, NULL) != SL_OK)
+        return 0;
+    struct newest_state newest = { .store = store };
+    return sl_filestore_list(store, "", note_date_of_state, &newest, NULL) == SL_OK ? newest.time
+                                                                                    : 0;
+}
