@@ -4,22 +4,20 @@
 
 import { make } from "../common/dom";
 import { _ } from "../common/language";
-import { type StepReply } from "../ui/backup/answers";
 import { showCard } from "../ui/backup/backup";
 import {
     addNextCard, backupSteps, beginOffload, cardPicture, emptyReader, type RollChoice, rollFields,
     typedRoll,
 } from "../ui/backup/card_parts";
-import { guidedRun, isFolder, notesOf, offloads, stepOf } from "../ui/backup/cards";
-import { wholeRun } from "../ui/backup/evening";
 import { nextCardReader } from "../ui/backup/evening_steps";
-import { type BackupHost } from "../ui/backup/host";
 import { proxyChoice } from "../ui/backup/proxy_choice";
 import { replyToStep } from "../ui/backup/replies";
 import { nextRollName } from "../ui/backup/roll_names";
 import { back, button, form, submit } from "../ui/core/controls";
 import { begin, ending } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
+import { goTo } from "../ui/core/navigation";
+import { type StepReply } from "../ui/core/offload";
 import { pageHead, soft, wrong } from "../ui/core/parts";
 import { nameOf } from "../ui/core/paths";
 import { poll } from "../ui/core/poll";
@@ -31,7 +29,9 @@ import { loadStatus } from "../ui/core/status";
 import { named, noAlias, say } from "../ui/core/text";
 import { type Run } from "../ui/core/world";
 import { SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
-import { goTo } from "../ui/shell/places";
+import { guidedRun, isFolder, notesOf, offloads, stepOf } from "../ui/shoot/cards";
+import { wholeRun } from "../ui/shoot/evening";
+import { type BackupHost } from "../ui/shoot/host";
 import { cardListing, chooseCardAgain, forgetCard, mountReturnedCard } from "./backup_card";
 import { converterProblem } from "./converter_workers";
 import { diskSizeForm } from "./disk_size_form";
@@ -86,7 +86,7 @@ async function mountKitState(key: Key) {
 let statesCopied = 0;
 
 /** Only the state beside a kit knows of unfinished cards. A copy of it needs no write access. */
-async function readStatus(key: Key) {
+export async function readKitStatus(key: Key) {
     const disk = folders().find((one) => one.path === key.disk?.path);
     const kit = disk?.found.kits[disk.kits.indexOf(key.paths.kit ?? "")];
     let handle = kit && disk?.handle;
@@ -245,7 +245,7 @@ function firstCard(_key: Key, isMain: boolean) {
 }
 
 export const backupHost: BackupHost = {
-    firstCard, newCards, nextCard, close, retry, reply, readStatus,
+    firstCard, newCards, nextCard, close, retry, reply,
     prepareState: mountKitState,
     waitingCards: () => [],
     listing: cardListing,

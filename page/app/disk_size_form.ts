@@ -5,12 +5,12 @@
 import { type Content, make } from "../common/dom";
 import { _ } from "../common/language";
 import { field, form, typed } from "../ui/core/controls";
+import { goTo } from "../ui/core/navigation";
 import { folded, small, wrong } from "../ui/core/parts";
 import { BACK, draw, go, type View, within } from "../ui/core/screen";
 import { session, sessionState } from "../ui/core/session";
 import { named, say } from "../ui/core/text";
 import { world } from "../ui/core/world";
-import { goTo } from "../ui/shell/places";
 import { writeDiskSize } from "./disk_space";
 import { measureDisk, type PresentKeeper, presentKeepers } from "./disk_watch";
 import { allowWriting } from "./offline";

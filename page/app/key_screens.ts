@@ -9,6 +9,7 @@ import { actions, back, button, fileButton, form, submit } from "../ui/core/cont
 import { run, UPLOAD_BYTES } from "../ui/core/jobs";
 import { type Key, type KeyFile, keyOf, type KeyRequest } from "../ui/core/keys";
 import { details, failedWith, problemText } from "../ui/core/messages";
+import { goOutside } from "../ui/core/navigation";
 import { big, heading, sixNumbers, soft, wrong } from "../ui/core/parts";
 import { pathOf } from "../ui/core/paths";
 import { PhraseField } from "../ui/core/phrase_field";
@@ -18,7 +19,6 @@ import { keyChoices, unlock } from "../ui/core/unlock";
 import { world } from "../ui/core/world";
 import { phraseProblem, wrongPosition } from "../ui/people/recovery_phrase";
 import { continueSetup } from "../ui/setup/setup";
-import { goOutside } from "../ui/shell/places";
 import { askKeepers, folderChooser } from "./folder_screens";
 import { canWriteFolders, type Folder, folders } from "./folders";
 import { memoryOwners, newMemoryHome } from "./homes";

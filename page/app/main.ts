@@ -8,15 +8,15 @@ import { save } from "../common/hand_on";
 import { _, translate } from "../common/language";
 import { type Host } from "../ui/core/host";
 import { details, messageList, problemOf } from "../ui/core/messages";
+import { goHome } from "../ui/core/navigation";
 import { big, heading } from "../ui/core/parts";
 import { poll } from "../ui/core/poll";
 import { draw, show, stage } from "../ui/core/screen";
 import { world } from "../ui/core/world";
 import { answerText } from "../ui/people/sign_text";
-import { goHome } from "../ui/shell/places";
 import { onActivity, startShell } from "../ui/shell/shell";
 import { isAndroid } from "./android";
-import { backupHost } from "./backup";
+import { backupHost, readKitStatus } from "./backup";
 import { findUnlisted } from "./backup_card";
 import { watchKeeperDisks } from "./disk_watch";
 import { unpacked } from "./embedded";
@@ -42,7 +42,7 @@ import { publishHost } from "./publish";
 import {
     confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand,
 } from "./runner";
-import { setupHost } from "./setup";
+import { checklistFolders, setupHost } from "./setup";
 
 const TICK_MS = 1000;
 
@@ -59,6 +59,8 @@ const appHost: Host = {
     allowWriting: () => allowWriting(),
     dropListings,
     listedKeepers: () => [...keptJournal.listings.keys()].sort(),
+    readKitStatus,
+    setupFolders: checklistFolders,
     backup: backupHost,
     footage: footageHost,
     keepers: keepersHost,

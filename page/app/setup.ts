@@ -3,7 +3,7 @@
 // What the setup screens need from the app, in which the user chooses each disk as a folder.
 
 import { _ } from "../common/language";
-import { host } from "../ui/core/host";
+import { host, type KeyFolder } from "../ui/core/host";
 import { run } from "../ui/core/jobs";
 import { type KeyFile, readers } from "../ui/core/keys";
 import { trouble } from "../ui/core/messages";
@@ -17,7 +17,7 @@ import { isPrepared } from "../ui/setup/checklist_disks";
 import {
     type DiskPlan, disksFirstAdvice, disksFor, type KeeperDisk, keeperFields, missingUse, useOf,
 } from "../ui/setup/disks";
-import { type KeyFolder, type SetupHost } from "../ui/setup/host";
+import { type SetupHost } from "../ui/setup/host";
 import { changeSetup, nothingCreatedYet, type Setup } from "../ui/setup/setup";
 import { freeSocketAdvice } from "../ui/setup/sockets";
 import { unpacked } from "./embedded";
@@ -180,7 +180,7 @@ async function chooseKeepersAgain(setup: Setup) {
 }
 
 async function findSetupOnStick(): Promise<KeyFolder | KeyFile | Back> {
-    const setupOn = (disk: Folder) => [...host.setup.folders(), ...readers()]
+    const setupOn = (disk: Folder) => [...host.setupFolders(), ...readers()]
         .find((one) => one.disk === disk);
     const disk = await askFolder("find-setup",
         () => [heading(_("Choose the USB stick with your key")), nothingCreatedYet()],
@@ -195,9 +195,12 @@ async function rescanWritten() {
         await within(rescan(disk).catch(() => undefined));
 }
 
+export function checklistFolders() {
+    return folders().flatMap((disk) =>
+        disk.homes.filter((home) => home.checklist).map(({ path }) => ({ path, disk })));
+}
+
 export const setupHost: SetupHost = {
-    folders: () => folders().flatMap((disk) =>
-        disk.homes.filter((home) => home.checklist).map(({ path }) => ({ path, disk }))),
     findUnfinished: findSetupOnStick,
     stickChooser(chosen, isMain) {
         const chooser = folderChooser({ write: true, refuse: unfitForKey },

@@ -4,17 +4,12 @@
 
 import { make } from "../common/dom";
 import { _ } from "../common/language";
-import { type NextCard, type StepReply } from "../ui/backup/answers";
 import { showCard } from "../ui/backup/backup";
 import {
     addNextCard, beginOffload, cardFacts, cardNotices, cardPicture, emptyReader, type RollChoice,
     rollFields, typedRoll,
 } from "../ui/backup/card_parts";
-import { guidedRun, offloads, rollOf, verdictOf } from "../ui/backup/cards";
-import { unmountedDisks } from "../ui/backup/disk_trouble";
-import { wholeRun } from "../ui/backup/evening";
 import { nextCardReader } from "../ui/backup/evening_steps";
-import { type BackupHost } from "../ui/backup/host";
 import { proxyChoice } from "../ui/backup/proxy_choice";
 import { replyButton } from "../ui/backup/questions";
 import { nextRollName } from "../ui/backup/roll_names";
@@ -22,15 +17,19 @@ import { actions, button, form } from "../ui/core/controls";
 import { host } from "../ui/core/host";
 import { type Key, offloadLockers } from "../ui/core/keys";
 import { problemOf } from "../ui/core/messages";
+import { goTo } from "../ui/core/navigation";
+import { type NextCard, type StepReply } from "../ui/core/offload";
 import { folded, soft, warning, wrong } from "../ui/core/parts";
 import { bytesOf, pathOf } from "../ui/core/paths";
 import { poll } from "../ui/core/poll";
 import { draw, reveal, stage, type View, within } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
-import { loadStatus } from "../ui/core/status";
 import { noAlias, say } from "../ui/core/text";
 import { type Disk, type Run, world } from "../ui/core/world";
-import { goTo } from "../ui/shell/places";
+import { guidedRun, offloads, rollOf, verdictOf } from "../ui/shoot/cards";
+import { unmountedDisks } from "../ui/shoot/disk_trouble";
+import { wholeRun } from "../ui/shoot/evening";
+import { type BackupHost } from "../ui/shoot/host";
 
 interface CardForm extends Partial<RollChoice> {
     /** `world.plugs` when the user chose this disk as a card, or returned to its name. */
@@ -185,7 +184,6 @@ export const backupHost: BackupHost = {
     waitingCards, firstCard, newCards, retry, reply, returnedCardChooser,
     close: () => {}, // The verdict stays in the list until its card is exchanged.
     nextCard: () => newCards(undefined, true),
-    readStatus: loadStatus,
     prepareState: async () => {},
     listing: () => [],
     diskSizes: () => [],

@@ -4,7 +4,6 @@
 // plugged in.
 
 import { _ } from "../common/language";
-import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { type Answer } from "../ui/core/answers";
 import { back } from "../ui/core/controls";
 import {
@@ -21,6 +20,7 @@ import { type Disk, world } from "../ui/core/world";
 import { type ClipSource, type FootageHost } from "../ui/footage/host";
 import { type StoredFile } from "../ui/footage/reader";
 import { notEncrypted, type SaveRequest } from "../ui/footage/save";
+import { unmountedDisks } from "../ui/shoot/disk_trouble";
 import { encryptClip } from "./footage_encrypt";
 
 /** The mount ends when the user leaves the library. */

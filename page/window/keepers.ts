@@ -3,7 +3,6 @@
 // The window's part of the keepers screens.
 
 import { _ } from "../common/language";
-import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { back } from "../ui/core/controls";
 import { diskNote, diskPicture, holdsKey, roomy, shelfOf } from "../ui/core/disks";
 import { host } from "../ui/core/host";
@@ -11,6 +10,7 @@ import { ending, run } from "../ui/core/jobs";
 import { type Back, question, type View } from "../ui/core/screen";
 import { type Disk, world } from "../ui/core/world";
 import { type KeepersHost } from "../ui/keepers/host";
+import { unmountedDisks } from "../ui/shoot/disk_trouble";
 
 function chooseNewDisk(view: View, freeBytes: number) {
     const isUsable = (disk: Disk) => roomy().includes(disk) && disk.keepers === 0 &&

@@ -3,13 +3,13 @@
 // Lets the user choose among the keys that the window has found.
 
 import { _ } from "../common/language";
-import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { back } from "../ui/core/controls";
 import { host } from "../ui/core/host";
 import { type Key, type KeyFile, type KeyRequest } from "../ui/core/keys";
 import { big, heading } from "../ui/core/parts";
 import { type Back, BACK, question } from "../ui/core/screen";
 import { keyChoices, unlock } from "../ui/core/unlock";
+import { unmountedDisks } from "../ui/shoot/disk_trouble";
 
 /** The only key needs no question. */
 export async function chooseConnectedKey(wanted: KeyRequest): Promise<Key | Back> {

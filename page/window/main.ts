@@ -8,17 +8,18 @@ import { _, language } from "../common/language";
 import { type Host } from "../ui/core/host";
 import { run } from "../ui/core/jobs";
 import { kitLocker, offloadLockers, writers } from "../ui/core/keys";
+import { goHome, goTo } from "../ui/core/navigation";
+import { openKey } from "../ui/core/open_key";
 import { heading } from "../ui/core/parts";
 import { poll } from "../ui/core/poll";
 import { BACK, go, pause, question } from "../ui/core/screen";
 import { session } from "../ui/core/session";
+import { loadStatus } from "../ui/core/status";
 import { keepWakeLock, type WakeLockHolder } from "../ui/core/wake_lock";
 import { world } from "../ui/core/world";
 import { addRemoteKeeper } from "../ui/keepers/remote_keeper";
 import { takeDroppedFiles } from "../ui/people/drop";
 import { showLockScreen } from "../ui/shell/lock";
-import { openKey } from "../ui/shell/open";
-import { goHome, goTo } from "../ui/shell/places";
 import { onActivity, startShell } from "../ui/shell/shell";
 import { backupHost } from "./backup";
 import { footageHost } from "./footage";
@@ -28,7 +29,7 @@ import { parcelsHost } from "./parcels";
 import { peopleHost } from "./people";
 import { teamHost } from "./people_team";
 import { publishHost } from "./publish";
-import { setupHost } from "./setup";
+import { checklistFolders, setupHost } from "./setup";
 import { connect, isKnown, lookAround, outputOf, post, upload } from "./transport";
 
 const POLL_MS = 400;
@@ -42,6 +43,8 @@ const windowHost: Host = {
     keepOnePassphrase: (passphrase) => post("/keep-one", {}, passphrase),
     chooseKeepers: async () => true,
     allowWriting: async () => true,
+    readKitStatus: loadStatus,
+    setupFolders: checklistFolders,
     backup: backupHost,
     footage: footageHost,
     keepers: keepersHost,

@@ -3,7 +3,6 @@
 // The window's part of the parcels screens: a connected disk, or the user's own folder.
 
 import { _ } from "../common/language";
-import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { back, choice, field, form, submit, typed } from "../ui/core/controls";
 import {
     blankDisks, diskNote, diskPicture, editingDisks, holdsClipsNote, shelfOf,
@@ -14,6 +13,7 @@ import { type Back, draw, question, type View } from "../ui/core/screen";
 import { type Disk, world } from "../ui/core/world";
 import { holdsParcels } from "../ui/parcels/dropped";
 import { type ParcelsHost } from "../ui/parcels/host";
+import { unmountedDisks } from "../ui/shoot/disk_trouble";
 
 /** @param refusal why a disk cannot be chosen, if it cannot */
 export function choosePlace(screen: string, view: View, offersComputer: boolean,

@@ -3,7 +3,6 @@
 // How the people screens get a USB stick in the window, which sees all disks by itself.
 
 import { _ } from "../common/language";
-import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { actions, back, button } from "../ui/core/controls";
 import { blankDisks, diskPicture, shelfOf } from "../ui/core/disks";
 import { host } from "../ui/core/host";
@@ -14,6 +13,7 @@ import { type Back, BACK, moment, question, within } from "../ui/core/screen";
 import { say } from "../ui/core/text";
 import { type Disk, world } from "../ui/core/world";
 import { type PeopleHost } from "../ui/people/host";
+import { unmountedDisks } from "../ui/shoot/disk_trouble";
 
 /**
  * @param fresh for a new key

@@ -3,7 +3,6 @@
 // The administrator's tasks in the window, which also keeps kits on the laptop.
 
 import { _ } from "../common/language";
-import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { back } from "../ui/core/controls";
 import { diskNote, diskPicture, shelfOf } from "../ui/core/disks";
 import { host } from "../ui/core/host";
@@ -19,6 +18,7 @@ import { type TeamHost } from "../ui/people/host";
 import { explainFailure } from "../ui/people/parts";
 import { oldKitNames } from "../ui/people/seizure";
 import { laptopPassphrase } from "../ui/setup/passphrase";
+import { unmountedDisks } from "../ui/shoot/disk_trouble";
 import { showPagesForOthers } from "./people_pages";
 import { sticks } from "./setup_disks";
 

@@ -3,10 +3,9 @@
 // What the setup screens need from the window, which also reaches remote keepers.
 
 import { _ } from "../common/language";
-import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { back } from "../ui/core/controls";
 import { countForVerdict, diskNote, diskOf, holdsKey, roomy } from "../ui/core/disks";
-import { host } from "../ui/core/host";
+import { host, type KeyFolder } from "../ui/core/host";
 import { type KeyFile, readers } from "../ui/core/keys";
 import { big, heading } from "../ui/core/parts";
 import { type Back, question, within } from "../ui/core/screen";
@@ -14,11 +13,12 @@ import { keyChoices } from "../ui/core/unlock";
 import { world } from "../ui/core/world";
 import { addRemoteKeeper } from "../ui/keepers/remote_keeper";
 import { type SetupKeeper } from "../ui/setup/answers";
-import { type KeyFolder, type SetupHost } from "../ui/setup/host";
+import { type SetupHost } from "../ui/setup/host";
 import { hasSetup, nothingCreatedYet, type Setup } from "../ui/setup/setup";
+import { unmountedDisks } from "../ui/shoot/disk_trouble";
 import { connectedSticks, plugInAdvice, proposeUse, sticks, testDisks } from "./setup_disks";
 
-function checklistFolders() {
+export function checklistFolders() {
     return world.setups.map((path) => ({ path, disk: diskOf(path) }));
 }
 
@@ -37,7 +37,6 @@ function addSetupServer({ path, passphrase, list }: Setup, keeper?: SetupKeeper)
 }
 
 export const setupHost: SetupHost = {
-    folders: checklistFolders,
     findUnfinished: findConnectedSetup,
     stickChooser: connectedSticks,
     diskAdder: plugInAdvice,

@@ -5,7 +5,6 @@
 import { make } from "../common/dom";
 import { icon } from "../common/icons";
 import { _ } from "../common/language";
-import { remedyFor, unmountedDisks } from "../ui/backup/disk_trouble";
 import { button } from "../ui/core/controls";
 import {
     blankDisks, diskPicture, holdsKey, notExternalLabel, roomy, runsSafelight, shelfOf, STICK_BYTES,
@@ -19,6 +18,7 @@ import { type Disk, world } from "../ui/core/world";
 import {
     type DiskPlan, type DiskUse, type KeeperDisk, missingUse, partitionWarning, possibleUses,
 } from "../ui/setup/disks";
+import { remedyFor, unmountedDisks } from "../ui/shoot/disk_trouble";
 
 const HOME_BYTES = 8e6;
 

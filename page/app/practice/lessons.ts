@@ -2,14 +2,14 @@
 //
 // The story of practice: a kit, an evening with two cards, a swap, a second day and a raid.
 
-import { offloads } from "../../ui/backup/cards";
 import { host } from "../../ui/core/host";
 import { resultOf } from "../../ui/core/jobs";
+import { goHome, goOutside, goTo } from "../../ui/core/navigation";
+import { openFilm } from "../../ui/core/open_key";
 import { type Run, world } from "../../ui/core/world";
 import { areListedRollsSaved } from "../../ui/footage/save_all_result";
 import { lockNow } from "../../ui/shell/lock";
-import { openFilm } from "../../ui/shell/open";
-import { goHome, goOutside, goTo } from "../../ui/shell/places";
+import { offloads } from "../../ui/shoot/cards";
 import { addSimulatedDisk, type SimulatedDisk, simulatedDisks } from "./disks";
 import { addSampleCard, takeAway } from "./production";
 

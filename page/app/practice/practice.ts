@@ -4,16 +4,15 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { guidedRun } from "../../ui/backup/cards";
 import { setWantsProxies } from "../../ui/backup/proxy_choice";
-import { button } from "../../ui/core/controls";
+import { button, stateCard } from "../../ui/core/controls";
 import { host } from "../../ui/core/host";
 import { problemOf } from "../../ui/core/messages";
+import { goTo, navigation } from "../../ui/core/navigation";
 import { heading, soft } from "../../ui/core/parts";
 import { moment, show } from "../../ui/core/screen";
 import { say } from "../../ui/core/text";
-import { stateCard } from "../../ui/keepers/parts";
-import { goTo, navigation } from "../../ui/shell/places";
+import { guidedRun } from "../../ui/shoot/cards";
 import { isWorking } from "../jobs";
 import { replaceFileDialogs } from "./dialogs";
 import { practiceHands } from "./hands";

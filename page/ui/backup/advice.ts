@@ -5,13 +5,13 @@
 import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
 import { failedWith, hasKind, messageText, problemText } from "../core/messages";
+import { type Verdict } from "../core/offload";
 import { session } from "../core/session";
 import { APART, listed, named, say } from "../core/text";
 import { type Run, world } from "../core/world";
-import { type Verdict } from "./answers";
-import { hasReason, isGuided } from "./cards";
-import { awayWords, remedyFor } from "./disk_trouble";
-import { isFull, keepersOfRun, refusalOf } from "./keeper_rows";
+import { hasReason, isGuided } from "../shoot/cards";
+import { awayWords, remedyFor } from "../shoot/disk_trouble";
+import { isFull, keepersOfRun, refusalOf } from "../shoot/keeper_rows";
 
 /** The cause, and then the things to do. */
 type Advice = Content[];

@@ -10,6 +10,8 @@ import { host } from "../core/host";
 import { resultOf } from "../core/jobs";
 import { type Key, keyWords, offloadLockers, writers } from "../core/keys";
 import { maskedIfLocked } from "../core/messages";
+import { goOutside, goTo } from "../core/navigation";
+import { openKey } from "../core/open_key";
 import { big, heading, pageHead, row, small, tile } from "../core/parts";
 import { draw, go, show, stage } from "../core/screen";
 import { session, sessionState } from "../core/session";
@@ -18,15 +20,13 @@ import { type Run, world } from "../core/world";
 import { restoreKey } from "../people/recovery_phrase";
 import { confirmationRows, confirmLocker } from "../people/replacement";
 import { finishSetup } from "../setup/finish";
-import { openKey } from "../shell/open";
-import { goOutside, goTo } from "../shell/places";
-import { backupSteps, redCardsStripe } from "./card_parts";
 import {
     colourOf, guidedRun, isCurrent, isGuided, offloads, redCards, rollOf, safeLine, stepOf,
     verdictOf,
-} from "./cards";
+} from "../shoot/cards";
+import { wholeRun } from "../shoot/evening";
+import { backupSteps, redCardsStripe } from "./card_parts";
 import { copyingView } from "./copying";
-import { wholeRun } from "./evening";
 import { eveningResult } from "./evening_result";
 import { diskAdvice, keeperShelf, otherCards, unfinishedNote, waitingData } from "./overview";
 import { cardsInUseNote } from "./proxies";

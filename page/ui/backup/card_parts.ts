@@ -11,6 +11,7 @@ import { host } from "../core/host";
 import { begin, type JobFields, run } from "../core/jobs";
 import { type Key, offloadLockers } from "../core/keys";
 import { hasKind, type Message } from "../core/messages";
+import { useKey } from "../core/open_key";
 import { heading, pageHead, pill, stepBar } from "../core/parts";
 import { bytesOf, nameOf, pathOf } from "../core/paths";
 import { within } from "../core/screen";
@@ -19,12 +20,13 @@ import { lockerContents } from "../core/terms";
 import { alias, amount, facts, listed, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Disk, type Run, world } from "../core/world";
-import { stopUpdateForBackup } from "../rotation/update";
-import { useKey } from "../shell/open";
-import { guidedRun, isGuided, isSameCard, redCards, rollOf, stepOf, verdictOf } from "./cards";
+import {
+    guidedRun, isGuided, isSameCard, redCards, rollOf, stepOf, verdictOf,
+} from "../shoot/cards";
+import { keyForNextCard } from "../shoot/other_kits";
+import { stopUpdateForBackup } from "../shoot/update";
 import { chimeSwitch } from "./chime";
 import { eveningHead } from "./evening_list";
-import { keyForNextCard } from "./other_kits";
 import { setWantsProxies, shouldMakeProxies, wantsProxies } from "./proxy_choice";
 import { replyToStep } from "./replies";
 

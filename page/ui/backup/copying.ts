@@ -13,10 +13,10 @@ import { isSlow, keepInFrontNote, timeLeft } from "../core/progress";
 import { amount, named, percent, say } from "../core/text";
 import { warningsOf } from "../core/warnings";
 import { type Run } from "../core/world";
+import { isGuided, notesOf, rollOf, stepOf } from "../shoot/cards";
+import { keeperBars } from "../shoot/keeper_rows";
 import { cardNotices, cardPicture, redCardsStripe, runningHead, runWarnings } from "./card_parts";
-import { isGuided, notesOf, rollOf, stepOf } from "./cards";
 import { otherCardNote } from "./evening_steps";
-import { keeperBars } from "./keeper_rows";
 import { rememberPace, SLOW_KINDS, slowNotes } from "./pace";
 
 function wires(count: number) {

@@ -3,22 +3,22 @@
 // The list of tonight's cards. Each has its name as on the tape, and its own state or verdict.
 
 import { type Content, make } from "../../common/dom";
-import { type Icon, icon } from "../../common/icons";
+import { icon, type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { button } from "../core/controls";
 import { resultOf } from "../core/jobs";
 import { pageHead } from "../core/parts";
 import { listed, named, say } from "../core/text";
 import { type Run } from "../core/world";
-import { adviceFor } from "./advice";
-import { showCard } from "./backup";
-import { runFacts, stripe } from "./card_parts";
 import {
     colourOf, guidedRun, hasMovedOn, isMakingProxies, isSameCard, rollOf, safeLine, stepOf,
     verdictOf,
-} from "./cards";
+} from "../shoot/cards";
+import { eveningOf } from "../shoot/evening";
+import { adviceFor } from "./advice";
+import { showCard } from "./backup";
+import { runFacts, stripe } from "./card_parts";
 import { chimeSwitch } from "./chime";
-import { eveningOf } from "./evening";
 
 /** Whether the screen is about this very card, and not about the disks or the next card. */
 function isActive(one: Run) {

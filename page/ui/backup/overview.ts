@@ -9,9 +9,12 @@ import { host } from "../core/host";
 import { begin, progressOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { problemOf } from "../core/messages";
+import { goTo } from "../core/navigation";
+import { type Verdict } from "../core/offload";
 import { big, listPanel, pill, progressBar, row, small, tile } from "../core/parts";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
+import { type RotationDisk } from "../core/rotation";
 import { go } from "../core/screen";
 import { session } from "../core/session";
 import { sharedStatus } from "../core/shared_status";
@@ -19,20 +22,17 @@ import { type Keeper } from "../core/status";
 import { facts, named, percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
-import { type RotationDisk } from "../rotation/answers";
-import { placePill, roomText, shortfallText } from "../rotation/facts";
-import { taskPanel } from "../rotation/tasks";
-import { isUpdating, updateCard } from "../rotation/update";
-import { goTo } from "../shell/places";
-import { adviceFor } from "./advice";
-import { type Verdict } from "./answers";
-import { showCard } from "./backup";
 import {
     colourOf, isCurrent, isFolder, notesOf, offloads, rollOf, safeLine, timeOf, verdictOf,
-} from "./cards";
+} from "../shoot/cards";
+import { placePill, roomText, shortfallText } from "../shoot/disk_facts";
+import { taskPanel } from "../shoot/disk_tasks";
+import { keeperBars } from "../shoot/keeper_rows";
+import { keysInUse, tasksOfKeys } from "../shoot/tasks_of_kits";
+import { isUpdating, updateCard } from "../shoot/update";
+import { adviceFor } from "./advice";
+import { showCard } from "./backup";
 import { shareDone } from "./copying";
-import { keysInUse, tasksOfKeys } from "./disk_tasks";
-import { keeperBars } from "./keeper_rows";
 import { proxyPill } from "./proxies";
 
 export function unfinishedCards(key: Key) {

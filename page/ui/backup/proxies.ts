@@ -10,16 +10,16 @@ import { host } from "../core/host";
 import { answerOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { details, isLocked, messageLines } from "../core/messages";
+import { goTo } from "../core/navigation";
+import { type ProxyProblem, type Verdict } from "../core/offload";
 import { pill, progressRow, small, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { keepInFrontNote, timeLeft } from "../core/progress";
 import { facts, listed, named, percent, say } from "../core/text";
 import { type Run } from "../core/world";
 import { sendAbroad } from "../parcels/send";
-import { goTo } from "../shell/places";
-import { type ProxyProblem, type Verdict } from "./answers";
-import { isMakingProxies, offloads, rollOf, verdictOf } from "./cards";
-import { eveningOf } from "./evening";
+import { isMakingProxies, offloads, rollOf, verdictOf } from "../shoot/cards";
+import { eveningOf } from "../shoot/evening";
 import { setWantsProxies, wantsProxies } from "./proxy_choice";
 
 /** Names every card that has its verdict, but is still being read. */

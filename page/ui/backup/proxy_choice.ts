@@ -6,12 +6,12 @@ import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { host } from "../core/host";
 import { begin, ending } from "../core/jobs";
+import { type ProxyEstimate } from "../core/offload";
 import { small } from "../core/parts";
 import { draw } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { amount, say } from "../core/text";
 import { world } from "../core/world";
-import { type ProxyEstimate } from "./answers";
 import { duration } from "./pace";
 
 /** It outlasts a lock, but not the page, which stores nothing in the browser. */

@@ -5,12 +5,12 @@
 
 import { host } from "../core/host";
 import { progressOf } from "../core/jobs";
+import { type Step, type StepReply } from "../core/offload";
 import { poll } from "../core/poll";
 import { type Run, world } from "../core/world";
-import { type Step, type StepReply } from "./answers";
-import { hasReason, isGuided, notesOf, offloads, stepOf } from "./cards";
+import { hasReason, isGuided, notesOf, offloads, stepOf } from "../shoot/cards";
+import { wholeRun } from "../shoot/evening";
 import { chimeAfterWork } from "./chime";
-import { wholeRun } from "./evening";
 
 export async function replyToStep(one: Run, given: StepReply) {
     const step = stepOf(one), notes = notesOf(one);

@@ -3,7 +3,7 @@
 // Proposes the name of the next roll. A kit knows only the names in this page's memory (P1).
 
 import { session } from "../core/session";
-import { colourOf, isCurrent, offloads, rollOf, verdictOf } from "./cards";
+import { colourOf, isCurrent, offloads, rollOf, verdictOf } from "../shoot/cards";
 
 /** Latin, Arabic or Persian digits. The code point of each zero is a multiple of 16. */
 const LAST_NUMBER = /[0-9\u0660-\u0669\u06f0-\u06f9]+$/;

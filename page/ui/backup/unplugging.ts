@@ -9,13 +9,13 @@ import { actions } from "../core/controls";
 import { host } from "../core/host";
 import { progressOf } from "../core/jobs";
 import { messageText } from "../core/messages";
+import { type Step } from "../core/offload";
 import { folded, heading, pill, small, soft, wrong } from "../core/parts";
 import { listed, named, say } from "../core/text";
 import { type Run, world } from "../core/world";
-import { type Step } from "./answers";
+import { colourOf, notesOf, rollOf } from "../shoot/cards";
+import { justFinishedCard } from "../shoot/evening";
 import { runningHead, runWarnings } from "./card_parts";
-import { colourOf, notesOf, rollOf } from "./cards";
-import { justFinishedCard } from "./evening";
 import { replyButton } from "./questions";
 
 interface Instruction {

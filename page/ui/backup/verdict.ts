@@ -9,29 +9,30 @@ import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { details, hasKind, type Message, messageList, problemOf } from "../core/messages";
+import { goTo } from "../core/navigation";
+import { type Verdict } from "../core/offload";
 import { listPanel, pageHead, row, small, tile } from "../core/parts";
 import { draw, go, within } from "../core/screen";
 import { APART, listed, named, say } from "../core/text";
 import { warningsOf } from "../core/warnings";
 import { type Run } from "../core/world";
+
 import { sendAbroad } from "../parcels/send";
-import { raidSentences, roomText } from "../rotation/facts";
-import { type DiskTask, roomTask, taskRow } from "../rotation/tasks";
-import { updateCard } from "../rotation/update";
 import { copyKey } from "../setup/finish";
-import { goTo } from "../shell/places";
-import { adviceFor } from "./advice";
-import { type Verdict } from "./answers";
-import { leaveCard, showCard } from "./backup";
-import { redCardsStripe, runFacts, runWarnings, waitingCount } from "./card_parts";
 import {
     colourOf, hasReason, isCurrent, isFolder, isGuided, isMakingProxies, notesOf, offloads,
     redCards, rollOf, safeLine, timeOf,
-} from "./cards";
-import { diskTasks, keysInUse, rotationAfter, storedDisks } from "./disk_tasks";
-import { unmountedDisks } from "./disk_trouble";
-import { wholeRun } from "./evening";
-import { FULL, isFull, keeperResults, keepersOfRun, refusalOf } from "./keeper_rows";
+} from "../shoot/cards";
+import { raidSentences, roomText } from "../shoot/disk_facts";
+import { type DiskTask, roomTask, taskRow } from "../shoot/disk_tasks";
+import { unmountedDisks } from "../shoot/disk_trouble";
+import { wholeRun } from "../shoot/evening";
+import { FULL, isFull, keeperResults, keepersOfRun, refusalOf } from "../shoot/keeper_rows";
+import { diskTasks, keysInUse, rotationAfter, storedDisks } from "../shoot/tasks_of_kits";
+import { updateCard } from "../shoot/update";
+import { adviceFor } from "./advice";
+import { leaveCard, showCard } from "./backup";
+import { redCardsStripe, runFacts, runWarnings, waitingCount } from "./card_parts";
 import { unfinishedCards } from "./overview";
 import {
     cardsInUseNote, proxyProgress, proxyResults, resumeProxiesTask, sendTask,

@@ -2,17 +2,11 @@
 //
 // The type of each job's answer, by the job's name in src/programs/web/job_table.c.
 
-import { type BackupAnswers } from "../backup/answers";
-import { type FootageAnswers } from "../footage/answers";
-import { type KeepersAnswers } from "../keepers/answers";
-import { type ParcelsAnswers } from "../parcels/answers";
-import { type PeopleAnswers } from "../people/answers";
-import { type PublishAnswers } from "../publish/answers";
-import { type RotationAnswers } from "../rotation/answers";
-import { type SetupAnswers } from "../setup/answers";
 import { type Locker } from "./keys";
 import { type Message } from "./messages";
-import { type Status } from "./status";
+import { type BackupAnswers } from "./offload";
+import { type RotationAnswers } from "./rotation";
+import { type ListedKeeper, type Status } from "./status";
 import { type Disk, type UnmountedDisk } from "./world";
 
 /** What every answer has. A failed job may have nothing else, so test `exit` first. */
@@ -57,10 +51,12 @@ export interface Progress {
     keepers?: KeeperProgress[];
 }
 
-interface JobAnswers extends BackupAnswers, FootageAnswers, KeepersAnswers, ParcelsAnswers,
-    PeopleAnswers, PublishAnswers, RotationAnswers, SetupAnswers {
+/** Each place adds its jobs in its own answers.ts. */
+export interface JobAnswers extends BackupAnswers, RotationAnswers {
     "cards": { plugged?: Omit<Disk, "path" | "name">[], unmounted?: UnmountedDisk[] };
     "status": Status;
+    "known-status": Status;
+    "keeper-list": { keepers?: ListedKeeper[] };
     "unlock": { lockers: Locker[] };
     "recover-in-memory": { recipient: string, films?: { production?: string }[] };
     "identity-in-memory": JobAnswers["recover-in-memory"];

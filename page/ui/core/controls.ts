@@ -6,7 +6,7 @@ import { part } from "../../common/basics";
 import { type Attributes, type Content, make } from "../../common/dom";
 import { icon, type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { small, tile } from "./parts";
+import { small, tile, type Tone } from "./parts";
 import { type Back, BACK, draw, stage } from "./screen";
 
 /**
@@ -76,4 +76,19 @@ export function fileButton(id: string, text: string, take: (files: File[]) => un
         target.files?.length && take([...target.files]);
     return make("div", {}, button("choose-" + id, [icon("folder"), text], () => part(id).click()),
         make("input", { id, type: "file", hidden: "", autocomplete: "off", multiple, onchange }));
+}
+
+interface StateCard {
+    sign: [Icon, Tone];
+    title: Content;
+    text: Content;
+    buttons?: Content;
+    /** It has the screen's next step. */
+    marked?: boolean;
+}
+
+export function stateCard(attributes: Attributes, card: StateCard) {
+    return make("section card state-card" + (card.marked ? " first" : ""), attributes,
+        tile(...card.sign), make("div grow", {}, make("h2 title", {}, card.title), card.text),
+        actions(card.buttons));
 }

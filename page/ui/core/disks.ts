@@ -4,7 +4,6 @@
 
 import { type Attributes, type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { warningLabel } from "../backup/disk_trouble";
 import { host } from "./host";
 import { readers } from "./keys";
 import { progressBar, small, tile } from "./parts";
@@ -81,6 +80,12 @@ export function shelfOf(...pictures: Content[]) {
     return make("div disks", {}, pictures);
 }
 
+/** Short, for the picture of a disk. */
+function warningLabel(disk: Disk) {
+    return disk.warning_kind && (disk.warning_kind === "read-only" ? _("read-only")
+        : _("not recommended for footage"));
+}
+
 export function diskNote(disk: Disk) {
     return (disk.card && _("camera card: not used")) ||
         (disk.trouble && say(_("%s cannot be read."), disk.name)) ||
@@ -107,5 +112,5 @@ export function runsSafelight(disk: Disk) {
 }
 
 export function holdsKey(disk: Disk) {
-    return [...readers(), ...host.setup.folders()].some((key) => key.disk?.path === disk.path);
+    return [...readers(), ...host.setupFolders()].some((key) => key.disk?.path === disk.path);
 }

@@ -4,15 +4,10 @@
 // and page/app/ with the engine in the page.
 
 import { type Content } from "../../common/dom";
-import { type BackupHost } from "../backup/host";
-import { type FootageHost } from "../footage/host";
-import { type KeepersHost } from "../keepers/host";
-import { type ParcelsHost } from "../parcels/host";
-import { type PeopleHost, type TeamHost } from "../people/host";
-import { type PublishHost } from "../publish/host";
-import { type SetupHost } from "../setup/host";
 import { type Key, type KeyRequest } from "./keys";
 import { type Back, type View } from "./screen";
+import { type Status } from "./status";
+import { type Disk } from "./world";
 
 /** Buttons that move simulated cards and disks. There is none once the movement is done. */
 export interface Hands {
@@ -22,6 +17,12 @@ export interface Hands {
     carry(take: string[], bring: string[]): Content;
 }
 
+export interface KeyFolder {
+    path: string;
+    disk?: Disk;
+}
+
+/** Each place adds its own part in its host.ts. */
 export interface Host {
     /** Calls a route of src/programs/web/routes.c. `input` goes to the command. */
     post(route: string, fields: object, input?: string): Promise<{ status: number, text: string }>;
@@ -55,22 +56,10 @@ export interface Host {
     dropListings?(): void;
     /** The keepers whose listings are kept. The last job has found each of them connected. */
     listedKeepers?(): string[];
-
-    backup: BackupHost;
-
-    footage: FootageHost;
-
-    keepers: KeepersHost;
-
-    parcels: ParcelsHost;
-
-    people: PeopleHost;
-
-    team: TeamHost;
-
-    publish: PublishHost;
-
-    setup: SetupHost;
+    /** A kit's status, with the cards that were started with it. */
+    readKitStatus(key: Key): Promise<Status>;
+    /** The key folders that have a checklist. */
+    setupFolders(): KeyFolder[];
 }
 
 export let host: Host;

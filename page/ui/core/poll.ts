@@ -2,12 +2,10 @@
 //
 // Keeps `world` up to date with the state of the host.
 
-import { type Step } from "../backup/answers";
-import { followBackups } from "../backup/replies";
-import { showLocked } from "../shell/lock";
 import { type Progress } from "./answers";
 import { host } from "./host";
 import { answerOf } from "./jobs";
+import { type Step } from "./offload";
 import { draw, pause, stage } from "./screen";
 import { session } from "./session";
 import { collectNews } from "./warnings";
@@ -34,6 +32,9 @@ export interface HostState {
 const AUTOMOUNT_MS = 1500; // A desktop has mounted a new disk by then, if it can.
 
 let lastRequest = 0, lastReply = 0;
+
+/** The shell sets these. */
+export const onPoll = { locked: () => {}, updated: () => {} };
 
 export function isClipPlaying() {
     return [...document.querySelectorAll<HTMLMediaElement>("video, audio")]
@@ -81,11 +82,11 @@ export async function poll() {
     for (const one of world.runs)
         one.steps ??= one.step ? [answerOf<Step>(one.step)] : [];
     if (locked)
-        showLocked();
+        onPoll.locked();
     noteJournalProgress(state.journal_progress);
     if (plugged)
         host.lookAround();
-    followBackups();
+    onPoll.updated();
     await fetchResults();
     draw();
 }

@@ -5,17 +5,16 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { type ListedKeeper } from "../keepers/answers";
-import { navigation } from "../shell/places";
 import { button } from "./controls";
 import { host } from "./host";
 import { changeCount, readUntil } from "./jobs";
 import { type Key } from "./keys";
 import { problemOf } from "./messages";
+import { navigation } from "./navigation";
 import { soft } from "./parts";
 import { draw, stage } from "./screen";
 import { session, sessionState } from "./session";
-import { type Status } from "./status";
+import { type ListedKeeper, type Status } from "./status";
 import { world } from "./world";
 
 export interface SharedStatus {
@@ -38,6 +37,9 @@ const shared = sessionState(() => ({
     endedRuns: new Set<number>(),
 }));
 
+/** The shell sets this. */
+export const onStatus: { fresh(status: Status): unknown } = { fresh: () => {} };
+
 /** Changes whenever a disk comes or goes, or a job may have changed the film. */
 function currentSituation() {
     const { endedRuns } = shared();
@@ -48,8 +50,7 @@ function currentSituation() {
 function noteFreshStatus(status: Status) {
     if (status.requests > (navigation().counts.get("people") ?? 0))
         navigation().counts.set("people", status.requests);
-    if (status.can_read)
-        host.team.noteOldKits(status);
+    onStatus.fresh(status);
 }
 
 async function readStatus(key: Key, paused: boolean, signal: AbortSignal) {
@@ -70,7 +71,7 @@ async function readStatus(key: Key, paused: boolean, signal: AbortSignal) {
         if (paused)
             return;
     }
-    const status = await (key.kit ? host.backup.readStatus(key) : readUntil(signal, "status", key));
+    const status = await (key.kit ? host.readKitStatus(key) : readUntil(signal, "status", key));
     if (signal.aborted)
         return;
     if (status.exit === 0)

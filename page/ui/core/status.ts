@@ -3,11 +3,11 @@
 // The state of the film, as `status` reports it. docs/reference/json.md describes each field.
 // Times are in seconds since 1970, and 0 means never.
 
-import { type Question } from "../people/answers";
-import { type Rotation } from "../rotation/answers";
 import { type Answer } from "./answers";
 import { run } from "./jobs";
 import { type Key } from "./keys";
+import { type Message } from "./messages";
+import { type Rotation } from "./rotation";
 import { session } from "./session";
 
 export type HealthLevel = "good" | "unknown" | "weak" | "damaged" | "disputed";
@@ -80,6 +80,18 @@ export interface Keeper {
     proved: number;
     /** A number of rolls. */
     spot_checked?: number;
+}
+
+export type ListedKeeper = Pick<Keeper, "name" | "kind" | "away" | "lost" | "country">;
+
+/** The program makes all questions about the work of a blocked or unknown key. */
+export interface Question {
+    id: string;
+    about: "keeper" | "person" | "kit" | "revocation" | "rolls";
+    name: string;
+    key: string;
+    lines: Message[];
+    state: "trusted" | "unconfirmed" | "blocked";
 }
 
 interface RollFacts {

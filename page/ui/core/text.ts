@@ -82,3 +82,7 @@ export function percent(share: number): string {
     return new Intl.NumberFormat(locale(), { style: "percent" })
         .format(Math.floor(share * 100) / 100);
 }
+
+export function languageName(code: string) {
+    return new Intl.DisplayNames([code], { type: "language" }).of(code) ?? code;
+}

@@ -3,11 +3,10 @@
 // What the host reports about this computer: its disks, the key files on them, and running jobs.
 // Whatever needs a passphrase belongs to the session (session.ts).
 
-import { type Step } from "../backup/answers";
-import { type EveningCard } from "../backup/evening";
 import { type Answer, type Progress } from "./answers";
 import { type KeyFile } from "./keys";
 import { type Message } from "./messages";
+import { type EveningCard, type Step } from "./offload";
 
 /** A disk or card. The optional members are those of `cards`, which the app cannot run. */
 export interface Disk {
@@ -83,7 +82,7 @@ export interface Run {
     steps: Step[];
     step_number?: number;
     step_answered?: boolean;
-    /** The steps and verdicts of a guided offload so far, as JSON (backup/evening.ts). */
+    /** The steps and verdicts of a guided offload so far, as JSON (shoot/evening.ts). */
     card_events?: string[];
     /** This is one of several cards of the host's run. cardsOf() makes such views. */
     card?: EveningCard;

@@ -110,3 +110,7 @@ export interface FootageAnswers {
     "clip-piece": Restored;
     "verify-pieces": Restored;
 }
+
+declare module "../core/answers" {
+    interface JobAnswers extends FootageAnswers {}
+}

@@ -35,3 +35,9 @@ export interface FootageHost {
     mayAsk(key: Key): Promise<true | Back>;
     encryptClip?: (clip: StoredFile, key: Key) => Promise<unknown>;
 }
+
+declare module "../core/host" {
+    interface Host {
+        footage: FootageHost;
+    }
+}

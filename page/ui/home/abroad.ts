@@ -10,6 +10,7 @@ import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { problemOf } from "../core/messages";
+import { goHome, goTo } from "../core/navigation";
 import { folded, listPanel, pageHead, row, soft, tile } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { draw, stage } from "../core/screen";
@@ -25,7 +26,6 @@ import { bytesOfRolls, canBeSaved, saveNewRolls } from "../footage/save_all";
 import { leftOutRows, rollLabel, rollsWith } from "../footage/save_all_result";
 import { lateParcels, noteArrivals, receiveButton } from "../parcels/arrivals";
 import { lastReportButton, receiveParcels } from "../parcels/receive";
-import { goHome, goTo } from "../shell/places";
 import { type NextStep, nextStepBox, urgentStepAbroad } from "./next_step";
 
 const ROLLS_IN_VIEW = 4;

@@ -9,6 +9,7 @@ import { button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { hasKind, messageText } from "../core/messages";
+import { goHome, goOutside, goTo } from "../core/navigation";
 import { soft, tile } from "../core/parts";
 import { type HealthLevel, type Status } from "../core/status";
 import { warningsOf } from "../core/warnings";
@@ -26,10 +27,9 @@ import { sendAbroad } from "../parcels/send";
 import { showLostOrTaken } from "../people/lost";
 import { openQuestionsText, showOpenQuestions } from "../people/open_questions";
 import { raidPathStep } from "../raid/reminders";
-import { finishSetup } from "../setup/finish";
+import { finishSetup, protectKey } from "../setup/finish";
 import { hasUnfinishedSetup } from "../setup/setup";
-import { goHome, goOutside, goTo } from "../shell/places";
-import { lacksTrustees, protectKey, raidRisk } from "./risks";
+import { lacksTrustees, raidRisk } from "./risks";
 
 const EXIT_RETRY = 6; // `status` ends with it if no keeper answers.
 const RECENT_SECONDS = 2 * 86400;

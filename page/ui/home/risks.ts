@@ -8,18 +8,18 @@ import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { button } from "../core/controls";
 import { hasAbsentKeeper } from "../core/copies";
+import { goOutside, goTo } from "../core/navigation";
 import { small, tile } from "../core/parts";
+import { type RollNumbers } from "../core/rotation";
 import { type Raid, type Status } from "../core/status";
 import { daysAgo, listed, say } from "../core/text";
 import { world } from "../core/world";
 import { laterSetsText } from "../keepers/health";
+import { hasUnrestorableRoll, otherRaids, showRaids, withNames } from "../keepers/raids";
 import { verifyFilm } from "../keepers/runs";
 import { showLostOrTaken } from "../people/lost";
-import { type RollNumbers } from "../rotation/answers";
-import { copyKey } from "../setup/finish";
-import { goHome, goOutside, goTo } from "../shell/places";
-import { showRaids } from "./raid";
-import { raidName } from "./raid_lines";
+import { protectKey } from "../setup/finish";
+import { raidName } from "../shoot/raid_lines";
 
 const NAMED_ROLLS = 4;
 
@@ -30,12 +30,6 @@ interface Risk {
     limit?: Content;
     advice: Content;
     act: () => unknown;
-}
-
-/** The raids leave out such a roll, so they alone could promise too much. */
-export function hasUnrestorableRoll({ health }: Status) {
-    return health !== undefined && !health.entry &&
-        (!health.restorable || health.level === "damaged");
 }
 
 /** The disks that are away may still supply such a roll. */
@@ -86,20 +80,6 @@ function shortRaidAdvice(dangers: Raid[], status: Status) {
         : say(_("Keep %1$s up-to-date disks in %2$s other places"), move, move);
 }
 
-/** Once a disk or a card has left, the table describes a raid here better: card by card. */
-export function otherRaids(status: Status) {
-    const { cards, raids, after_raid: remains } = status.copies;
-    const isDescribed = cards.length > 0 && (remains === "abroad" ||
-        (hasAbsentKeeper(status) && ["unknown", "nowhere"].includes(remains)));
-    return raids.filter((raid) => raid.what !== "machine" || !isDescribed);
-}
-
-/** A roll keeps its number if this key cannot read its name. */
-export function withNames({ rolls }: Status, { count, numbers }: RollNumbers): RollNumbers {
-    return { count, numbers: numbers.map((number) =>
-        rolls.find((roll) => roll.number === number && roll.readable)?.roll ?? number) };
-}
-
 function rollNames(status: Status, some: RollNumbers) {
     const names = withNames(status, some).numbers.slice(0, NAMED_ROLLS);
     return listed(some.count > names.length ? [...names, "…"] : names);
@@ -145,10 +125,6 @@ export function raidRisk(status: Status): Risk & { raid?: Raid } {
         return { ...link, ...survivesAbroad() };
     return hasAbsentKeeper(status) ? { ...link, ...survivesElsewhere() }
         : { ...link, level: "survives", outcome: _("The film would survive") };
-}
-
-export function protectKey() {
-    goTo("home", (key) => copyKey(key).then(goHome));
 }
 
 export function lacksTrustees(status: Status) {

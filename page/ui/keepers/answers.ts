@@ -4,7 +4,7 @@
 
 import { type Answer } from "../core/answers";
 import { type Message } from "../core/messages";
-import { type Health, type Keeper, type Obstacle, type Status } from "../core/status";
+import { type Health, type Obstacle } from "../core/status";
 import { type Checklist } from "../setup/answers";
 
 export interface Repaired {
@@ -41,8 +41,6 @@ export interface TriedServer extends Answer {
     fingerprint: string;
 }
 
-export type ListedKeeper = Pick<Keeper, "name" | "kind" | "away" | "lost" | "country">;
-
 export const SET_JOBS = ["add-set", "prepare-set", "close-set"] as const;
 export type SetJob = typeof SET_JOBS[number];
 
@@ -54,7 +52,6 @@ interface ChangedSet {
 }
 
 export interface KeepersAnswers extends Record<SetJob, ChangedSet> {
-    "known-status": Status;
     "repair": Repaired;
     "send": { objects: number, bytes: number, waiting: number };
     "try-add-keeper": Filled;
@@ -64,7 +61,6 @@ export interface KeepersAnswers extends Record<SetJob, ChangedSet> {
     "lose-keeper": Answer & { must_ask?: boolean };
     "confirm-asked": Answer;
     "keeper-country": Answer;
-    "keeper-list": { keepers?: ListedKeeper[] };
     "give-up-roll": Answer;
     "give-up-entries": Answer;
     "new-credentials": Answer;
@@ -72,4 +68,8 @@ export interface KeepersAnswers extends Record<SetJob, ChangedSet> {
     "test-server": TriedServer;
     "test-server-with-key": TriedServer;
     "setup-server": Checklist;
+}
+
+declare module "../core/answers" {
+    interface JobAnswers extends KeepersAnswers {}
 }

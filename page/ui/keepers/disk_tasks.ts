@@ -3,13 +3,13 @@
 // What Home and Keepers ask the user to do with the disks, the most urgent first.
 
 import { _ } from "../../common/language";
-import { tasksOfKeys } from "../backup/disk_tasks";
-import { keysOfFilm } from "../backup/other_kits";
 import { button } from "../core/controls";
 import { type Key } from "../core/keys";
+import { goTo } from "../core/navigation";
 import { type Status } from "../core/status";
-import { type DiskTask, roomTasks, tripTasks, updateTasks } from "../rotation/tasks";
-import { goTo } from "../shell/places";
+import { type DiskTask, roomTasks, tripTasks, updateTasks } from "../shoot/disk_tasks";
+import { keysOfFilm } from "../shoot/other_kits";
+import { tasksOfKeys } from "../shoot/tasks_of_kits";
 import { addDiskSet, closeFullSet, closingText, disksAlreadyAdded } from "./new_set";
 import { taskButton } from "./parts";
 import { disksOfSet } from "./rows";

@@ -5,8 +5,9 @@
 import { type Content } from "../../common/dom";
 import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { button } from "../core/controls";
+import { button, stateCard } from "../core/controls";
 import { type Key } from "../core/keys";
+import { goTo } from "../core/navigation";
 import { big, heading, soft, type Tone, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { question } from "../core/screen";
@@ -15,12 +16,11 @@ import { listed, say } from "../core/text";
 import { world } from "../core/world";
 import { showFootage } from "../footage/footage";
 import { openQuestionsText, showOpenQuestions } from "../people/open_questions";
-import { goTo } from "../shell/places";
 import {
     absentDisksText, healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks, laterSetsText,
 } from "./health";
 import {
-    confirmOrCancel, connectButton, otherKeyButton, runKeeperChange, stateCard, taskButton,
+    confirmOrCancel, connectButton, otherKeyButton, runKeeperChange, taskButton,
 } from "./parts";
 import { addKeeper, replaceKeeper } from "./replace_disk";
 import { activeKeepers } from "./rows";

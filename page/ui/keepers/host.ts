@@ -15,3 +15,9 @@ export interface KeepersHost {
     /** Looks at the disk again once the job has put a keeper on it, also behind the lock. */
     rescanAfter(job: Begun, disk: Disk): void;
 }
+
+declare module "../core/host" {
+    interface Host {
+        keepers: KeepersHost;
+    }
+}

@@ -8,15 +8,14 @@ import { actions, back, button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { details, messageList } from "../core/messages";
+import { goTo } from "../core/navigation";
 import { big, heading, small, tile, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { question, show } from "../core/screen";
 import { session } from "../core/session";
-import { type Keeper, type Status } from "../core/status";
+import { type Keeper, type ListedKeeper, type Status } from "../core/status";
 import { daysAgo, named, say } from "../core/text";
 import { warningsAbout } from "../core/warnings";
-import { goTo } from "../shell/places";
-import { type ListedKeeper } from "./answers";
 import { changeCredentials } from "./credentials";
 import {
     canReachServers, confirmOrCancel, connectButton, runKeeperChange, taskButton, taskWithStatus,

@@ -6,12 +6,13 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { builtInWarnings, diskWarnings } from "../backup/disk_trouble";
 import { actions, back, button, choice, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
 import { type JobFields, resultOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { failedWith } from "../core/messages";
+import { goTo } from "../core/navigation";
+import { requireMemberKey } from "../core/open_key";
 import { big, heading, soft, warning, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { stopButton } from "../core/progress";
@@ -22,8 +23,7 @@ import { warnedOf } from "../core/warnings";
 import { type Disk, type Run, world } from "../core/world";
 import { eachField, makeCrewKit } from "../people/kit";
 import { codeCheck, explainFailure, tell } from "../people/parts";
-import { requireMemberKey } from "../shell/open";
-import { goTo } from "../shell/places";
+import { builtInWarnings, diskWarnings } from "../shoot/disk_trouble";
 import { type SetJob } from "./answers";
 import { confirmTeamWasAsked } from "./lost_news";
 import { confirmOrCancel, taskWithStatus } from "./parts";

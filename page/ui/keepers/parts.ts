@@ -2,39 +2,23 @@
 //
 // What the keepers screens have in common. A task is a few screens that end at Keepers.
 
-import { type Attributes, type Content, make } from "../../common/dom";
-import { type Icon } from "../../common/icons";
+import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
 import { type JobName } from "../core/answers";
-import { actions, back, button } from "../core/controls";
+import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { type JobFields, run } from "../core/jobs";
 import { type Key, readers } from "../core/keys";
-import { heading, tile, type Tone } from "../core/parts";
-import { type Back, BACK, moment, question } from "../core/screen";
+import { goTo, mayChangeKeepers } from "../core/navigation";
+import { openKey } from "../core/open_key";
+import { heading } from "../core/parts";
+import { moment } from "../core/screen";
 import { currentStatus } from "../core/shared_status";
 import { loadStatus, type Status } from "../core/status";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
 import { explainFailure, tell } from "../people/parts";
-import { openKey } from "../shell/open";
-import { goTo, useChrome } from "../shell/places";
 import { confirmTeamWasAsked } from "./lost_news";
-
-interface StateCard {
-    sign: [Icon, Tone];
-    title: Content;
-    text: Content;
-    buttons?: Content;
-    /** It has the screen's next step. */
-    marked?: boolean;
-}
-
-export function stateCard(attributes: Attributes, card: StateCard) {
-    return make("section card state-card" + (card.marked ? " first" : ""), attributes,
-        tile(...card.sign), make("div grow", {}, make("h2 title", {}, card.title), card.text),
-        actions(card.buttons));
-}
 
 export function startTask(task: (key: Key) => unknown) {
     goTo("keepers", async (key) => {
@@ -70,13 +54,6 @@ export function otherKeyButton(kind = "") {
 
 export function canReachServers() {
     return !world.choosesDisks && !world.noRemoteKeepers;
-}
-
-export async function mayChangeKeepers() {
-    if (host.canWrite)
-        return await host.allowWriting() !== BACK;
-    await question<Back>("use-chrome", (done) => [useChrome(), back(done)]);
-    return false;
 }
 
 export function confirmOrCancel(label: string, done: (confirmed: boolean) => void) {

@@ -16,9 +16,9 @@ import { type Back, BACK, draw, question, stage, type View } from "../core/scree
 import { alias, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
-import { raidLines } from "../home/raid_lines";
 import { makeCrewKit } from "../people/kit";
 import { codeCheck } from "../people/parts";
+import { raidLines } from "../shoot/raid_lines";
 import { type TriedServer } from "./answers";
 import { taskButton } from "./parts";
 import { type KnownKeeper, type ServerFailure, type ServerLogin } from "./remote_keeper";

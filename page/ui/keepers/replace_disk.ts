@@ -5,12 +5,12 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { builtInWarnings, diskWarnings } from "../backup/disk_trouble";
 import { actions, back, button, choice, field, form, submit, typed } from "../core/controls";
 import { proposedKeeperName } from "../core/disks";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
+import { mayChangeKeepers } from "../core/navigation";
 import { big, heading, soft, warning, wrong } from "../core/parts";
 import { bytesOf, pathOf } from "../core/paths";
 import { type Back, BACK, draw, moment, question } from "../core/screen";
@@ -19,9 +19,10 @@ import { alias, amount, named, noAlias, say } from "../core/text";
 import { warnedOf } from "../core/warnings";
 import { type Disk, world } from "../core/world";
 import { codeCheck, explainFailure } from "../people/parts";
+import { builtInWarnings, diskWarnings } from "../shoot/disk_trouble";
 import { confirmTeamWasAsked } from "./lost_news";
 import { addSet } from "./new_set";
-import { canReachServers, mayChangeKeepers, otherKeyButton, taskWithStatus } from "./parts";
+import { canReachServers, otherKeyButton, taskWithStatus } from "./parts";
 import { addRemoteKeeper } from "./remote_keeper";
 import { activeKeepers, keeperFacts, keeperIcon, rotationDisk } from "./rows";
 import { isKeeperJobRunning, startKeeperJob } from "./runs";

@@ -9,11 +9,10 @@ import { whereaboutsOf } from "../core/copies";
 import { diskOf } from "../core/disks";
 import { pill, progressBar, small, tile } from "../core/parts";
 import { pathOf } from "../core/paths";
-import { type Keeper, type Status } from "../core/status";
+import { type Keeper, type ListedKeeper, type Status } from "../core/status";
 import { amount, dateOf, facts, named, say } from "../core/text";
 import { world } from "../core/world";
-import { shortfallText } from "../rotation/facts";
-import { type ListedKeeper } from "./answers";
+import { shortfallText } from "../shoot/disk_facts";
 import { canReachServers } from "./parts";
 
 export function activeKeepers(status: Status) {

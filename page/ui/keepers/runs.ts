@@ -5,13 +5,13 @@
 
 import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
-import { keeperBars } from "../backup/keeper_rows";
 import { type Answer, type JobName } from "../core/answers";
-import { actions, button } from "../core/controls";
+import { actions, button, stateCard } from "../core/controls";
 import { host } from "../core/host";
 import { begin, type JobFields, progressOf, resultOf, runsOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { failedWith, problemOf } from "../core/messages";
+import { goTo, mayChangeKeepers } from "../core/navigation";
 import { big, progressRow, small, soft, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft, whoStopped } from "../core/progress";
@@ -21,11 +21,11 @@ import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { makeCrewKit } from "../people/kit";
 import { explainFailure } from "../people/parts";
-import { isUpdating } from "../rotation/update";
-import { goTo } from "../shell/places";
+import { keeperBars } from "../shoot/keeper_rows";
+import { isUpdating } from "../shoot/update";
 import { type Filled, type Repaired, SET_JOBS } from "./answers";
 import { obstacleAdvice } from "./health";
-import { mayChangeKeepers, stateCard, taskButton } from "./parts";
+import { taskButton } from "./parts";
 
 const LONG_JOBS = ["repair", "add-keeper", "add-server", "fill-keeper", "send", ...SET_JOBS];
 

@@ -4,11 +4,11 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { unmountedDisks } from "../backup/disk_trouble";
 import { actions, back, button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { problemOf } from "../core/messages";
+import { goTo } from "../core/navigation";
 import { big, heading, soft, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { go, show } from "../core/screen";
@@ -16,7 +16,7 @@ import { lookingForRolls, sharedStatus } from "../core/shared_status";
 import { type Keeper, type Status } from "../core/status";
 import { say } from "../core/text";
 import { world } from "../core/world";
-import { goTo } from "../shell/places";
+import { unmountedDisks } from "../shoot/disk_trouble";
 import { taskButton } from "./parts";
 import { activeKeepers, keeperRows, keepersOfSet, rotationDisk } from "./rows";
 import { isKeeperJobRunning, startKeeperJob } from "./runs";

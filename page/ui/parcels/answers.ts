@@ -48,3 +48,7 @@ export interface ParcelsAnswers {
     "parcels-codes": { rolls: { number: string }[], other_codes: string[] };
     "receive": Received;
 }
+
+declare module "../core/answers" {
+    interface JobAnswers extends ParcelsAnswers {}
+}

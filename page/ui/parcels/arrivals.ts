@@ -9,11 +9,11 @@ import { button } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
+import { goTo } from "../core/navigation";
 import { row, tile } from "../core/parts";
 import { session, sessionState } from "../core/session";
 import { say } from "../core/text";
 import { type SavedFilm } from "../footage/answers";
-import { goTo } from "../shell/places";
 import { receiveParcels } from "./receive";
 
 const latest = sessionState((): { keyId?: string, film?: SavedFilm } => ({}));

@@ -26,3 +26,9 @@ export interface ParcelsHost {
     /** Called when `receive` has ended. */
     noteReceived(store: string): Promise<unknown>;
 }
+
+declare module "../core/host" {
+    interface Host {
+        parcels: ParcelsHost;
+    }
+}

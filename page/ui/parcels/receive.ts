@@ -10,6 +10,8 @@ import { host } from "../core/host";
 import { resultOf, runsOf } from "../core/jobs";
 import { type Key, readers } from "../core/keys";
 import { details, failedWith, problemOf, problemText } from "../core/messages";
+import { goHome, goOutside, goTo, useChrome } from "../core/navigation";
+import { useKey } from "../core/open_key";
 import { big, heading, pageHead, warning, wrong } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { poll } from "../core/poll";
@@ -21,8 +23,6 @@ import { warningNotes } from "../core/warnings";
 import { type Run } from "../core/world";
 import { saveNewRolls } from "../footage/save_all";
 import { showLostOrTaken } from "../people/lost";
-import { useKey } from "../shell/open";
-import { goHome, goOutside, goTo, useChrome } from "../shell/places";
 import { type DroppedParcels } from "./dropped";
 import {
     acknowledgeRun, folderWords, followRun, numberedSteps, parcelRun, readReports, startParcelRun,

@@ -4,12 +4,13 @@
 
 import { make } from "../../common/dom";
 import { _, digits } from "../../common/language";
-import { awayWords } from "../backup/disk_trouble";
 import { actions, back, button, choice, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { trouble } from "../core/messages";
+import { goTo, useChrome } from "../core/navigation";
+import { requireMemberKey } from "../core/open_key";
 import {
     big, heading, listPanel, pageHead, pill, small, soft, warning, wrong,
 } from "../core/parts";
@@ -18,8 +19,7 @@ import { type Back, BACK, draw, go, moment, question, show } from "../core/scree
 import { sessionState } from "../core/session";
 import { type Status, type StatusRoll } from "../core/status";
 import { daysAgo, facts, named, say } from "../core/text";
-import { requireMemberKey } from "../shell/open";
-import { goTo, useChrome } from "../shell/places";
+import { awayWords } from "../shoot/disk_trouble";
 import { enterCodes } from "./codes";
 import { followPacking, packParcels } from "./pack";
 import { PACKING_JOBS, parcelRun, readOut } from "./parts";

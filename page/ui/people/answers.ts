@@ -5,6 +5,7 @@
 
 import { type Answer } from "../core/answers";
 import { type Message } from "../core/messages";
+import { type Question } from "../core/status";
 
 /** A verification code in the field `Name`, as words and as numbers. */
 export type Code<Name extends string = "words"> = Record<Name | `${Name}_numbers`, string>;
@@ -171,16 +172,6 @@ export interface OldKits {
 
 export type Reply = "yes" | "no" | "none";
 
-/** The program makes all questions about the work of a blocked or unknown key. */
-export interface Question {
-    id: string;
-    about: "keeper" | "person" | "kit" | "revocation" | "rolls";
-    name: string;
-    key: string;
-    lines: Message[];
-    state: "trusted" | "unconfirmed" | "blocked";
-}
-
 /** One roll, or what one run of another command wrote. */
 export interface WorkItem {
     id: string;
@@ -259,4 +250,8 @@ export interface PeopleAnswers extends
     "words": { words: { word: string, number: number }[] };
     "test-words": { right: boolean };
     "restore-key": { films?: RestoredFilm[] };
+}
+
+declare module "../core/answers" {
+    interface JobAnswers extends PeopleAnswers {}
 }

@@ -35,3 +35,10 @@ export interface TeamHost {
         Promise<Key & { needs_version?: string } | undefined>;
     showPages?(): Promise<unknown>;
 }
+
+declare module "../core/host" {
+    interface Host {
+        people: PeopleHost;
+        team: TeamHost;
+    }
+}

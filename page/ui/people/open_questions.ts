@@ -10,15 +10,14 @@ import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { messageLines } from "../core/messages";
+import { mayChangeKeepers } from "../core/navigation";
 import { big, heading, pageHead, soft, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { personName } from "../core/terms";
 import { say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
-import {
-    confirmOrCancel, mayChangeKeepers, otherKeyButton, runKeeperChange,
-} from "../keepers/parts";
+import { confirmOrCancel, otherKeyButton, runKeeperChange } from "../keepers/parts";
 import { type WorkItem } from "./answers";
 import { decisionColumns, explainFailure, tell } from "./parts";
 import {

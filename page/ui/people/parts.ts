@@ -15,6 +15,7 @@ import { host } from "../core/host";
 import { begin, ending, type JobFields, type JobKey, run, UPLOAD_BYTES } from "../core/jobs";
 import { type Key, keyOf } from "../core/keys";
 import { problemOf } from "../core/messages";
+import { goOutside } from "../core/navigation";
 import { big, heading, sixNumbers, soft, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { type Back, BACK, moment, never, question, stage, type View, within } from "../core/screen";
@@ -23,7 +24,6 @@ import { say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
 import { isParcel } from "../parcels/dropped";
-import { goOutside } from "../shell/places";
 import { type Code } from "./answers";
 import { explainSecretKeyFile, isSecretKeyFile } from "./secret_key_file";
 

@@ -8,8 +8,9 @@ import { _ } from "../../common/language";
 import { messageLines } from "../core/messages";
 import { big, folded, warning } from "../core/parts";
 import { draw } from "../core/screen";
+import { type Question } from "../core/status";
 import { listed, say } from "../core/text";
-import { type KeyWork, type Question, type Reply } from "./answers";
+import { type KeyWork, type Reply } from "./answers";
 import { eachField } from "./kit";
 
 /** Further questions of one kind are folded, so that a thief cannot bury another kind. */

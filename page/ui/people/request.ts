@@ -10,13 +10,13 @@ import { actions, back, button, field, form, submit, typed } from "../core/contr
 import { host } from "../core/host";
 import { type JobFields, run } from "../core/jobs";
 import { type Key, type Locker } from "../core/keys";
+import { goTo } from "../core/navigation";
+import { useKey } from "../core/open_key";
 import { big, heading, pill, sixNumbers, small, warning, wrong } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { type Back, BACK, moment, never, question, type View } from "../core/screen";
 import { lockerContents } from "../core/terms";
 import { named, say } from "../core/text";
-import { useKey } from "../shell/open";
-import { goTo } from "../shell/places";
 import { type Asking } from "./answers";
 import { dropZone, routeFiles } from "./drop";
 import {

@@ -6,18 +6,18 @@
 import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { type Answer } from "../core/answers";
-import { button } from "../core/controls";
+import { button, stateCard } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { hasKind, messageLines } from "../core/messages";
+import { goTo } from "../core/navigation";
 import { soft } from "../core/parts";
 import { BACK } from "../core/screen";
 import { personName } from "../core/terms";
 import { listed, say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
-import { stateCard, taskButton } from "../keepers/parts";
+import { taskButton } from "../keepers/parts";
 import { startKeeperJob } from "../keepers/runs";
-import { goTo } from "../shell/places";
 import { type Holder } from "./answers";
 
 type Named = Pick<Holder, "role" | "alias">;

@@ -9,9 +9,10 @@ import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { big, heading, pageHead, soft, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
+import { type Question } from "../core/status";
 import { listed, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
-import { type Question, type Takeover } from "./answers";
+import { type Takeover } from "./answers";
 import { openQuestionsText, showOpenQuestions } from "./open_questions";
 import { decisionColumns, explainFailure } from "./parts";
 import {

@@ -12,12 +12,12 @@ import { failedWith } from "../core/messages";
 import { big, heading } from "../core/parts";
 import { BACK, moment, question } from "../core/screen";
 import { sessionState } from "../core/session";
-import { loadStatus, type Status } from "../core/status";
+import { loadStatus, type Question, type Status } from "../core/status";
 import { warnedOf } from "../core/warnings";
 import { world } from "../core/world";
 import {
     type ListedKit, type ListedPerson, type LockerRequest, type Motion, type OldKits,
-    type Question, type TextToSign,
+    type TextToSign,
 } from "./answers";
 import { forgetJournalFile } from "./mail";
 import { failureBox, tell } from "./parts";

@@ -49,3 +49,7 @@ export interface PublishAnswers extends
     "check-in": Answer;
     "statement": { told?: { waits: boolean, files: number }[] };
 }
+
+declare module "../core/answers" {
+    interface JobAnswers extends PublishAnswers {}
+}

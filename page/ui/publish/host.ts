@@ -13,3 +13,9 @@ export interface PublishHost {
     chooseFilmFolder(view: View): Promise<string | Back>;
     chooseVideo(view: View): Promise<string | Back>;
 }
+
+declare module "../core/host" {
+    interface Host {
+        publish: PublishHost;
+    }
+}

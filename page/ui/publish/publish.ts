@@ -9,6 +9,7 @@ import { button, choice } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
+import { goHome } from "../core/navigation";
 import { heading, pageHead, row, soft, tile, warning } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { BACK, question } from "../core/screen";
@@ -18,7 +19,6 @@ import { dayOf, failureBox } from "../people/parts";
 import {
     hasKeeper, loadTeam, OVERVIEW, type StartTask, type Team, type TeamTask,
 } from "../people/team_state";
-import { goHome } from "../shell/places";
 import { type Activity, type OwnEntries } from "./answers";
 import { checkIn } from "./check_in";
 import { letterTitle, signLetter } from "./letter";

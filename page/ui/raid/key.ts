@@ -8,6 +8,8 @@ import { diskOf } from "../core/disks";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key, readers } from "../core/keys";
+import { goOutside } from "../core/navigation";
+import { openKey, useKey } from "../core/open_key";
 import { big, heading, warning } from "../core/parts";
 import { type Back, BACK, moment, show } from "../core/screen";
 import { session } from "../core/session";
@@ -15,12 +17,10 @@ import { world } from "../core/world";
 import { openFromParcels } from "../parcels/receive";
 import { showNoKeyLeft } from "../people/lost";
 import { explainFailure, keyOnStick } from "../people/parts";
+import { phoneWarning } from "../people/questions";
 import { restoreKey } from "../people/recovery_phrase";
 import { readLockers } from "../people/request";
-import { phoneWarning } from "../people/questions";
 import { filmPassphrase } from "../setup/passphrase";
-import { openKey, useKey } from "../shell/open";
-import { goOutside } from "../shell/places";
 
 function showKitOnly(again: () => void) {
     show("kit-only", () => [heading(_("Call the administrator today, unless they may be arrested")),

@@ -6,6 +6,8 @@ import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
 import { host } from "../core/host";
 import { writers } from "../core/keys";
+import { goTo } from "../core/navigation";
+import { openKey } from "../core/open_key";
 import { heading } from "../core/parts";
 import { BACK } from "../core/screen";
 import { personName } from "../core/terms";
@@ -26,8 +28,6 @@ import { afterSeizure } from "../people/seizure";
 import { replaceAdministrator } from "../people/team_changes";
 import { loadTeam } from "../people/team_state";
 import { startNewFilm } from "../setup/start";
-import { openKey } from "../shell/open";
-import { goTo } from "../shell/places";
 import {
     type Aftermath, allHolders, hasTooFewDisks, isRevocable, keepersToReplace, lostKeepers,
     needsNewFilm, sortKits, takenButValid, unfilledKeeper,

@@ -5,7 +5,6 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { builtInWarnings, diskWarnings } from "../backup/disk_trouble";
 import { actions, back, button, form, submit, typed } from "../core/controls";
 import { countForVerdict, diskPicture, holdsKey, shelfOf, stickPicture } from "../core/disks";
 import { host } from "../core/host";
@@ -18,7 +17,8 @@ import { type Back, BACK, draw, go, moment, question, stage, type View } from ".
 import { session } from "../core/session";
 import { alias, amount, named, say } from "../core/text";
 import { type Disk, world } from "../core/world";
-import { oneKeeperWarning } from "../home/raid_lines";
+import { builtInWarnings, diskWarnings } from "../shoot/disk_trouble";
+import { oneKeeperWarning } from "../shoot/raid_lines";
 import {
     askDisks, type DiskPlan, disksFor, type KeeperDisk, keeperFields, partitionWarning,
 } from "./disks";

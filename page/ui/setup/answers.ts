@@ -87,3 +87,7 @@ export interface SetupAnswers extends ChecklistAnswers {
     "copy": object;
     "kit": { out: string, out64?: string };
 }
+
+declare module "../core/answers" {
+    interface JobAnswers extends SetupAnswers {}
+}

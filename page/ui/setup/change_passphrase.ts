@@ -9,6 +9,8 @@ import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key, keyWords } from "../core/keys";
 import { problemOf } from "../core/messages";
+import { goHome, goOutside } from "../core/navigation";
+import { useKey } from "../core/open_key";
 import { big, heading, soft, warning, wrong } from "../core/parts";
 import { wrongPassphrase } from "../core/passphrase_parts";
 import { type Back, BACK, draw, moment, question } from "../core/screen";
@@ -16,8 +18,6 @@ import { discardSession, session } from "../core/session";
 import { say } from "../core/text";
 import { world } from "../core/world";
 import { tell } from "../people/parts";
-import { useKey } from "../shell/open";
-import { goHome, goOutside } from "../shell/places";
 import { comparable, newPassphrase } from "./passphrase";
 
 function whatStays(key: Key) {

@@ -5,18 +5,17 @@
 
 import { _ } from "../../common/language";
 import { back } from "../core/controls";
-import { host } from "../core/host";
+import { host, type KeyFolder } from "../core/host";
 import { failedWith } from "../core/messages";
+import { goHome } from "../core/navigation";
 import { heading } from "../core/parts";
 import { bytesOf, pathOf } from "../core/paths";
 import { type Back, BACK, never, question } from "../core/screen";
 import { session } from "../core/session";
 import { warningsOf } from "../core/warnings";
 import { explainFailure } from "../people/parts";
-import { goHome } from "../shell/places";
 import { type SetupKeeper } from "./answers";
 import { askDisks, type DiskPlan } from "./disks";
-import { type KeyFolder } from "./host";
 import { countryLabel } from "./people";
 import { changeSetup, reloadSetup, runSetup, type Setup, setupKey } from "./setup";
 import {
@@ -37,14 +36,14 @@ function recordDisk(setup: Setup, one: NewDisk, labels: string) {
 
 async function checklistFolders() {
     await host.setup.forgetUnpluggedSticks();
-    return host.setup.folders();
+    return host.setupFolders();
 }
 
 /** The stick may return at another path. `others` are the paths of unrelated checklists. */
 async function waitForKeyStick(setup: Setup, others: string[]) {
     const chooser = host.setup.returningDiskChooser();
     const folder = await question<KeyFolder | Back>("key-stick-again", (done) => {
-        const found = host.setup.folders().find((one) => !others.includes(one.path));
+        const found = host.setupFolders().find((one) => !others.includes(one.path));
         return [found && done(found), heading(_("Plug in the USB stick with your key.")),
             socketForKeyAdvice(), chooser(), back(done)];
     });
@@ -58,7 +57,7 @@ async function waitForKeyStick(setup: Setup, others: string[]) {
 
 export async function addSetupDisks(setup: Setup) {
     const plan: DiskPlan = { uses: ["film"], entries: new Map(), later: new Set(), setup };
-    const others = host.setup.folders().map((one) => one.path).filter((one) => one !== setup.path);
+    const others = host.setupFolders().map((one) => one.path).filter((one) => one !== setup.path);
     let answer;
     do
         answer = await askDisks(plan);

@@ -5,7 +5,6 @@
 import { make } from "../../common/dom";
 import { icon, type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { builtInWarnings, diskWarnings } from "../backup/disk_trouble";
 import { actions, back, button, field, form, submit } from "../core/controls";
 import {
     countForVerdict, diskOf, diskPicture, proposedKeeperName, stickPicture,
@@ -18,6 +17,7 @@ import { type Back, BACK, draw, question, type View } from "../core/screen";
 import { alias, noAlias, plain } from "../core/text";
 import { type Disk, world } from "../core/world";
 import { codeCheck } from "../people/parts";
+import { builtInWarnings, diskWarnings } from "../shoot/disk_trouble";
 import { setupNameProblem } from "./people";
 import { type Setup } from "./setup";
 import { type NewDisk, preparedPlace } from "./sockets";

@@ -12,6 +12,8 @@ import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key, type KeyFile, keyOf } from "../core/keys";
 import { trouble } from "../core/messages";
+import { goHome, goTo } from "../core/navigation";
+import { useKey } from "../core/open_key";
 import { big, heading, pageHead, row, soft, tile, warning } from "../core/parts";
 import { bytesOf, pathOf } from "../core/paths";
 import { type Back, BACK, moment, question, show, type View } from "../core/screen";
@@ -21,11 +23,9 @@ import { unlock } from "../core/unlock";
 import { warningNotes } from "../core/warnings";
 import { type Disk, world } from "../core/world";
 import { eachField, footageLockers, tellNoLockerForKit } from "../people/kit";
-import { replaceUnusableLockers } from "../people/replacement";
 import { neededVersion, tell } from "../people/parts";
 import { writePhrase } from "../people/recovery_phrase";
-import { useKey } from "../shell/open";
-import { goHome, goTo } from "../shell/places";
+import { replaceUnusableLockers } from "../people/replacement";
 import { showSetupStep } from "./alone";
 import { filmPassphrase, laptopPassphrase } from "./passphrase";
 import { completeDisks, freeSocketAdvice, stillEmpty } from "./sockets";
@@ -184,4 +184,8 @@ export async function finishSetup(file: KeyFile, prepared: Prepared = {}) {
     if (needsCopy)
         showSetupStep(4);
     return showReady(result.kit, key.disk ? [key.disk, ...copies] : copies, made);
+}
+
+export function protectKey() {
+    goTo("home", (key) => copyKey(key).then(goHome));
 }

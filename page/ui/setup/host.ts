@@ -3,6 +3,7 @@
 // What the setup screens need from the window or the app.
 
 import { type Content } from "../../common/dom";
+import { type KeyFolder } from "../core/host";
 import { type KeyFile } from "../core/keys";
 import { type Back, type View } from "../core/screen";
 import { type Disk } from "../core/world";
@@ -10,14 +11,7 @@ import { type SetupKeeper } from "./answers";
 import { type DiskPlan, type DiskUse, type KeeperDisk } from "./disks";
 import { type Setup } from "./setup";
 
-export interface KeyFolder {
-    path: string;
-    disk?: Disk;
-}
-
 export interface SetupHost {
-    /** The key folders that have a checklist. */
-    folders(): KeyFolder[];
     /** Asks for the key folder of a setup that was interrupted. */
     findUnfinished(): Promise<KeyFolder | KeyFile | Back>;
     /** The part of a screen that offers the USB sticks without a key or a film. */
@@ -51,4 +45,10 @@ export interface SetupHost {
     addServer?(setup: Setup, row?: SetupKeeper): Promise<unknown>;
     /** False while the browser would report a download. */
     maySave(): boolean;
+}
+
+declare module "../core/host" {
+    interface Host {
+        setup: SetupHost;
+    }
 }

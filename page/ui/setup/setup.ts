@@ -6,10 +6,12 @@
 import { _ } from "../../common/language";
 import { type Answer, type AnswerOf } from "../core/answers";
 import { actions, back, button, choice, field, form, submit, typed } from "../core/controls";
-import { host } from "../core/host";
+import { host, type KeyFolder } from "../core/host";
 import { type JobFields, run } from "../core/jobs";
 import { type Key, type KeyFile, keyOf, readers } from "../core/keys";
 import { type Message, needsPassphrase } from "../core/messages";
+import { goHome, goOutside, navigation } from "../core/navigation";
+import { useKey } from "../core/open_key";
 import { heading, soft } from "../core/parts";
 import { wrongPassphrase } from "../core/passphrase_parts";
 import { type Back, BACK, go, moment, question, stage, type View } from "../core/screen";
@@ -19,13 +21,10 @@ import { warningsOf } from "../core/warnings";
 import { world } from "../core/world";
 import { explainFailure } from "../people/parts";
 import { showTeam } from "../people/team";
-import { useKey } from "../shell/open";
-import { goHome, goOutside, navigation } from "../shell/places";
 import { type Checklist, type ChecklistAnswers, type SetupRole } from "./answers";
 import { prepareChecklist } from "./checklist";
 import { takeSetupFiles } from "./files";
 import { finishSetup } from "./finish";
-import { type KeyFolder } from "./host";
 import { type SetupStep, type SetupTask } from "./rows";
 import { startNewFilm } from "./start";
 
@@ -42,11 +41,11 @@ export interface Setup extends KeyFolder {
 }
 
 export function hasSetup() {
-    return host.setup.folders().length > 0;
+    return host.setupFolders().length > 0;
 }
 
 export function hasUnfinishedSetup(key: KeyFile) {
-    return host.setup.folders().some((folder) => folder.path === key.paths.home);
+    return host.setupFolders().some((folder) => folder.path === key.paths.home);
 }
 
 export function openedSetup({ path, disk }: KeyFolder, passphrase: string,
@@ -159,7 +158,7 @@ export async function showChecklist(key: Key): Promise<unknown> {
 }
 
 async function chooseSetup(): Promise<KeyFolder | KeyFile | Back> {
-    const all = host.setup.folders();
+    const all = host.setupFolders();
     if (all.length < 2)
         return all[0] ?? host.setup.findUnfinished();
     return question<KeyFolder | Back>("which-setup", (done) => [

@@ -10,14 +10,14 @@ import { lockedBackupView } from "../backup/backup";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { isChangeRunning } from "../core/jobs";
+import { goHome, goOutside, goTo } from "../core/navigation";
+import { openFilm, useKey } from "../core/open_key";
 import { big, heading, soft, tile, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { draw, go, show, stage, type View, within } from "../core/screen";
 import { discardSession, session } from "../core/session";
 import { unlock } from "../core/unlock";
 import { world } from "../core/world";
-import { openFilm, useKey } from "./open";
-import { goHome, goOutside, goTo } from "./places";
 import { startView } from "./start";
 
 /** A locked page locks again every ten minutes, so this cannot belong to the session. */

@@ -8,26 +8,27 @@ import { make, patchChildren } from "../../common/dom";
 import { icon } from "../../common/icons";
 import { _, digits, language, languages, translate } from "../../common/language";
 import { backupBanner } from "../backup/backup";
+import { followBackups } from "../backup/replies";
 import { button, typed } from "../core/controls";
-import { host, type Host, setHost } from "../core/host";
+import { type Host, host, setHost } from "../core/host";
+import { goHome, goOutside, goTo, navigation, openPlaces, setRoutes } from "../core/navigation";
+import { openFilm } from "../core/open_key";
+import { onPoll } from "../core/poll";
 import { journalBanner } from "../core/progress";
 import { draw, stage } from "../core/screen";
 import { session } from "../core/session";
+import { onStatus } from "../core/shared_status";
+import { languageName } from "../core/text";
 import { newsBanner } from "../core/warnings";
 import { world } from "../core/world";
 import { showLostOrTaken } from "../people/lost";
 import { changePassphraseButton } from "../setup/change_passphrase";
-import { isBackingUpBehindLock, lockNow } from "./lock";
-import { openFilm } from "./open";
-import { goHome, goOutside, goTo, navigation, openPlaces } from "./places";
+import { isBackingUpBehindLock, lockNow, showLocked } from "./lock";
+import { shellRoutes } from "./routes";
 import { hero } from "./start";
 
 export function brand() {
     return make("div brand", {}, make("span lamp", {}), "Safelight");
-}
-
-export function languageName(code: string) {
-    return new Intl.DisplayNames([code], { type: "language" }).of(code) ?? code;
 }
 
 export function chooseLanguage(code: string) {
@@ -87,6 +88,9 @@ function drawFrame() {
 
 export function startShell(implementation: Host) {
     setHost(implementation);
+    setRoutes(shellRoutes);
+    Object.assign(onPoll, { locked: showLocked, updated: followBackups });
+    onStatus.fresh = (status) => status.can_read && host.team.noteOldKits(status);
     translate();
     stage.frame = drawFrame;
     window.addEventListener("dragover", (event) => event.preventDefault());

@@ -8,17 +8,18 @@ import { icon, type Icon } from "../../common/icons";
 import { _, language, languages } from "../../common/language";
 import { actions, button, choice } from "../core/controls";
 import { host } from "../core/host";
+import { goOutside, useChrome } from "../core/navigation";
+import { openFilm } from "../core/open_key";
 import { pageHead, small } from "../core/parts";
 import { show } from "../core/screen";
+import { languageName } from "../core/text";
 import { world } from "../core/world";
 import { helpSomebody } from "../people/help";
 import { showLostOrTaken } from "../people/lost";
 import { startRaidPath } from "../raid/path";
 import { continueSetup, hasSetup } from "../setup/setup";
 import { startNewFilm } from "../setup/start";
-import { openFilm } from "./open";
-import { goOutside, useChrome } from "./places";
-import { brand, chooseLanguage, languageName, themeSwitch } from "./shell";
+import { brand, chooseLanguage, themeSwitch } from "./shell";
 
 declare const SL_VERSION_TEXT: string; // page/bundler.py fills it in
 

@@ -21,7 +21,7 @@ static bool starts_with(struct sl_view line, const char *prefix)
     return line.len >= strlen(prefix) && memcmp(line.at, prefix, strlen(prefix)) == 0;
 }
 
-/* Appends a CardEvent (page/ui/backup/evening.ts). Only a verdict needs the line of progress. */
+/* Appends a CardEvent (page/ui/shoot/evening.ts). Only a verdict needs the line of progress. */
 static sl_rc append_card_event(struct web_run *run, struct sl_view line, int64_t now_s)
 {
     struct sl_buf *events = &run->card_events;

@@ -6,8 +6,8 @@
 
 import { type Progress } from "../core/answers";
 import { answerOf, progressOf, resultOf } from "../core/jobs";
+import { type EveningCard, type Step, type Verdict } from "../core/offload";
 import { type Run, world } from "../core/world";
-import { type Step, type Verdict } from "./answers";
 import { hasMovedOn, stepOf } from "./cards";
 
 /** A step or a verdict. */
@@ -18,14 +18,6 @@ interface CardEvent {
     warnings: number;
     /** The last one before a verdict. It names the verified keepers. */
     progress?: Progress;
-}
-
-export interface EveningCard {
-    roll: string;
-    /** The last step of its copy, with the numbers of clips and bytes. */
-    step?: Step;
-    warnings: string[];
-    result?: { verdict: Verdict, isInUse: boolean, time_s: number, progress: string };
 }
 
 const COPY_STEPS = ["connect", "source", "one-drive", "begin", "pull-card"];

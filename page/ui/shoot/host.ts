@@ -4,10 +4,9 @@
 
 import { type Content } from "../../common/dom";
 import { type Key } from "../core/keys";
+import { type StepReply } from "../core/offload";
 import { type View } from "../core/screen";
-import { type Status } from "../core/status";
 import { type Disk, type Run } from "../core/world";
-import { type StepReply } from "./answers";
 
 export interface BackupHost {
     /** The connected cards that have no backup yet. The app sees none. */
@@ -18,8 +17,6 @@ export interface BackupHost {
     newCards(key: Key, alone: boolean): Content;
     /** The same for a further card of the running backup. It needs no key. */
     nextCard: View;
-    /** The status, with the cards that were started with this key. */
-    readStatus(key: Key): Promise<Status>;
     /** Call this before a job that writes the state beside a kit. */
     prepareState(key: Key): Promise<void>;
     /** The user leaves this verdict for the next card. */
@@ -41,4 +38,10 @@ export interface BackupHost {
     copyPace: number[];
     /** The same for all that is read back. */
     readPace: number[];
+}
+
+declare module "../core/host" {
+    interface Host {
+        backup: BackupHost;
+    }
 }

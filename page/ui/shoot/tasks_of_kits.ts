@@ -5,13 +5,13 @@
 
 import { resultOf } from "../core/jobs";
 import { type Key } from "../core/keys";
+import { disksAt, disksBehind, type Rotation } from "../core/rotation";
 import { sharedStatus } from "../core/shared_status";
 import { type Run } from "../core/world";
-import { disksAt, disksBehind, type Rotation } from "../rotation/answers";
-import { type DiskTask, roomTasks, tripTasks, updateTasks } from "../rotation/tasks";
-import { isUpdating, lastUpdate } from "../rotation/update";
 import { notesOf, offloads, verdictOf } from "./cards";
+import { type DiskTask, roomTasks, tripTasks, updateTasks } from "./disk_tasks";
 import { keysOfFilm, type KeyStatus, lockedKitTasks } from "./other_kits";
+import { isUpdating, lastUpdate } from "./update";
 
 /** The first one takes the next card. There is none until the status has come. */
 export function keysInUse(key: Key): KeyStatus[] {

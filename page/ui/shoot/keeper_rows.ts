@@ -7,13 +7,13 @@ import { _ } from "../../common/language";
 import { type KeeperProgress } from "../core/answers";
 import { progressOf } from "../core/jobs";
 import { hasKind, type Message } from "../core/messages";
+import { type Verdict } from "../core/offload";
 import { listPanel, pill, progressRow, row, small, tile } from "../core/parts";
 import { isSlow } from "../core/progress";
 import { session } from "../core/session";
 import { facts, named, percent, say } from "../core/text";
 import { warningsAbout } from "../core/warnings";
 import { type Run } from "../core/world";
-import { type Verdict } from "./answers";
 import { colourOf, notesOf, verdictOf } from "./cards";
 import { remedyFor } from "./disk_trouble";
 

@@ -7,11 +7,11 @@ import { _ } from "../../common/language";
 import { type KeeperProgress } from "../core/answers";
 import { answerOf, resultOf } from "../core/jobs";
 import { hasKind } from "../core/messages";
+import { type Step, type StepReply, type Verdict } from "../core/offload";
+import { type Rotation } from "../core/rotation";
 import { sessionState } from "../core/session";
 import { clockTime, say } from "../core/text";
 import { type Run, world } from "../core/world";
-import { type Rotation } from "../rotation/answers";
-import { type Step, type StepReply, type Verdict } from "./answers";
 import { activeCard, cardsOf, verdictInEvening, wholeRun } from "./evening";
 
 /** So small a card is usually finished before anybody could read that it is still in use. */

@@ -4,27 +4,48 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { awayWords, unmountedDisks } from "../backup/disk_trouble";
 import { button } from "../core/controls";
-import { countUnsent, whereaboutsOf } from "../core/copies";
+import { countUnsent, hasAbsentKeeper, whereaboutsOf } from "../core/copies";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
+import { goHome, goTo } from "../core/navigation";
 import { big, pageHead, soft, warning } from "../core/parts";
+import { type RollNumbers } from "../core/rotation";
 import { BACK, go, show } from "../core/screen";
 import { sharedStatus, statusPending } from "../core/shared_status";
 import { type Raid, type Status } from "../core/status";
 import { say } from "../core/text";
-import { diskTasks } from "../keepers/disk_tasks";
-import { addKeeper } from "../keepers/replace_disk";
-import { isServer } from "../keepers/rows";
-import { updateDisk } from "../keepers/update_disk";
 import { enterCodes } from "../parcels/codes";
 import { sendAbroad } from "../parcels/send";
-import { raidSentences } from "../rotation/facts";
-import { taskPanel } from "../rotation/tasks";
-import { goHome, goTo } from "../shell/places";
-import { oneKeeperWarning, raidLines } from "./raid_lines";
-import { hasUnrestorableRoll, otherRaids, protectKey, withNames } from "./risks";
+import { protectKey } from "../setup/finish";
+import { raidSentences } from "../shoot/disk_facts";
+import { taskPanel } from "../shoot/disk_tasks";
+import { awayWords, unmountedDisks } from "../shoot/disk_trouble";
+import { oneKeeperWarning, raidLines } from "../shoot/raid_lines";
+import { diskTasks } from "./disk_tasks";
+import { addKeeper } from "./replace_disk";
+import { isServer } from "./rows";
+import { updateDisk } from "./update_disk";
+
+/** The raids leave out such a roll, so they alone could promise too much. */
+export function hasUnrestorableRoll({ health }: Status) {
+    return health !== undefined && !health.entry &&
+        (!health.restorable || health.level === "damaged");
+}
+
+/** Once a disk or a card has left, the table describes a raid here better: card by card. */
+export function otherRaids(status: Status) {
+    const { cards, raids, after_raid: remains } = status.copies;
+    const isDescribed = cards.length > 0 && (remains === "abroad" ||
+        (hasAbsentKeeper(status) && ["unknown", "nowhere"].includes(remains)));
+    return raids.filter((raid) => raid.what !== "machine" || !isDescribed);
+}
+
+/** A roll keeps its number if this key cannot read its name. */
+export function withNames({ rolls }: Status, { count, numbers }: RollNumbers): RollNumbers {
+    return { count, numbers: numbers.map((number) =>
+        rolls.find((roll) => roll.number === number && roll.readable)?.roll ?? number) };
+}
 
 async function countArrivals(key: Key) {
     if (await host.allowWriting() !== BACK)

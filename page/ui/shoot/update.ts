@@ -5,13 +5,13 @@
 
 import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
-import { offloads } from "../backup/cards";
 import { type AnswerOf } from "../core/answers";
-import { actions, button } from "../core/controls";
+import { actions, button, stateCard } from "../core/controls";
 import { host } from "../core/host";
 import { begin, progressOf, resultOf } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { failedWith, problemOf } from "../core/messages";
+import { failedWith, problemOf, trouble } from "../core/messages";
+import { goTo, mayChangeKeepers, navigation } from "../core/navigation";
 import { big, progressRow, small, soft } from "../core/parts";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft, whoStopped } from "../core/progress";
@@ -19,9 +19,7 @@ import { go, pause, within } from "../core/screen";
 import { facts, listed, percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
-import { mayChangeKeepers, stateCard } from "../keepers/parts";
-import { explainFailure } from "../people/parts";
-import { goTo, navigation } from "../shell/places";
+import { offloads } from "./cards";
 
 const STOP_POLL_MS = 100, STOP_POLLS = 100;
 
@@ -54,7 +52,7 @@ async function startUpdate(key: Key) {
         await within(host.backup.prepareState(key));
         const begun = await within(begin("update-disks", {}, key));
         await (begun.run ? within(poll())
-            : explainFailure(() => _("The update is not finished"), begun));
+            : trouble(() => _("The update is not finished"), begun));
     }
     goTo(navigation().place ?? "backup");
 }

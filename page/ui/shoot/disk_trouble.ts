@@ -21,12 +21,6 @@ function sentenceOf(message: Message | undefined, kinds: string[]) {
     return SYSTEM_SENTENCES[kinds.find((kind) => hasKind(message, kind)) ?? ""]?.()[0];
 }
 
-/** Short, for the picture of a disk. */
-export function warningLabel(disk: Disk) {
-    return disk.warning_kind && (disk.warning_kind === "read-only" ? _("read-only")
-        : _("not recommended for footage"));
-}
-
 /** One paragraph for each of these disks that should not hold a keeper. */
 export function diskWarnings(disks: Disk[]) {
     const useExfat = _("Use a disk formatted as exFAT. Formatting erases a disk.");

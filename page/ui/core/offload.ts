@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The answers of the jobs that the backup screens run (docs/reference/json.md).
+// The answers of the jobs that back up a card (docs/reference/json.md).
 
-import { type Answer } from "../core/answers";
-import { type Message } from "../core/messages";
-import { type Disk } from "../core/world";
-import { type Rotation } from "../rotation/answers";
+import { type Answer } from "./answers";
+import { type Message } from "./messages";
+import { type Rotation } from "./rotation";
+import { type Disk } from "./world";
 
 export interface ProxyEstimate {
     clips: number;
@@ -94,3 +94,12 @@ export interface NextCard {
 
 /** A disk is the card that has returned. */
 export type StepReply = "yes" | "no" | "folder" | "more" | "stop" | Disk | NextCard;
+
+/** One of several cards of a guided offload. */
+export interface EveningCard {
+    roll: string;
+    /** The last step of its copy, with the numbers of clips and bytes. */
+    step?: Step;
+    warnings: string[];
+    result?: { verdict: Verdict, isInUse: boolean, time_s: number, progress: string };
+}

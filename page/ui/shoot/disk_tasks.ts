@@ -9,15 +9,13 @@ import { _ } from "../../common/language";
 import { button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
+import { goTo, routes } from "../core/navigation";
+import { requireMemberKey } from "../core/open_key";
 import { row, tile, type Tone } from "../core/parts";
+import { disksBehind, type Rotation } from "../core/rotation";
 import { BACK } from "../core/screen";
 import { listed, say } from "../core/text";
-import { addDiskSet } from "../keepers/new_set";
-import { updateDisk } from "../keepers/update_disk";
-import { requireMemberKey } from "../shell/open";
-import { goTo } from "../shell/places";
-import { disksBehind, type Rotation } from "./answers";
-import { roomText } from "./facts";
+import { roomText } from "./disk_facts";
 import { updateButton } from "./update";
 
 export interface DiskTask {
@@ -31,7 +29,7 @@ export interface DiskTask {
 
 async function fillAsMember() {
     const key = await requireMemberKey();
-    return key === BACK ? goTo("backup") : updateDisk(key);
+    return key === BACK ? goTo("backup") : routes.updateDisk(key);
 }
 
 /** One for each connected disk that is behind. */
@@ -92,7 +90,8 @@ export function roomTask(key: Key, rotation: Rotation | undefined, title: Conten
             listed(next.map((disk) => disk.name))) };
     return { ...task, text: [_("Get new disks now. Delete nothing from the full ones."), key.kit &&
         [" ", _("The film's administrator adds the new disks with their key, and gives you a new kit.")]],
-    tool: button("disks-full", _("The disks are full"), () => goTo("keepers", addDiskSet)) };
+    tool: button("disks-full", _("The disks are full"),
+        () => goTo("keepers", routes.addDiskSet)) };
 }
 
 export function roomTasks(key: Key, rotation: Rotation): DiskTask[] {

@@ -1,27 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The places, and how the user gets from one to another.
+// How the user gets from one place to another.
 
 import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { showBackup } from "../backup/backup";
-import { host } from "../core/host";
-import { type Key } from "../core/keys";
-import { big, heading } from "../core/parts";
-import { BACK, go, show } from "../core/screen";
-import { session, sessionState } from "../core/session";
-import { showFootage } from "../footage/footage";
-import { showHome } from "../home/home";
-import { showKeepers } from "../keepers/keepers";
-import { showPeople } from "../people/team";
-import { showPublish } from "../publish/publish";
-import { isBackingUpBehindLock, showLockScreen } from "./lock";
-import { openKey, requireMemberKey } from "./open";
-import { showStart } from "./start";
+import { back } from "./controls";
+import { host } from "./host";
+import { type Key } from "./keys";
+import { openKey, requireMemberKey } from "./open_key";
+import { big, heading } from "./parts";
+import { type Back, BACK, go, question, show, type View } from "./screen";
+import { session, sessionState } from "./session";
 
 export type PlaceName = "home" | "backup" | "footage" | "keepers" | "people" | "publish";
 
-interface Place {
+export interface Place {
     name: PlaceName;
     icon: Icon;
     title: string;
@@ -32,33 +25,38 @@ interface Place {
     writes?: boolean;
 }
 
+/** What the shell provides, so that a screen can lead to a place without importing it. */
+export interface Routes {
+    places(): Place[];
+    /** The screen without a key: Start, or a backup behind the lock. */
+    outside(): unknown;
+    /** Links for somebody who has no key on a stick. */
+    otherWaysToOpen: View;
+    addDiskSet(key: Key): unknown;
+    updateDisk(key: Key): unknown;
+}
+
+export let routes: Routes;
+
+export function setRoutes(all: Routes) {
+    routes = all;
+}
+
 export const navigation = sessionState(() => ({
     place: undefined as PlaceName | undefined,
     /** How many things wait for the user in a place. */
     counts: new Map<PlaceName, number>(),
 }));
 
-function allPlaces(): Place[] {
-    return [
-        { name: "home", icon: "home", title: _("Home"), show: showHome },
-        { name: "backup", icon: "card", title: _("Back up"), show: showBackup, withKit: true,
-            writes: true },
-        { name: "footage", icon: "film", title: _("Footage"), show: showFootage },
-        { name: "keepers", icon: "disk", title: _("Keepers"), show: showKeepers, withKit: true },
-        { name: "people", icon: "people", title: _("People"), show: showPeople, writes: true },
-        { name: "publish", icon: "mail", title: _("Publish"), show: showPublish, writes: true },
-    ];
-}
-
 /** The places that the open key can use. */
 export function openPlaces() {
     const { key } = session;
-    return key ? allPlaces().filter((place) => place.withKit || !key.kit) : [];
+    return key ? routes.places().filter((place) => place.withKit || !key.kit) : [];
 }
 
 /** Goes to a place, or to a journey in it. Asks for a key first, if the place needs another. */
 export function goTo(name: PlaceName, journey?: (key: Key) => unknown) {
-    const [place] = allPlaces().filter((one) => one.name === name);
+    const [place] = routes.places().filter((one) => one.name === name);
     navigation().place = name;
     go(async () => {
         if (place.writes && !host.canWrite)
@@ -80,7 +78,7 @@ export function goHome() {
     if (first)
         goTo(first.name);
     else
-        goOutside(isBackingUpBehindLock() ? showLockScreen : showStart);
+        goOutside(routes.outside);
 }
 
 export function useChrome() {
@@ -91,4 +89,11 @@ export function useChrome() {
     return [heading(_("Open this page in Chrome or Edge")),
         big(_("This browser cannot write into a folder on a disk, and this task needs that.")),
         big(_("Right-click on this page's file, choose “Open with”, and choose Chrome or Edge."))];
+}
+
+export async function mayChangeKeepers() {
+    if (host.canWrite)
+        return await host.allowWriting() !== BACK;
+    await question<Back>("use-chrome", (done) => [useChrome(), back(done)]);
+    return false;
 }

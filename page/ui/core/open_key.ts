@@ -3,17 +3,13 @@
 // Opens a key for the session.
 
 import { _ } from "../../common/language";
-import { actions, button } from "../core/controls";
-import { host } from "../core/host";
-import { type Key, type KeyRequest, readers, writers } from "../core/keys";
-import { big, heading } from "../core/parts";
-import { poll } from "../core/poll";
-import { type Back, BACK, within } from "../core/screen";
-import { session } from "../core/session";
-import { openFromParcels } from "../parcels/receive";
-import { showLostOrTaken } from "../people/lost";
-import { continueSetupLink, newFilmLink } from "../setup/setup";
-import { goHome, goOutside, navigation } from "./places";
+import { host } from "./host";
+import { type Key, type KeyRequest, readers, writers } from "./keys";
+import { goHome, navigation, routes } from "./navigation";
+import { big, heading } from "./parts";
+import { poll } from "./poll";
+import { type Back, BACK, within } from "./screen";
+import { session } from "./session";
 
 /** Makes this the key that the places use. */
 export function useKey(key: Key) {
@@ -37,19 +33,10 @@ function usableKeys() {
     return [...new Set([...writers(), ...readers()])];
 }
 
-/** For somebody who has no key on a stick. */
-function otherWaysToOpen() {
-    return actions(
-        continueSetupLink(), session.key && newFilmLink(),
-        button("have-parcels", _("I have parcels"), () => goOutside(openFromParcels), "link"),
-        button("no-key", _("My key is lost"), () => goOutside(showLostOrTaken), "link"),
-    );
-}
-
 /** Asks for a key, and in the app for the disks. The user may have no disk at hand. */
 export async function openKey(wanted: Partial<KeyRequest> = {}): Promise<Key | Back> {
-    const key = await host.chooseKey({ among: usableKeys, fromPhrase: true, more: otherWaysToOpen,
-        ...wanted });
+    const key = await host.chooseKey({ among: usableKeys, fromPhrase: true,
+        more: routes.otherWaysToOpen, ...wanted });
     if (key === BACK)
         return BACK;
     useKey(key);

@@ -5,8 +5,8 @@
 import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
 import { pill } from "../core/parts";
+import { disksAt, type RollNumbers, type Rotation, type RotationDisk } from "../core/rotation";
 import { listed, say } from "../core/text";
-import { disksAt, type RollNumbers, type Rotation, type RotationDisk } from "./answers";
 
 const MANY_CARDS = 1000;
 

@@ -8,6 +8,7 @@ import { button, choice } from "../core/controls";
 import { host } from "../core/host";
 import { begin, ending } from "../core/jobs";
 import { type Key, type KeyFile, offloadLockers } from "../core/keys";
+import { goTo } from "../core/navigation";
 import { big, heading } from "../core/parts";
 import { draw, go, moment, question } from "../core/screen";
 import { session, sessionState } from "../core/session";
@@ -15,8 +16,7 @@ import { type Status } from "../core/status";
 import { listed } from "../core/text";
 import { unlock } from "../core/unlock";
 import { world } from "../core/world";
-import { type DiskTask } from "../rotation/tasks";
-import { goTo } from "../shell/places";
+import { type DiskTask } from "./disk_tasks";
 
 export interface KeyStatus {
     key: Key;
@@ -57,7 +57,7 @@ async function readKits(files: KeyFile[], passphrase: string) {
         await tried.get(file.id);
         const kit = session.unlocked.get(file.id);
         if (kit)
-            statuses.set(kit.id, await host.backup.readStatus(kit));
+            statuses.set(kit.id, await host.readKitStatus(kit));
     }
 }
 
