@@ -5,20 +5,14 @@
 import { make } from "../common/dom";
 import { _ } from "../common/language";
 import { showCard } from "../ui/backup/backup";
-import {
-    addNextCard, backupSteps, beginOffload, cardPicture, emptyReader, type RollChoice, rollFields,
-    typedRoll,
-} from "../ui/backup/card_parts";
+import { addNextCard, beginOffload, emptyReader, type RollChoice } from "../ui/backup/card_parts";
 import { nextCardReader } from "../ui/backup/evening_steps";
-import { proxyChoice } from "../ui/backup/proxy_choice";
 import { replyToStep } from "../ui/backup/replies";
-import { nextRollName } from "../ui/backup/roll_names";
-import { back, button, form, submit } from "../ui/core/controls";
 import { begin, ending } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
 import { goTo } from "../ui/core/navigation";
 import { type StepReply } from "../ui/core/offload";
-import { pageHead, soft, wrong } from "../ui/core/parts";
+import { pageHead, soft } from "../ui/core/parts";
 import { nameOf } from "../ui/core/paths";
 import { poll } from "../ui/core/poll";
 import {
@@ -26,13 +20,13 @@ import {
 } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
 import { loadStatus } from "../ui/core/status";
-import { named, noAlias, say } from "../ui/core/text";
+import { named, say } from "../ui/core/text";
 import { type Run } from "../ui/core/world";
-import { SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
 import { guidedRun, isFolder, notesOf, offloads, stepOf } from "../ui/shoot/cards";
 import { wholeRun } from "../ui/shoot/evening";
 import { type BackupHost } from "../ui/shoot/host";
-import { cardListing, chooseCardAgain, forgetCard, mountReturnedCard } from "./backup_card";
+import { cardListing, forgetCard, mountReturnedCard } from "./backup_card";
+import { cardForm } from "./card_form";
 import { converterProblem } from "./converter_workers";
 import { diskSizeForm } from "./disk_size_form";
 import { folderChooser } from "./folder_screens";
@@ -101,50 +95,14 @@ export async function readKitStatus(key: Key) {
         .finally(() => removeFolder(copy)));
 }
 
-/**
- * Asks for the card's name, and for its handle (PAGE-2).
- * @param key none for a further card of the running backup
- */
-function rollForm(card: Folder, key: Key | undefined, done: (to: RollChoice | Back) => void): View {
-    const proposed = { roll: nextRollName(), ...key && choosing().proposed };
-    let problem: View = () => "", busy = false;
-    const identity = Symbol(), hasClips = (card.files ?? []).some(({ name }) =>
-        VIDEO_FILE.test(name) || SOUND_FILE.test(name));
-    const pick = async () => {
-        const to = typedRoll("roll", key);
-        busy = to.roll !== "";
-        problem = () => to.roll === "" && noAlias();
-        draw();
-        const result = busy && await within(chooseCardAgain(card)).finally(() => {
-            busy = false;
-        });
-        if (result === "other")
-            problem = () =>
-                _("That is another folder, or it cannot be read. Choose the same card.");
-        return result === "same" ? done(to) : draw();
-    };
-    return () => [
-        make("section card waiting first", {}, form("roll-form", () => busy || pick(),
-            make("div row wrap", {}, cardPicture(), make("div grow", {},
-                make("h2 title", {}, _("What is written on the card's tape?")), soft(
-                    _("If you started this card before, type the same name. The backup then continues."))),
-            rollFields("roll", key, proposed)),
-            wrong(problem()), proxyChoice(card.path, identity, hasClips),
-            make("div drop", { "aria-busy": String(busy) },
-                submit(_("Choose the same card once more")),
-                soft(busy ? _("Looking into the folder.")
-                    : _("The browser shows a card in two ways, and each way can miss something."))))),
-        back(done)];
-}
-
 function askRoll(card: Folder, key: Key) {
     let view: View | undefined;
     return question<RollChoice | Back>("roll", (done) => [pageHead(_("Back up"), named(card.name)),
-        backupSteps(0), (view ??= rollForm(card, key, done))()]);
+        (view ??= cardForm(card, key, choosing().proposed.locker, done))()]);
 }
 
 function takeNextCard(card: Folder): void {
-    choosers().nextRoll = rollForm(card, undefined, (to) => {
+    choosers().nextRoll = cardForm(card, undefined, undefined, (to) => {
         choosers().nextRoll = undefined;
         return to === BACK ? draw() : addNextCard(card.path, to);
     });
@@ -233,22 +191,12 @@ function newCards(_key: Key, alone: boolean) {
             _("You can add more cards after this one is copied.")), card(_("Choose the card")));
 }
 
-function firstCard(_key: Key, isMain: boolean) {
-    const start = () => {
-        offloads().forEach(close);
-        goTo("backup");
-    };
-    return make(isMain ? "section card waiting first" : "section card waiting", {},
-        make("div row wrap", {}, cardPicture(), make("div grow", {},
-            make("h2 title", {}, _("Back up a card")), soft(_("Put a card into the reader"))),
-        button("choose-card", _("Choose a card"), start, isMain ? "main large" : "large")));
-}
-
 export const backupHost: BackupHost = {
-    firstCard, newCards, nextCard, close, retry, reply,
+    newCards, nextCard, close, retry, reply,
     prepareState: mountKitState,
     waitingCards: () => [],
-    listing: cardListing,
+    firstCard: () => false,
+    listing: () => cardListing(),
     diskSizes: diskSizeForm,
     diskChooser: (kind) => choosers().disk(_("Choose the disk"), kind),
     returnedCardChooser: (one) =>
@@ -256,6 +204,5 @@ export const backupHost: BackupHost = {
     proxyRemedy: () => converterProblem() === "library"
         ? _("This app was built without its video library. Use the app of a published release.")
         : _("To make them, open this app in a recent Chrome or Edge."),
-    copyPace: [50e6, 15e6],
     readPace: [240e6, 80e6],
 };

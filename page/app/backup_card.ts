@@ -40,6 +40,11 @@ const seenCards: { marks: Set<string>, unlisted: Unlisted }[] = [];
 /** Whoever chooses a card can read it anyway, so its names appear until the next lock. */
 const chosenSinceLock = sessionState(() => new WeakSet<Folder>());
 
+export function noteChosenCard(card: Folder) {
+    card.unlisted = undefined; // Another card may have had its name.
+    chosenSinceLock().add(card);
+}
+
 /** Drops the names of the cards' files, unless a running offload still needs them. */
 export function forgetCard() {
     if (isWorking("CARD"))
@@ -102,7 +107,6 @@ export async function chooseCardAgain(card: Folder): Promise<"same" | "other" | 
     if (card.unlisted === undefined)
         return "other";
     seenCards.push({ marks: new Set(marksOf(card)), unlisted: card.unlisted });
-    chosenSinceLock().add(card);
     mountCard(card);
     return "same";
 }
@@ -130,8 +134,8 @@ function mountCard(card: Folder) {
 }
 
 /** The names of the clips, after those of the files that cannot be read. */
-export function cardListing() {
-    const [card] = chosenCards(), files = card?.files ?? [];
+export function cardListing(card = chosenCards()[0]) {
+    const files = card?.files ?? [];
     const clips = files.filter((file) =>
         [VIDEO_FILE, SOUND_FILE, FRAME_FILE].some((kind) => kind.test(file.name)));
     const shown = (clips.length > 0 ? clips : files).map((file) =>

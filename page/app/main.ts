@@ -31,7 +31,7 @@ import { isWorking, outputOf, post, upload } from "./jobs";
 import { keepersHost } from "./keepers";
 import { dropListings, keptJournal, watchListedDisks } from "./kept_journal";
 import { askKey } from "./key_screens";
-import { allowWriting, onlineBanner } from "./offline";
+import { allowWriting, mayWriteUnasked, onlineBanner } from "./offline";
 import { openKeyState } from "./open_key";
 import { parcelsHost } from "./parcels";
 import { peopleHost } from "./people";
@@ -57,6 +57,7 @@ const appHost: Host = {
     chooseKey: askKey,
     chooseKeepers: askKeepers,
     allowWriting: () => allowWriting(),
+    mayWriteUnasked,
     dropListings,
     listedKeepers: () => [...keptJournal.listings.keys()].sort(),
     readKitStatus,

@@ -9,7 +9,7 @@ import { back, button } from "../ui/core/controls";
 import { big, heading, soft, wrong } from "../ui/core/parts";
 import { type Back, BACK, draw, question } from "../ui/core/screen";
 import { say } from "../ui/core/text";
-import { type Folder, folders, mountFolder } from "./folders";
+import { canWriteFolders, type Folder, folders, mountFolder } from "./folders";
 import { isPausedOnline } from "./jobs";
 import { confirmSafeBrowsingOff, mayWrite } from "./runner";
 
@@ -46,9 +46,22 @@ export async function askOffline(): Promise<true | Back> {
         heading(_("First, disconnect from the internet")), offlineAdvice(), back(done)]);
 }
 
+const WRITING = { mode: "readwrite" };
+
+async function isPermitted(disk: Folder) {
+    return await disk.handle?.queryPermission(WRITING) === "granted";
+}
+
+function filmFolders() {
+    return folders().filter((disk) => disk.keepers + disk.homes.length + disk.kits.length > 0);
+}
+
+function notYetWritable(disks: Folder[]) {
+    return disks.filter((one) => one.handle && !one.files && !one.writable);
+}
+
 async function askPermission(disk: Folder): Promise<true | Back> {
-    const mode = { mode: "readwrite" };
-    if (await disk.handle?.queryPermission(mode) === "granted")
+    if (await isPermitted(disk))
         return true;
     let refused = false;
     return question("permission", (done) => [
@@ -56,7 +69,7 @@ async function askPermission(disk: Folder): Promise<true | Back> {
         big(_("The browser will ask whether this page may save changes there. Allow it.")),
         wrong(refused && _("The browser did not allow it. Try again, or choose the folder again.")),
         button("allow", _("Continue"), async () => {
-            refused = await disk.handle?.requestPermission(mode).catch(String) !== "granted";
+            refused = await disk.handle?.requestPermission(WRITING).catch(String) !== "granted";
             return refused ? draw() : done(true);
         }, "main"), back(done)]);
 }
@@ -68,13 +81,17 @@ async function askPermission(disk: Folder): Promise<true | Back> {
 export async function allowWriting(...disks: Folder[]): Promise<true | Back> {
     if (await askOffline() === BACK)
         return BACK;
-    const all = disks.length > 0 ? disks
-        : folders().filter((disk) => disk.keepers + disk.homes.length + disk.kits.length > 0);
-    for (const disk of all.filter((one) => one.handle && !one.files && !one.writable)) {
+    for (const disk of notYetWritable(disks.length > 0 ? disks : filmFolders())) {
         if (await askPermission(disk) === BACK)
             return BACK;
         disk.writable = true;
         mountFolder(disk);
     }
     return true;
+}
+
+export async function mayWriteUnasked() {
+    return canWriteFolders && mayWrite() && filmFolders().every((disk) => !disk.files) &&
+        (await Promise.all(notYetWritable(filmFolders()).map(isPermitted))).every(Boolean) &&
+        mayWrite() && await allowWriting() !== BACK;
 }

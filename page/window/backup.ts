@@ -6,13 +6,13 @@ import { make } from "../common/dom";
 import { _ } from "../common/language";
 import { showCard } from "../ui/backup/backup";
 import {
-    addNextCard, beginOffload, cardFacts, cardNotices, cardPicture, emptyReader, type RollChoice,
-    rollFields, typedRoll,
+    addNextCard, beginOffload, cardFacts, cardNotices, cardPicture, emptyReader, hasNotices,
+    type RollChoice, rollFields, typedRoll,
 } from "../ui/backup/card_parts";
+import { cardQuestion, questionForm } from "../ui/backup/card_question";
 import { nextCardReader } from "../ui/backup/evening_steps";
 import { proxyChoice } from "../ui/backup/proxy_choice";
 import { replyButton } from "../ui/backup/questions";
-import { nextRollName } from "../ui/backup/roll_names";
 import { actions, button, form } from "../ui/core/controls";
 import { host } from "../ui/core/host";
 import { type Key, offloadLockers } from "../ui/core/keys";
@@ -26,7 +26,7 @@ import { draw, reveal, stage, type View, within } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
 import { noAlias, say } from "../ui/core/text";
 import { type Disk, type Run, world } from "../ui/core/world";
-import { guidedRun, offloads, rollOf, verdictOf } from "../ui/shoot/cards";
+import { type CardAnswer, guidedRun, offloads, rollOf, verdictOf } from "../ui/shoot/cards";
 import { unmountedDisks } from "../ui/shoot/disk_trouble";
 import { wholeRun } from "../ui/shoot/evening";
 import { type BackupHost } from "../ui/shoot/host";
@@ -103,27 +103,32 @@ function cardForm(card: Disk, key: Key | undefined, isMain: boolean) {
     const likeness = [card.maker, card.roll, card.files, card.bytes].join();
     const was = forms().byPath.get(card.path);
     const proposed = was?.plugs === world.plugs && was.roll ? was
-        : forms().choices.get(likeness) ?? { roll: card.roll || nextRollName() };
-    const start = async () => {
-        const to = typedRoll(id, key);
+        : forms().choices.get(likeness) ?? { roll: card.roll };
+    const isGuided = world.guided || key === undefined ||
+        world.disks.some((disk) => disk.needs_unplugging && !disk.built_in);
+    const start = async (given: CardAnswer["reply"]) => {
+        const typed = typedRoll(id, key), to = { ...typed, answer: !isGuided ? undefined
+            : { reply: given, clips: card.clips ?? 0,
+                sawNotices: hasNotices(card.notice_messages) } };
         if (card.card && to.roll !== "")
-            forms().choices.set(likeness, to);
+            forms().choices.set(likeness, typed);
         if (key === undefined)
             await startNextCard(card.path, to);
         else if (await startCard(card.path, to, key) && stage.name !== "backup")
             goTo("backup");
     };
     return make(isMain ? "section card waiting first" : "section card waiting",
-        { id: "card-" + id }, form("form-" + id, start, cardNotices(card.notice_messages),
+        { id: "card-" + id }, (isGuided ? questionForm : form)("form-" + id, () => start("yes"),
+            cardNotices(card.notice_messages),
             make("div row wrap", {}, cardPicture(proposed.roll), make("div grow", {},
                 make("h2 title", {}, _("This card is ready for its backup")),
                 soft(cardFacts(card))), rollFields(id, key, proposed),
-            make(isMain ? "button main large" : "button large", { type: "submit" },
+            !isGuided && make(isMain ? "button main large" : "button large", { type: "submit" },
                 _("Back up this card"))),
             proxyChoice(card.path, [id, world.plugs].join(), Boolean(card.clips)),
             card.half_cleared && warning(
                 _("Overwriting this card was interrupted. Footage can still be recovered from it.")),
-            wrong(was?.problem?.())));
+            wrong(was?.problem?.()), isGuided && cardQuestion(start, isMain)));
 }
 
 function unrecognisedCards() {
@@ -191,6 +196,5 @@ export const backupHost: BackupHost = {
     proxyRemedy: () => world.guided
         ? _("To make them, back up the card with the app (app.html) in Chrome or Edge.")
         : _("Install FFmpeg and Bubblewrap, and put the card in again. Or use the app (app.html)."),
-    copyPace: [120e6, 30e6],
     readPace: [200e6, 60e6],
 };

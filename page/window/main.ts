@@ -43,6 +43,7 @@ const windowHost: Host = {
     keepOnePassphrase: (passphrase) => post("/keep-one", {}, passphrase),
     chooseKeepers: async () => true,
     allowWriting: async () => true,
+    mayWriteUnasked: async () => true,
     readKitStatus: loadStatus,
     setupFolders: checklistFolders,
     backup: backupHost,

@@ -8,7 +8,7 @@ import { setWantsProxies } from "../../ui/backup/proxy_choice";
 import { button, stateCard } from "../../ui/core/controls";
 import { host } from "../../ui/core/host";
 import { problemOf } from "../../ui/core/messages";
-import { goTo, navigation } from "../../ui/core/navigation";
+import { goHome, goTo, navigation } from "../../ui/core/navigation";
 import { heading, soft } from "../../ui/core/parts";
 import { moment, show } from "../../ui/core/screen";
 import { say } from "../../ui/core/text";
@@ -29,7 +29,7 @@ function instruction(lesson: Lesson) {
         "kit": _("This is the director's view. The crew gets only a kit, which cannot read the film."),
         "backup": _("Day 1: back up the cards A001 and A002. Leave real cards and disks alone."),
         "swap": _("Format no real card. Now carry a disk to the safe place, as the list below says."),
-        "second-day": _("Day 2: choose the disk that came back, and update it. Then back up A003."),
+        "second-day": _("Day 2: choose the disk that came back. It is updated by itself. Then back up A003."),
         "raid": _("What if everything on the set is taken before tonight's swap?"),
         "save": say(_("Your key and one disk are left. Open “%s”, and save the film to EDITOR."),
             _("Lost or taken?")),
@@ -76,5 +76,5 @@ export async function startPractice() {
         return show("practice-failed",
             () => [heading(_("Practice cannot start")), problemOf(failure)]);
     beginLesson("kit");
-    return goTo("home");
+    return goTo("home", goHome); // Only a journey asks for the key, and not the kit.
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The place "Back up": one screen from the card to its verdict. The card that was clicked last has
-// the top of the screen, and the others are listed below it.
+// The place "Back up": one screen from the card to the evening's result. The card that was clicked
+// last has the top of the screen.
 
 import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
@@ -21,24 +21,23 @@ import { restoreKey } from "../people/recovery_phrase";
 import { confirmationRows, confirmLocker } from "../people/replacement";
 import { finishSetup } from "../setup/finish";
 import {
-    colourOf, guidedRun, isCurrent, isGuided, offloads, redCards, rollOf, safeLine, stepOf,
-    verdictOf,
+    canBackUp, colourOf, confirmedSteps, guidedRun, isCurrent, isGuided, offloads, redCards, rollOf,
+    safeLine, stepOf, verdictOf,
 } from "../shoot/cards";
 import { wholeRun } from "../shoot/evening";
-import { backupSteps, redCardsStripe } from "./card_parts";
+import { redCardsStripe } from "./card_parts";
 import { copyingView } from "./copying";
-import { eveningResult } from "./evening_result";
-import { diskAdvice, keeperShelf, otherCards, unfinishedNote, waitingData } from "./overview";
+import { beforeTheFirstCard, keeperShelf, otherCards, waitingData } from "./overview";
 import { cardsInUseNote } from "./proxies";
 import { guidedView } from "./questions";
-import { verdictView } from "./verdict";
+import { resultView } from "./result";
 
 const viewing = sessionState(() => ({
     /** The last run that was begun, in any window. */
     newest: 0,
     /** The run at the top. With 0, the screen asks for a card. */
     chosen: 0,
-    /** One card of that run, if it has several. With "", all of them are shown. */
+    /** One card of that run, if it has several. With "", the first that is not safe. */
     roll: "",
     /** What the top showed when it was last scrolled into view. */
     revealed: "",
@@ -60,20 +59,21 @@ function shownCard() {
     if (newest > state.newest)
         Object.assign(state, { newest, chosen: newest, roll: "" });
     const cards = offloads().filter((one) => one.run === state.chosen && isCurrent(one));
-    return guidedRun() ?? cards.find((one) => rollOf(one) === state.roll) ?? cards.shift();
+    return guidedRun() ?? cards.find((one) => rollOf(one) === state.roll) ??
+        cards.find((one) => colourOf(one) === "red") ?? cards.pop();
 }
 
 function isBeingGuided(one: Run) {
     return isGuided(one) && !(one.card ? resultOf(one) : verdictOf(one));
 }
 
+function hasResult(one: Run) {
+    return !isBeingGuided(one) && verdictOf(one) !== undefined;
+}
+
 function cardView(one: Run, key?: Key) {
-    const answer = verdictOf(one);
-    if (isBeingGuided(one))
-        return guidedView(one);
-    if (one.card && viewing().roll === "")
-        return eveningResult(one, key);
-    return answer ? verdictView(one, answer, key) : copyingView(one);
+    return hasResult(one) ? resultView(one, key)
+        : isBeingGuided(one) ? guidedView(one) : copyingView(one);
 }
 
 /** The screen keeps its name, so draw() does not know when it has something new to read. */
@@ -88,14 +88,6 @@ function keepInView(one?: Run) {
                     ?.focus({ preventScroll: true });
         });
     viewing().revealed = now;
-}
-
-/** An offload saves its progress beside the key, so the key must be on a writable disk. */
-function canBackUp(key: Key) {
-    const isReplaced = key.kit && session.oldKits.has(key.name) &&
-        !writers().some((other) => other.id === key.id);
-    return offloadLockers(key).length > 0 && !key.memory && !isReplaced &&
-        !Array.isArray(key.disk?.files);
 }
 
 function kitButtons(key: Key, kind: string) {
@@ -139,19 +131,17 @@ function backupView(key: Key) {
     const card = one && maskedIfLocked(one, () => cardView(one, key));
     if (one && isBeingGuided(one))
         return card;
-    const advice = one ? [] : diskAdvice(key);
     return [make("div stack", { id: "top" },
-        one ? card
-            : [pageHead(_("Back up")), redCardsStripe(), cardsInUseNote(), unfinishedNote(key),
-                newLockers(key), advice.some(Boolean) ? advice : backupSteps(0)]),
+        one ? card : [pageHead(_("Back up")), redCardsStripe(), cardsInUseNote(), newLockers(key),
+            beforeTheFirstCard(key)]),
     make("div stack", { id: "cards" },
         usable ? host.backup.newCards(key, !one) : !one && kitNeeded(key)),
     make("div stack", { id: "rest" },
-        one ? !one.card && unfinishedNote(key) : keeperShelf(key),
-        otherCards(key, one), waitingData(key), !one && usable && keyNote(key),
+        !one && keeperShelf(key), !(one && hasResult(one)) && otherCards(key, one),
+        waitingData(key), !one && usable && keyNote(key),
         world.windows > 1 && small(_("Another window is open. Both show the same cards.")),
         // A kit's file is often named after the film (P1).
-        !key.kit && small(_("Encrypted for:"), " ", keyWords(key)))];
+        !key.kit && !one && small(_("Encrypted for:"), " ", keyWords(key)))];
 }
 
 /** A backup, from its steps to its verdict, for the lock screen. It needs no key. */
@@ -160,22 +150,11 @@ export function lockedBackupView(): Content {
     if (one === undefined)
         return false;
     keepInView(one);
-    return [cardView(one), otherCards(undefined, one)];
+    return [cardView(one), !hasResult(one) && otherCards(undefined, one)];
 }
 
 export function showBackup(key: Key) {
     show("backup", () => backupView(session.key ?? key));
-}
-
-export function hasWaitingCard() {
-    return host.backup.waitingCards().length > 0;
-}
-
-/** The box at the top of Home. */
-export function waitingCard(key: Key, isMain: boolean): Content {
-    const box = host.canWrite && !guidedRun() && canBackUp(key) &&
-        host.backup.firstCard(key, isMain);
-    return box && [unfinishedNote(key), box];
 }
 
 /**
@@ -191,5 +170,6 @@ export function backupBanner(): Content {
     return !["backup", "start"].includes(stage.name) && [
         red && redCardsStripe(undefined, session.key && button("open-card", _("Show"), open)),
         !session.key && offloads().filter((one) => isCurrent(one) && colourOf(one) !== "red")
-            .map((one) => make("p box", {}, safeLine(one))), cardsInUseNote()];
+            .map((one) => make("p box", {}, safeLine(one), " ", small(confirmedSteps([one])))),
+        cardsInUseNote()];
 }

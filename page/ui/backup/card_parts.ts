@@ -21,7 +21,8 @@ import { alias, amount, facts, listed, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Disk, type Run, world } from "../core/world";
 import {
-    guidedRun, isGuided, isSameCard, redCards, rollOf, stepOf, verdictOf,
+    type CardAnswer, type CardTraits, guidedRun, isGuided, isSameCard, notesOf, redCards, rollOf,
+    stepOf, verdictOf,
 } from "../shoot/cards";
 import { keyForNextCard } from "../shoot/other_kits";
 import { stopUpdateForBackup } from "../shoot/update";
@@ -52,14 +53,14 @@ export function runFacts(one: Run) {
         bytes: counted?.bytes });
 }
 
-export function backupSteps(current: number) {
-    return stepBar([_("Card"), _("Encrypt and copy"), _("Verify"), _("Verdict")], current);
+function backupSteps(current: number) {
+    return stepBar([_("Card"), _("Encrypt and copy"), _("Verify"), _("Result")], current);
 }
 
-/** Stripes always mean "do not format". */
-export function stripe(id: string, title: Content, text?: Content, tool?: Content) {
-    return make("div row stripe", { id }, icon("alert"),
-        make("p grow", {}, make("b", {}, title), " ", text), tool);
+/** A backup that is still running is no emergency. */
+export function notYet(title: Content, text?: Content) {
+    return make("div row box", { id: "not-yet" }, icon("clock"),
+        make("p grow", {}, make("b", {}, title), " ", text));
 }
 
 /** Names the red cards, so that nobody takes another card's verdict for theirs. */
@@ -67,8 +68,8 @@ export function redCardsStripe(except?: Run, tool?: Content) {
     const names = redCards().filter((one) => !isSameCard(one, except))
         .filter((one) => one.ended || one.run !== except?.run) // runningHead() names these.
         .map(rollOf);
-    return names.length > 0 &&
-        stripe("red-cards", say(_("Do not format %s"), listed(names)), "", tool);
+    return names.length > 0 && make("div row stripe red", { id: "red-cards" }, icon("alert"),
+        make("b grow", {}, say(_("Do not format %s"), listed(names))), tool);
 }
 
 /** The form of a waiting card may be out of view, below the card that is shown. */
@@ -84,12 +85,21 @@ export function runningHead(one: Run, step: number, tool: Content, text?: Conten
         return eveningHead(one, tool, text);
     return [pageHead(say(_("Backing up %s"), rollOf(one)), runFacts(one), waitingCount(one),
         chimeSwitch(), tool),
-    step > 0 && stripe("not-yet", _("Do not format this card yet."), text), backupSteps(step)];
+    step > 0 && notYet(_("Do not format this card yet."), text), backupSteps(step)];
 }
 
 export interface RollChoice {
     roll: string;
     locker: string;
+    /** Absent if the form has not asked the question. The command then asks it. */
+    answer?: CardAnswer;
+    traits?: CardTraits;
+}
+
+function noteChoice(one: Pick<Run, "run" | "errand">, { roll, answer, traits }: RollChoice) {
+    notesOf(one).answer = answer;
+    if (traits)
+        notesOf(one).traits.set(roll, traits);
 }
 
 /** Further cards use the key of the first, and may be added behind the lock. */
@@ -135,15 +145,22 @@ export async function beginOffload(job: "offload" | "guided-offload", disk: stri
     lockersOfRun = [...new Set([to.locker, ...offloadLockers(key)])];
     setWantsProxies(wantsProxies()); // The default depends on the status, which a lock discards.
     const fields = { disk, roll: bytesOf(to.roll), locker: bytesOf(to.locker) };
-    return begin(job === "offload" && await needsUnplugging(fields, key) ? "guided-offload" : job,
+    const errand = job === "offload" && await needsUnplugging(fields, key) ? "guided-offload" : job;
+    const begun = await begin(errand,
         { ...fields, shrink: shouldMakeProxies(disk) ? "yes" : undefined }, key);
+    if (begun.run)
+        noteChoice({ run: begun.run, errand }, to);
+    return begun;
 }
 
 /** Adds a card to the running backup. */
 export async function addNextCard(source: string, to: RollChoice) {
     const one = guidedRun();
-    if (one && stepOf(one)?.step === "next-card")
-        await replyToStep(one, { ...to, source, shrink: shouldMakeProxies(source) });
+    if (!one || stepOf(one)?.step !== "next-card")
+        return;
+    noteChoice(one, to);
+    await replyToStep(one,
+        { roll: to.roll, locker: to.locker, source, shrink: shouldMakeProxies(source) });
 }
 
 /** A box that asks for a card. */
@@ -153,6 +170,10 @@ export function emptyReader(title: Content, ...content: Content[]) {
 }
 
 const NOTICE_KINDS = ["card-trash", "file-in-trash", "card-placeholders", "file-placeholder"];
+
+export function hasNotices(messages: Message[] = []) {
+    return messages.some((message) => hasKind(message, ...NOTICE_KINDS));
+}
 
 /** Deleted files and placeholders. Put this above the button that starts the copy. */
 export function cardNotices(messages: Message[] = []) {

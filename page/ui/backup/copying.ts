@@ -17,7 +17,7 @@ import { isGuided, notesOf, rollOf, stepOf } from "../shoot/cards";
 import { keeperBars } from "../shoot/keeper_rows";
 import { cardNotices, cardPicture, redCardsStripe, runningHead, runWarnings } from "./card_parts";
 import { otherCardNote } from "./evening_steps";
-import { rememberPace, SLOW_KINDS, slowNotes } from "./pace";
+import { nextStepsNote, rememberPace, SLOW_KINDS, slowNotes } from "./pace";
 
 function wires(count: number) {
     const wire = (_unused: unknown, i: number) => {
@@ -70,7 +70,7 @@ export function copyingView(one: Run) {
     if (isCopyingProxies(one) && !hasStalled(one))
         return cameraProxiesView(one);
     const at = progressOf(one), share = shareDone(one), all = at.all_bytes ?? 0;
-    const readsBack = isGuided(one) && stepOf(one)?.step !== "begin";
+    const step = stepOf(one), readsBack = isGuided(one) && step?.step !== "begin";
     const verifies = readsBack ||
         (!isGuided(one) && (at.task === "send" || (at.task === "offload" && share === 1)));
     const stalled = hasStalled(one), rows = readsBack ? readBackRows(one) : keeperBars(one);
@@ -92,6 +92,7 @@ export function copyingView(one: Run) {
             make("b", {}, !stalled && timeLeft(at) && [_("Time left:"), timeLeft(at)]),
             all > 0 && small(say(_("%s of %s"), amount(share * all), amount(all)))),
         rows.length > 0 && [wires(rows.length), make("div col", {}, rows)]),
+    step?.step === "begin" && nextStepsNote(step),
     // The card's form may have shown an older listing.
     !isGuided(one) && cardNotices(warningsOf(one)),
     runWarnings(one, ...SLOW_KINDS), keepInFrontNote()];

@@ -1,23 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The list of tonight's cards. Each has its name as on the tape, and its own state or verdict.
+// The list of tonight's cards while they are backed up, each with its own state or verdict.
 
 import { type Content, make } from "../../common/dom";
 import { icon, type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { button } from "../core/controls";
-import { resultOf } from "../core/jobs";
-import { pageHead } from "../core/parts";
+import { pageHead, small } from "../core/parts";
 import { listed, named, say } from "../core/text";
 import { type Run } from "../core/world";
 import {
-    colourOf, guidedRun, hasMovedOn, isMakingProxies, isSameCard, rollOf, safeLine, stepOf,
-    verdictOf,
+    colourOf, confirmedSteps, guidedRun, hasMovedOn, isMakingProxies, isSameCard, rollOf, safeLine,
+    stepOf, verdictOf,
 } from "../shoot/cards";
 import { eveningOf } from "../shoot/evening";
 import { adviceFor } from "./advice";
-import { showCard } from "./backup";
-import { runFacts, stripe } from "./card_parts";
+import { notYet, runFacts } from "./card_parts";
 import { chimeSwitch } from "./chime";
 
 /** Whether the screen is about this very card, and not about the disks or the next card. */
@@ -36,7 +33,7 @@ function waitingText(one: Run) {
 function lookOf(one: Run): [string, Icon] {
     if (verdictOf(one) === undefined)
         return [isActive(one) ? "first" : "", "card"];
-    return colourOf(one) === "red" ? ["stripe", "x"] : ["safe amber", "check"];
+    return colourOf(one) === "red" ? ["red", "x"] : ["safe " + colourOf(one), "check"];
 }
 
 function stateText(one: Run) {
@@ -49,16 +46,10 @@ function stateText(one: Run) {
 }
 
 function cardTile(one: Run) {
-    const [look, sign] = lookOf(one), isOver = resultOf(one) !== undefined;
-    return make(`li ${look} ${isOver ? "verdict" : ""}`, { "data-roll": rollOf(one) },
-        make("div row", {}, icon(sign), make("b grow", {}, named(rollOf(one))),
-            isOver && button("show-" + rollOf(one), _("Show"), () => showCard(one), "link")),
+    const [look, sign] = lookOf(one);
+    return make("li " + look, { "data-roll": rollOf(one) },
+        make("div row", {}, icon(sign), make("b grow", {}, named(rollOf(one)))),
         make("div", {}, stateText(one)));
-}
-
-export function eveningList(one: Run) {
-    return make("ul", { id: "evening", "aria-label": _("Tonight's cards") },
-        eveningOf(one).map(cardTile));
 }
 
 /** The top of the screen during an evening. The list takes the place of the step bar. */
@@ -66,6 +57,7 @@ export function eveningHead(one: Run, tool: Content, text?: Content) {
     const unsafe = eveningOf(one).filter((card) => colourOf(card) === "red").map(rollOf);
     return [pageHead(isActive(one) ? say(_("Backing up %s"), rollOf(one)) : _("Tonight's cards"),
         isActive(one) && runFacts(one), chimeSwitch(), tool),
-    unsafe.length > 0 && stripe("not-yet", say(_("Do not format yet: %s."), listed(unsafe)), text),
-    eveningList(one)];
+    unsafe.length > 0 && notYet(say(_("Do not format yet: %s."), listed(unsafe)), text),
+    make("ul", { id: "evening", "aria-label": _("Tonight's cards") }, eveningOf(one).map(cardTile)),
+    confirmedSteps(eveningOf(one)) && small(confirmedSteps(eveningOf(one)))];
 }

@@ -4,6 +4,7 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
+import { banner } from "../core/banner";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { begin, progressOf } from "../core/jobs";
@@ -23,21 +24,19 @@ import { facts, named, percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import {
-    colourOf, isCurrent, isFolder, notesOf, offloads, rollOf, safeLine, timeOf, verdictOf,
+    colourOf, confirmedSteps, isCurrent, isFolder, notesOf, offloads, redCards, rollOf, safeLine,
+    timeOf, verdictOf,
 } from "../shoot/cards";
 import { placePill, roomText, shortfallText } from "../shoot/disk_facts";
-import { taskPanel } from "../shoot/disk_tasks";
 import { keeperBars } from "../shoot/keeper_rows";
+import { routineOf, unfinishedBanner } from "../shoot/routine";
+import { taskPanel } from "../shoot/task_list";
 import { keysInUse, tasksOfKeys } from "../shoot/tasks_of_kits";
-import { isUpdating, updateCard } from "../shoot/update";
+import { startDueUpdate } from "../shoot/update";
 import { adviceFor } from "./advice";
 import { showCard } from "./backup";
 import { shareDone } from "./copying";
 import { proxyPill } from "./proxies";
-
-export function unfinishedCards(key: Key) {
-    return sharedStatus(key).status?.unfinished ?? 0;
-}
 
 async function chooseDisks() {
     await host.chooseKeepers(true);
@@ -71,17 +70,17 @@ export function keeperShelf(key: Key) {
     warningNotes(status, "keeper-unreachable", "no-keeper-reachable")];
 }
 
-/** Offers the update as soon as a disk that is behind appears (SHOOT-2). */
-export function diskAdvice(key: Key) {
-    return [updateCard(),
-        !isUpdating() && taskPanel(tasksOfKeys(keysInUse(key), sharedStatus(key).fresh))];
-}
-
-export function unfinishedNote(key: Key) {
-    return unfinishedCards(key) > 0 && world.runs.every((one) => one.ended) &&
-        make("p box warn", { id: "unfinished" },
-            say(_("Some cards are not safe to format yet (%s in all): back each up again under the same name, and its finished parts are not copied twice."),
-                unfinishedCards(key)));
+/** A crew opens this screen first, so it shows what Home would say is overdue. */
+export function beforeTheFirstCard(key: Key) {
+    const all = keysInUse(key), { fresh } = sharedStatus(key), tasks = tasksOfKeys(all, fresh);
+    const unfinished = unfinishedBanner(all);
+    const routine = fresh && all.length > 0 && routineOf(all, tasks);
+    const due = routine && routine.colour === "amber" && routine;
+    if (fresh)
+        startDueUpdate(all);
+    return [unfinished, due && banner({ ...due, colour: unfinished || redCards().length > 0
+        ? "plain" : "amber" }, { id: "banner", "data-state": due.state }),
+    taskPanel(due ? due.tasks : tasks)];
 }
 
 export function waitingData(key: Key) {
@@ -99,8 +98,8 @@ export function waitingData(key: Key) {
 }
 
 function conditionOf(one: Run, answer: Verdict) {
-    if (answer.pulled_card)
-        return _("This page relies on your answers. If one was not true, keep the card.");
+    if (colourOf(one) === "green")
+        return confirmedSteps([one]);
     return notesOf(one).confirmed
         ? _("You confirmed that the disks are different. The laptop cannot check.")
         : say(_("Only if it is confirmed that these are %s different disks."),
@@ -117,10 +116,8 @@ function currentRow(one: Run) {
     return colour === "red"
         ? row(tile("x", "bad"), say(_("Do not format %s"), rollOf(one)), adviceFor(one, answer)[0],
             open)
-        : row(colour === "green" ? tile("check")
-            : tile(answer.pulled_card ? "check" : "alert", "warn"), safeLine(one),
-            facts(named(answer.number), named(timeOf(one)),
-                colour === "amber" && conditionOf(one, answer)), proxyPill(one, answer), open);
+        : row(colour === "green" ? tile("check") : tile("alert", "warn"), safeLine(one),
+            conditionOf(one, answer), proxyPill(one, answer), open);
 }
 
 /** A kit shows no name of an earlier card (P1). Its number is on the card report. */
@@ -131,15 +128,17 @@ function earlierRow(one: Run, key?: Key) {
     const name = !key || key.kit ? answer.number : `${rollOf(one)} (${answer.number})`;
     return isFolder(one) ? row(tile("clock"), safeLine(one, name), named(timeOf(one)))
         : row(tile("clock"), say(_("Earlier: %s was safe at %s."), name, timeOf(one)),
-            [colourOf(one) === "amber" && conditionOf(one, answer), " ",
-                _("Anything shot since then is not backed up.")]);
+            [conditionOf(one, answer), " ", _("Anything shot since then is not backed up.")]);
+}
+
+export function earlierRows(key?: Key) {
+    return offloads().filter((one) => !isCurrent(one) && colourOf(one) !== "red").reverse()
+        .map((one) => earlierRow(one, key));
 }
 
 export function otherCards(key: Key | undefined, shown?: Run) {
-    const others = offloads().filter((one) => one.run !== shown?.run).reverse();
-    const rows = [...others.filter(isCurrent).map(currentRow), ...others
-        .filter((one) => !isCurrent(one) && colourOf(one) !== "red")
-        .map((one) => earlierRow(one, key))];
+    const rows = [...offloads().filter((one) => one.run !== shown?.run && isCurrent(one)).reverse()
+        .map(currentRow), ...earlierRows(key)];
     return rows.length > 0 &&
         make("div", { id: "other-cards" }, listPanel(_("Other cards"), "", rows));
 }

@@ -10,17 +10,16 @@ import { host } from "../core/host";
 import { answerOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { details, isLocked, messageLines } from "../core/messages";
-import { goTo } from "../core/navigation";
 import { type ProxyProblem, type Verdict } from "../core/offload";
 import { pill, progressRow, small, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { keepInFrontNote, timeLeft } from "../core/progress";
-import { facts, listed, named, percent, say } from "../core/text";
+import { APART, facts, listed, named, percent, say } from "../core/text";
 import { type Run } from "../core/world";
-import { sendAbroad } from "../parcels/send";
 import { isMakingProxies, offloads, rollOf, verdictOf } from "../shoot/cards";
 import { eveningOf } from "../shoot/evening";
-import { setWantsProxies, wantsProxies } from "./proxy_choice";
+import { step, type Task } from "../shoot/task_list";
+import { setWantsProxies } from "./proxy_choice";
 
 /** Names every card that has its verdict, but is still being read. */
 export function cardsInUseNote() {
@@ -52,34 +51,24 @@ export function proxyProgress(one: Run) {
 }
 
 /** Comes before the task to format the card, because a kit cannot read the stored originals. */
-export function resumeProxiesTask(one: Run, answer: Verdict, key?: Key): Content[] | false {
+export function resumeProxiesTask(one: Run, answer: Verdict, key?: Key): Task | false {
     const resume = () => {
         setWantsProxies(true);
         return key && host.backup.retry(one, key);
     };
     if (answer.proxies?.stopped && answer.shrink?.available === false)
-        return [_("Proxy clips for sending abroad cannot be made here"),
-            host.backup.proxyRemedy()];
-    return Boolean(answer.proxies?.stopped) && [
-        _("The proxy clips are not finished. If you need them, do this before you format"),
-        one.pulled && [_("Put the card in again."), " "],
-        _("Back up the card again with the same name. It is verified again, and the proxy clips continue."),
-        key && !one.pulled &&
-            actions(button("resume-proxies", _("Continue the proxy clips"), resume))];
+        return step("proxies", _("Proxy clips for sending abroad cannot be made here"),
+            host.backup.proxyRemedy());
+    return Boolean(answer.proxies?.stopped) && { ...step("proxies",
+        say(_("The proxy clips of %s are not finished. If you need them, do this before you format"),
+            rollOf(one)), one.pulled && [_("Put the card in again."), " "],
+        _("Back up the card again with the same name. It is verified again, and the proxy clips continue.")),
+    tool: key && !one.pulled && button("resume-proxies", _("Continue the proxy clips"), resume) };
 }
 
 function missingCount({ proxies }: Verdict) {
     const count = proxies?.without?.filter((clip) => !clip.unshrunk).length ?? 0;
     return count > 0 && say(_("Without a proxy clip: %s"), count);
-}
-
-/** Comes before the tasks that carry disks away, because parcels are made from the disks. */
-export function sendTask(answer: Verdict): Content[] | false {
-    return (answer.proxies !== undefined || wantsProxies()) && [
-        _("After today's last card, send the day's work abroad"),
-        _("Do it while the disks are still plugged in."), " ",
-        button("send-tonight", _("Send abroad"), () => goTo("keepers", sendAbroad), "link"),
-        make("p", {}, make("b", {}, missingCount(answer)))];
 }
 
 function clipList(title: Content, clips: ProxyProblem[]) {
@@ -89,13 +78,13 @@ function clipList(title: Content, clips: ProxyProblem[]) {
         messageLines(clips.map((clip) => clip.text_message)));
 }
 
-export function proxyResults({ proxies, number }: Verdict) {
+export function proxyResults(roll: string, { proxies, number }: Verdict) {
     const { made, stopped, without = [], incomplete = [] } = proxies ?? {};
     const missing = without.filter((clip) => !clip.unshrunk);
     const large = without.filter((clip) => clip.unshrunk);
     return made !== undefined && made + without.length > 0 &&
-        make("section card stack", { id: "proxy-results" },
-            make("h2", {}, say(_("Proxy clips made: %s"), made)),
+        make("section card stack proxy-results", {},
+            make("h2", {}, named(roll), APART, say(_("Proxy clips made: %s"), made)),
             clipList(say(_("Without a proxy clip: %s"), missing.length), missing),
             !stopped && missing.length > 0 && small(say(
                 _("Their originals go later. If they are urgent, send once as usual, and then again with the roll %s ticked. For the next cards, set the camera to record proxy clips."),

@@ -7,9 +7,11 @@ import { host } from "../core/host";
 import { progressOf } from "../core/jobs";
 import { type Step, type StepReply } from "../core/offload";
 import { poll } from "../core/poll";
+import { warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { hasReason, isGuided, notesOf, offloads, stepOf } from "../shoot/cards";
-import { wholeRun } from "../shoot/evening";
+import { cardsOf, wholeRun } from "../shoot/evening";
+import { hasNotices } from "./card_parts";
 import { chimeAfterWork } from "./chime";
 
 export async function replyToStep(one: Run, given: StepReply) {
@@ -35,9 +37,9 @@ function noteNewStep(one: Run, step: Step) {
     if (step.step !== "return-disk")
         notes.diskChosenAt = Infinity;
     if (step.step === "next-card") // Each card has its own questions (PAGE-8).
-        Object.assign(notes, { questions: undefined, acceptedNotices: false });
+        notes.answer = undefined;
     if (step.step === "source" && step.again)
-        notes.questions = "one-by-one";
+        notes.answer = { reply: "unsure", clips: step.clips, sawNotices: true };
     if (step.step === "begin")
         notes.keepers = step.keepers.map((name) => (
             { name, done_bytes: 0, all_bytes: 0, waiting_bytes: 0, away: false, unproved: true }));
@@ -53,13 +55,18 @@ function noteNewStep(one: Run, step: Step) {
 }
 
 function routineReply(one: Run, step: Step): StepReply | false {
-    const { questions, queued, plugs } = notesOf(one);
+    const { answer, queued, plugs } = notesOf(one);
     switch (step.step) {
     case "connect":
         return !world.choosesDisks && plugs !== world.plugs && "yes";
+    case "source": // An answer holds only for what the user saw with it.
+        return answer !== undefined && answer.reply !== "unsure" && answer.clips === step.clips &&
+            (answer.sawNotices || !hasNotices(warningsOf(cardsOf(one).find((card) =>
+                card.name === step.roll) ?? one))) && answer.reply;
     case "one-drive":
+        return answer?.reply === "yes" && "yes";
     case "begin":
-        return questions === "yes-to-both" && "yes";
+        return "yes";
     case "return-disk": // The command looks for some seconds, and then asks again.
         return queued?.reply ??
             ((world.choosesDisks || !step.again || plugs !== world.plugs) && "yes");

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Proposes the name of the next roll. A kit knows only the names in this page's memory (P1).
+// Proposes the name of a card in the app. A kit knows only the names in this page's memory (P1).
 
-import { session } from "../core/session";
-import { colourOf, isCurrent, offloads, rollOf, verdictOf } from "../shoot/cards";
+import { type Run } from "../core/world";
+import { type CardTraits, colourOf, notesOf, offloads, rollOf, verdictOf } from "../shoot/cards";
 
 /** Latin, Arabic or Persian digits. The code point of each zero is a multiple of 16. */
 const LAST_NUMBER = /[0-9\u0660-\u0669\u06f0-\u06f9]+$/;
@@ -18,23 +18,22 @@ function followingName(name: string) {
     });
 }
 
-/** An unfinished card needs its old name, so the film's rolls then suggest nothing. */
-function storedNames() {
-    const { key, status } = session;
-    return !key || key.kit || !status || status.unfinished > 0 ? []
-        : status.rolls.filter((one) => !one.small_copies).map((one) => one.roll);
-}
-
-/** After a card has failed, the next one may be the same card, so nothing is proposed. */
-export function nextRollName() {
-    const last = offloads().pop();
-    const used = [...storedNames(), ...offloads().filter((one) => isCurrent(one) ||
-        colourOf(one) !== "red").map(rollOf)];
-    let name = last?.name ?? used[used.length - 1] ?? "";
-    if (!LAST_NUMBER.test(name) || (last && verdictOf(last) && colourOf(last) === "red"))
+/**
+ * A card that comes again keeps its name. If its clips have none, a card follows the last one of
+ * its kind, unless that has failed: this may be the same card with more clips.
+ */
+export function proposedRollName({ kind, contents }: CardTraits, reel?: string) {
+    const cards = offloads().reverse();
+    const traitsOf = (one: Run) => notesOf(one).traits.get(rollOf(one));
+    const same = cards.find((one) => traitsOf(one)?.contents === contents);
+    const last = cards.find((one) => traitsOf(one)?.kind === kind);
+    let name = last?.name ?? "";
+    if (same || reel)
+        return same?.name ?? reel;
+    if (!last || !LAST_NUMBER.test(name) || (verdictOf(last) && colourOf(last) === "red"))
         return undefined;
     do
         name = followingName(name);
-    while (used.includes(name));
+    while (cards.map(rollOf).includes(name));
     return name;
 }

@@ -63,7 +63,7 @@ function instructionFor(one: Run, step: Step): Instruction {
     }
 }
 
-function howToEject() {
+export function howToEject() {
     return folded(_("How to eject"),
         make("p", {}, _("Windows: right-click on the drive in File Explorer, and choose “Eject”.")),
         world.choosesDisks &&

@@ -54,6 +54,7 @@ export interface Progress {
 /** Each place adds its jobs in its own answers.ts. */
 export interface JobAnswers extends BackupAnswers, RotationAnswers {
     "cards": { plugged?: Omit<Disk, "path" | "name">[], unmounted?: UnmountedDisk[] };
+    "describe-card": JobAnswers["cards"];
     "status": Status;
     "known-status": Status;
     "keeper-list": { keepers?: ListedKeeper[] };

@@ -9,10 +9,6 @@ export function whereaboutsOf({ copies }: Status, { name }: Pick<Keeper, "name">
     return copies.keepers.find((one) => one.name === name);
 }
 
-export function hasAbsentKeeper({ copies }: Status) {
-    return copies.keepers.some((one) => one.place === "away");
-}
-
 export function copyAt({ copies }: Status, card: CardCopies, { name }: Pick<Keeper, "name">) {
     return card.copies[copies.keepers.findIndex((one) => one.name === name)] ?? "unknown";
 }
@@ -26,7 +22,3 @@ export function cardRolls(status: Status) {
 }
 
 export type CardRoll = ReturnType<typeof cardRolls>[number];
-
-export function countUnsent({ copies }: Status) {
-    return copies.cards.filter((card) => card.abroad === "missing").length;
-}

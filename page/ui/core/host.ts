@@ -52,6 +52,8 @@ export interface Host {
     chooseKeepers(always?: boolean): Promise<true | Back>;
     /** The app waits until it is offline, and may write to the keepers and keys. */
     allowWriting(): Promise<true | Back>;
+    /** Like allowWriting(), but false wherever that would have to ask the user. */
+    mayWriteUnasked(): Promise<boolean>;
     /** Makes the next job list the keepers again. The window always does, and lacks this. */
     dropListings?(): void;
     /** The keepers whose listings are kept. The last job has found each of them connected. */

@@ -48,11 +48,12 @@ export function isLocked() {
 
 /** Whoever takes a locked laptop can open a key of their own. That must reveal no more of a run. */
 export function maskedIfLocked(one: Run, view: () => Content) {
-    isDrawingLockedRun = Boolean(one.behind_lock);
+    const before = isDrawingLockedRun;
+    isDrawingLockedRun = before || Boolean(one.behind_lock);
     try {
         return view();
     } finally {
-        isDrawingLockedRun = false;
+        isDrawingLockedRun = before;
     }
 }
 

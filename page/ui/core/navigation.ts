@@ -61,7 +61,9 @@ export function goTo(name: PlaceName, journey?: (key: Key) => unknown) {
     go(async () => {
         if (place.writes && !host.canWrite)
             return show("use-chrome", useChrome);
-        const key = place.withKit ? session.key ?? await openKey() : await requireMemberKey();
+        // The journeys that begin at Home read the film.
+        const takesKit = place.withKit && !(name === "home" && journey);
+        const key = takesKit ? session.key ?? await openKey() : await requireMemberKey();
         return key === BACK ? goHome() : (journey ?? place.show)(key);
     });
 }
@@ -72,11 +74,10 @@ export function goOutside(journey: () => unknown) {
     go(journey);
 }
 
-/** Goes to the first place of the open key, or to a backup behind the lock, or to Start. */
+/** Goes to where the open key begins, or to a backup behind the lock, or to Start. */
 export function goHome() {
-    const [first] = openPlaces();
-    if (first)
-        goTo(first.name);
+    if (session.key)
+        goTo(session.key.kit ? "backup" : "home");
     else
         goOutside(routes.outside);
 }

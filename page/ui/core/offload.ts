@@ -48,7 +48,7 @@ export interface Verdict extends Answer {
     move_disks: number;
     said_disks: number;
     pulled_card?: boolean;
-    pulled_disks?: number;
+    labelled_disks?: number;
     clips: number;
     files: number;
     bytes: number;

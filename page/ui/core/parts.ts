@@ -7,8 +7,7 @@ import { icon, type Icon } from "../../common/icons";
 import { _, digits } from "../../common/language";
 import { draw, stage } from "./screen";
 
-/** There is no green tone: green is only for "safe to format". */
-export type Tone = "" | "act" | "now" | "warn" | "bad";
+export type Tone = "" | "good" | "act" | "now" | "warn" | "bad";
 
 /**
  * The first heading of a screen is its title.

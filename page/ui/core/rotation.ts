@@ -16,7 +16,7 @@ export interface RotationDisk {
 }
 
 /** `numbers` has only the first ones. */
-export interface RollNumbers {
+interface RollNumbers {
     count: number;
     numbers: string[];
 }

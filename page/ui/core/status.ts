@@ -154,6 +154,7 @@ interface RollCopies {
 
 export interface CardCopies extends RollCopies {
     name?: string;
+    time: number;
     now: Remains;
     after_raid: Remains;
     after_dead_disk: Remains;
@@ -189,6 +190,7 @@ export interface Status extends Answer {
     entries: number;
     waiting_objects: number;
     unfinished: number;
+    unfinished_at: number;
     /** A kit and a write-only key folder have none. */
     health?: Health;
     keepers: Keeper[];

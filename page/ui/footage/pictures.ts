@@ -12,7 +12,7 @@ import { draw, onLeave, pause, within } from "../core/screen";
 import { sessionState } from "../core/session";
 import { type ClipFacts, readClipHeaders } from "./clip_headers";
 import { FootageReader, ReadFailure, type StoredFile } from "./reader";
-import { type Clip, contentOf, type RollContent } from "./rolls";
+import { type Clip, type RollContent } from "./rolls";
 import { StoredReport } from "./stored_report";
 import { frameThumbnail, stillThumbnail } from "./thumbnails";
 
@@ -183,17 +183,4 @@ export function clipPicture(key: Key, clip: Clip, use: string) {
     const signs = { video: "film", sound: "sound", still: "still", other: "paper" } as const;
     return pictureBox(previews, use, clip.path, signs[clip.kind],
         () => loadPreview(previews, clip.path, clip));
-}
-
-/** The picture of a roll's first clip. Nothing is read while no pictures are shown. */
-export function rollPicture(key: Key, roll: string) {
-    const previews = previewsOf(key);
-    const load = async () => {
-        const content = previews.rolls.get(roll) ??
-            contentOf(roll, await attempt(previews, previews.reader.filesBelow(roll)) ?? []);
-        previews.rolls.set(roll, content);
-        return loadPreview(previews, roll, content.clips.find((clip) => clip.kind !== "sound"));
-    };
-    return pictureBox(previews, "roll", roll, "film",
-        showsPictures() && !key.kit ? load : undefined);
 }

@@ -26,7 +26,7 @@ import { bytesOfRolls, canBeSaved, saveNewRolls } from "../footage/save_all";
 import { leftOutRows, rollLabel, rollsWith } from "../footage/save_all_result";
 import { lateParcels, noteArrivals, receiveButton } from "../parcels/arrivals";
 import { lastReportButton, receiveParcels } from "../parcels/receive";
-import { type NextStep, nextStepBox, urgentStepAbroad } from "./next_step";
+import { type NextStep, urgentStepWithoutFilm } from "./next_step";
 
 const ROLLS_IN_VIEW = 4;
 
@@ -52,6 +52,13 @@ function currentFilm(key: Key) {
         });
     }
     return state.film;
+}
+
+function nextStepBox(step: NextStep, isMain: boolean, id = "next-step") {
+    return make("section card row wrap next-step" + (isMain ? " first" : ""),
+        { id, "data-step": step.name }, tile(step.sign, "act"),
+        make("div grow", {}, make(isMain ? "h2 title" : "h2", {}, step.title), soft(step.text)),
+        step.other, button(step.does ?? id, step.label, step.act, isMain ? "main large" : ""));
 }
 
 function findStoreStep(): NextStep {
@@ -112,7 +119,7 @@ function rollPanels(key: Key, film: SavedFilm) {
 
 export function abroadView(key: Key, status: Status, fresh: boolean) {
     const film = status.exit === 0 ? currentFilm(key) : undefined;
-    const urgent = urgentStepAbroad(key, fresh ? status : undefined);
+    const urgent = urgentStepWithoutFilm(key, fresh ? status : undefined);
     const step = status.exit !== 0 || (film && !film.rolls) ? findStoreStep()
         : film && arrivalStep(film);
     return [pageHead(named(key.name), _("You have a copy from parcels"), !step && lookingForRolls(),

@@ -1,115 +1,119 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The place "Home": one next step, the three risks, the latest rolls and the keepers.
+// The place "Home": one banner, what to do with the disks, and the table of cards.
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { hasWaitingCard, waitingCard } from "../backup/backup";
+import { banner, type Colour } from "../core/banner";
 import { button, choice } from "../core/controls";
-import { type CardRoll, cardRolls } from "../core/copies";
+import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { failedWith } from "../core/messages";
-import { goHome, goTo } from "../core/navigation";
-import { folded, listPanel, pageHead, pill, row, soft, tile } from "../core/parts";
-import { pathOf } from "../core/paths";
+import { goTo } from "../core/navigation";
+import { folded, pageHead, small } from "../core/parts";
 import { show } from "../core/screen";
 import {
-    lookingForRolls, type SharedStatus, sharedStatus, statusPending,
+    lookingForRolls, sharedStatus, type SharedStatus, statusPending,
 } from "../core/shared_status";
 import { type Status } from "../core/status";
-import { amount, daysAgo, facts, named, say } from "../core/text";
+import { amount, facts, named, say } from "../core/text";
 import { SERVER_REFUSALS, warningNotes } from "../core/warnings";
-import { showFootage } from "../footage/footage";
-import { rollPicture } from "../footage/pictures";
-import { diskTasks } from "../keepers/disk_tasks";
-import { atRiskLabel } from "../keepers/holdings";
-import { keeperRows, keepersOfSet } from "../keepers/rows";
-import { readOut } from "../parcels/parts";
+import { tasksOfFilm } from "../keepers/disk_tasks";
 import { unsentRevocationCard } from "../people/revocation";
 import { raidReminder } from "../raid/reminders";
 import { explainedByLoss } from "../raid/state";
-import { roomText } from "../shoot/disk_facts";
-import { taskPanel } from "../shoot/disk_tasks";
-import { updateCard } from "../shoot/update";
+import { cardRows } from "../shoot/card_rows";
+import { canBackUp, guidedRun, offloads, redCards } from "../shoot/cards";
+import { cardCount, roomText } from "../shoot/disk_facts";
+import { unmountedDisks } from "../shoot/disk_trouble";
+import { keysOfFilm, type KeyStatus } from "../shoot/other_kits";
+import { oneKeeperWarning, raidLines } from "../shoot/raid_lines";
+import { routineOf, unfinishedBanner } from "../shoot/routine";
+import { taskPanel } from "../shoot/task_list";
+import { startDueUpdate } from "../shoot/update";
 import { abroadView, isAbroad } from "./abroad";
-import { nextStepBox, routineStep, urgentStep } from "./next_step";
-import { riskCards } from "./risks";
+import { cardTable } from "./card_table";
+import { type NextStep, urgentStep, urgentStepWithoutFilm } from "./next_step";
 
-const LATEST_ROLLS = 4;
-
-/** The pill is never green and never says "safe": a status is not a verdict. */
-function rollPill(roll: CardRoll, status: Status) {
-    const { level, given_up: givenUp } = roll.health;
-    if (roll.misread || givenUp)
-        return pill(givenUp ? _("given up") : _("The card was misread"), "x", "bad");
-    if (!roll.whole)
-        return pill(_("Backup not finished"), "clock", "warn");
-    if (status.received_copy && roll.keepers_full < status.need)
-        return pill(_("May be in parcels"), "parcel");
-    if (level === "damaged" || level === "disputed")
-        return pill(level === "damaged" ? _("damaged") : _("disputed"), "x", "bad");
-    const text = say(_("At %s of %s keepers"),
-        roll.card?.copies.filter((copy) => copy === "verified" || copy === "copied").length ?? 0,
-        keepersOfSet(status, roll.set).length);
-    return roll.card?.after_raid === "nowhere" && !status.known_only
-        ? make("div roll-pills", {}, pill(text, "disk"), pill(atRiskLabel(status), "alert", "warn"))
-        : pill(text, "disk");
+function filmFacts(all: KeyStatus[]) {
+    const [{ key, status }] = all, count = cardRows(all).length;
+    return count > 0 && (key.kit ? say(_("Backed up with this kit: %s"), cardCount(count))
+        : facts(cardCount(count), status.rolls.every((roll) => roll.bytes > 0) &&
+            amount(status.rolls.reduce((sum, roll) => sum + roll.bytes, 0))));
 }
 
-function latestRollRow(key: Key, roll: CardRoll, status: Status) {
-    const path = roll.readable ? pathOf(roll, "locker") + "/" + pathOf(roll, "roll") : undefined;
-    return row(make("div roll-picture", {}, path ? rollPicture(key, path) : tile("lock")),
-        button("roll-" + roll.number, path ? named(roll.roll) : readOut(roll.number),
-            () => goTo("footage", () => showFootage(key, path)), "link roll-name"),
-        facts(daysAgo(roll.claimed), roll.bytes > 0 && amount(roll.bytes)), rollPill(roll, status));
+function backUpButton(isMain: boolean) {
+    const start = () => {
+        offloads().forEach(host.backup.close);
+        goTo("backup");
+    };
+    return button("choose-card", _("Back up a card"), start, isMain ? "main" : "");
 }
 
-function filmFacts(status: Status) {
-    const rolls = cardRolls(status);
-    return rolls.length > 0 && facts(rolls.every((roll) => roll.bytes > 0) &&
-        amount(rolls.reduce((sum, roll) => sum + roll.bytes, 0)),
-    say(_("Rolls: %s"), rolls.length), status.rotation && roomText(status.rotation));
+function stepBanner({ name, sign, title, text, label, act, other, does, isCalm }: NextStep,
+    colour: Colour, isMain: boolean) {
+    return banner({ colour: isCalm ? "plain" : colour, sign, title, lines: [text],
+        tools: [other, button(does ?? "next-step", label, act, isMain ? "main" : "")] },
+    { id: "banner", "data-step": name });
 }
 
-function filmState(key: Key, status: Status, fresh: boolean) {
-    const latest = cardRolls(status).reverse().sort((a, b) => b.claimed - a.claimed)
-        .slice(0, LATEST_ROLLS);
-    return [riskCards(status, fresh), make("div two", {},
-        listPanel(_("Latest rolls"),
-            button("all-footage", _("All footage"), () => goTo("footage"), "link"),
-            latest.length === 0 && soft(!fresh ? _("Not checked yet")
-                : status.can_read ? _("No roll was found.") : _("This key cannot check that")),
-            latest.map((roll) => latestRollRow(key, roll, status))),
-        listPanel(say(_("Keepers: a restore needs %s"), status.need),
-            button("all-keepers", _("See the keepers"), () => goTo("keepers"), "link"),
-            keeperRows(status))),
-    warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked",
-        "block-not-spread", ...explainedByLoss(status))];
+/** The table describes a raid here, card by card. Other raids take other disks. */
+function homeDetails(all: KeyStatus[]) {
+    const [{ key, status }] = all, { rotation, copies } = status;
+    const raids = copies.raids.filter((raid) => raid.what !== "machine" || !copies.cards.length);
+    return make("details", { id: "risk-raid" },
+        make("summary", { "data-does": "risk-raid" }, _("Details")),
+        rotation && roomText(rotation) && make("p", {}, roomText(rotation)),
+        key.kit && make("p", {},
+            _("A kit knows only its own cards. Any other kit must also update a disk before it leaves.")),
+        make("h2", {}, _("What would one raid take?")),
+        raidLines({ ...status, raids, hasCopyAbroad: copies.cards.some((card) =>
+            card.abroad === "verified" || card.abroad === "copied") }),
+        oneKeeperWarning(status.need));
+}
+
+function filmState(all: KeyStatus[], status: Status, fresh: boolean) {
+    return [unsentRevocationCard(status), raidReminder(status), cardTable(all, fresh),
+        warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked",
+            "block-not-spread", ...explainedByLoss(status)),
+        status.copies.keepers.some((one) => one.place === "away" && !one.server) &&
+            [unmountedDisks(), small(_("“Away” only means that a disk is not plugged in."))],
+        fresh && homeDetails(all)];
 }
 
 /** The next step says what to do without disks. An editor abroad never has any. */
-function missingStatus(failed?: Status) {
-    const pending = statusPending(failed, goHome);
-    return failed && failedWith(failed, "no-keeper-reachable") &&
-        !failedWith(failed, ...SERVER_REFUSALS) ? folded(_("Details"), pending) : pending;
+function missingStatus(key: Key, failed?: Status) {
+    const pending = statusPending(failed, () => goTo("home"));
+    return [failed && failedWith(failed, "no-keeper-reachable") && !key.kit &&
+        !failedWith(failed, ...SERVER_REFUSALS) ? folded(_("Details"), pending) : pending,
+    // A trustee may have no keeper at all.
+    failed && !key.kit && choice("received-file", "mail", _("Open a file that you were sent"), "",
+        () => goTo("people"))];
 }
 
 function homeView(key: Key, { status, fresh }: SharedStatus) {
     if (status && isAbroad(status))
         return abroadView(key, status, fresh);
-    const urgent = urgentStep(key, fresh ? status : undefined);
-    const known = status?.exit === 0 && status;
-    const card = (!urgent || hasWaitingCard()) && waitingCard(key, true);
-    const tasks = known ? diskTasks(key, known, fresh) : [];
-    const step = urgent || (!card && fresh && known && routineStep(known, tasks.length > 0));
-    return [
-        pageHead(named(key.name), known && filmFacts(known), known && !fresh && lookingForRolls()),
-        card, step && nextStepBox(step, !card), updateCard(), taskPanel(tasks),
-        known && [unsentRevocationCard(known), raidReminder(known)],
-        known ? filmState(key, known, fresh) : [missingStatus(status),
-            // A trustee may have no keeper at all.
-            status && choice("received-file", "mail", _("Open a file that you were sent"), "",
-                () => goTo("people"))]];
+    const known = status?.exit === 0 && status, all = known ? keysOfFilm({ key, status }) : [];
+    const urgent = (key.kit ? urgentStepWithoutFilm : urgentStep)(key, fresh ? status : undefined);
+    const mayBackUp = host.canWrite && !guidedRun() && canBackUp(key);
+    const card = mayBackUp && host.backup.firstCard(key, true);
+    const tasks = known ? tasksOfFilm(key, known, fresh) : [];
+    const routine = known && fresh && !urgent && routineOf(all, tasks);
+    const unfinished = unfinishedBanner(all);
+    // A card that must not be formatted has the screen's only colour.
+    const colourFor = (own: Colour) => unfinished || redCards().length > 0 ? "plain" : own;
+    if (fresh && !urgent)
+        startDueUpdate(all);
+    // A kit's file is often named after the film (P1).
+    return [pageHead(key.kit ? _("Home") : named(key.name), known && filmFacts(all),
+        known && !fresh && lookingForRolls(), mayBackUp && !card && backUpButton(!urgent)),
+    unfinished, urgent ? stepBanner(urgent, colourFor("amber"), !card)
+        : routine ? banner({ ...routine, colour: colourFor(routine.colour) },
+            { id: "banner", "data-state": routine.state })
+            : known && banner({ colour: "plain", title: _("Not checked yet") }, { id: "banner" }),
+    card, taskPanel(routine ? routine.tasks : tasks),
+    known ? filmState(all, known, fresh) : missingStatus(key, status)];
 }
 
 export function showHome(key: Key) {

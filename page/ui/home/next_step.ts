@@ -1,23 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Chooses the one next step that Home offers.
+// Chooses the urgent step that takes the place of the routine on Home.
 
-import { type Content, make } from "../../common/dom";
+import { type Content } from "../../common/dom";
 import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { hasKind, messageText } from "../core/messages";
 import { goHome, goOutside, goTo } from "../core/navigation";
-import { soft, tile } from "../core/parts";
 import { type HealthLevel, type Status } from "../core/status";
 import { warningsOf } from "../core/warnings";
 import { world } from "../core/world";
 import { filmSave, saveWholeFilm } from "../footage/save_all";
-import {
-    absentDisksText, healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks,
-} from "../keepers/health";
+import { healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks } from "../keepers/health";
 import { hasUnconfirmedKeeper } from "../keepers/rows";
 import { verifyFilm } from "../keepers/runs";
 import { receiveButton } from "../parcels/arrivals";
@@ -29,11 +25,8 @@ import { openQuestionsText, showOpenQuestions } from "../people/open_questions";
 import { raidPathStep } from "../raid/reminders";
 import { finishSetup, protectKey } from "../setup/finish";
 import { hasUnfinishedSetup } from "../setup/setup";
-import { lacksTrustees, raidRisk } from "./risks";
 
 const EXIT_RETRY = 6; // `status` ends with it if no keeper answers.
-const RECENT_SECONDS = 2 * 86400;
-
 export interface NextStep {
     name: string;
     sign: Icon;
@@ -44,11 +37,13 @@ export interface NextStep {
     other?: Content;
     /** Identifies the main button, if it has a name on other screens. */
     does?: string;
+    /** Nothing is overdue. */
+    isCalm?: boolean;
 }
 
 function savingStep(key: Key): NextStep | undefined {
     const one = filmSave(key);
-    return one && { name: "saving", sign: "save",
+    return one && { name: "saving", sign: "save", isCalm: true,
         title: one.ended ? _("Save the whole film") : _("The film is being saved"),
         text: one.ended ? _("The result is ready.") : _("Leave all disks plugged in"),
         label: _("Continue"), act: () => goTo("home", () => saveWholeFilm(key).then(goHome)) };
@@ -56,7 +51,7 @@ function savingStep(key: Key): NextStep | undefined {
 
 function parcelStep(): NextStep | undefined {
     const one = parcelRun("receive", ...PACKING_JOBS), receives = one?.errand === "receive";
-    return one && { name: "parcels", sign: "parcel",
+    return one && { name: "parcels", sign: "parcel", isCalm: true,
         title: receives ? _("Receive parcels") : _("Send abroad"),
         text: one.ended ? _("The result is ready.") : _("Leave all disks plugged in"),
         label: _("Continue"), act: () => goTo("keepers", receives ? receiveParcels : sendAbroad) };
@@ -77,13 +72,14 @@ function reachStep(status: Status): NextStep | false {
         status.need : status.exit !== EXIT_RETRY)
         return false;
     if (status.received_copy)
-        return { name: "received", sign: "parcel", title: _("You have a copy from parcels"),
+        return { name: "received", sign: "parcel", isCalm: true,
+            title: _("You have a copy from parcels"),
             text: _("One damaged file in it loses footage. Copy it to a second disk."),
             label: _("Open the footage"), act: () => goTo("footage"), other: receiveButton() };
     if (status.exit === 0 && lacksOnlyAbsentDisks(status) &&
         status.keepers.some((one) => !one.away && !one.far))
         return false;
-    return { name: "connect", sign: "disk",
+    return { name: "connect", sign: "disk", isCalm: status.exit !== 0,
         title: status.exit === 0 ? _("Too few keepers are connected")
             : _("The film is not connected"),
         text: _("Plug in the disks when you need the film. If you were sent parcels, receive them."),
@@ -125,6 +121,11 @@ function questionsStep({ questions = [] }: Status): NextStep | false {
         act: () => goTo("home", (key) => showOpenQuestions(key).then(goHome)) };
 }
 
+function lacksTrustees(status: Status) {
+    return status.can_read && !status.known_only && status.quorum > 0 &&
+        (status.accepted < status.quorum || !status.test_opened);
+}
+
 function peopleStep(status: Status): NextStep | false {
     return (status.requests > 0 || lacksTrustees(status)) && { name: "people", sign: "people",
         title: status.requests > 0 ? _("A request is waiting for an answer")
@@ -150,48 +151,8 @@ export function urgentStep(key: Key, status?: Status): NextStep | false {
             healthStep(status, "weak")) || questionsStep(status) || peopleStep(status);
 }
 
-/** Nothing that needs a keeper can be done there. */
-export function urgentStepAbroad(key: Key, status?: Status) {
+/** For a kit, and abroad: nothing that reads the keepers can be done. */
+export function urgentStepWithoutFilm(key: Key, status?: Status) {
     return savingStep(key) || parcelStep() || (status?.exit === 0 &&
         (revokedStep(status) || (status.requests > 0 && peopleStep(status))));
-}
-
-/** Older rolls are left out, because a kit has probably sent them. */
-function tonightStep(status: Status): NextStep | false {
-    const recent = new Set(status.rolls.map((roll) =>
-        Date.now() / 1000 - roll.claimed < RECENT_SECONDS && !roll.misread && roll.number));
-    return !status.received_copy && status.parcel_rolls.some((roll) =>
-        roll.proxy && roll.finished && roll.parcels === "only-here" && recent.has(roll.number)) &&
-        { name: "tonight", sign: "parcel", title: _("Send the new proxy clips abroad tonight"),
-            text: _("If another key has sent them, enter the receiver's codes instead."),
-            label: _("Send abroad"), act: () => goTo("keepers", sendAbroad) };
-}
-
-/** For a Home that has neither an urgent step nor a card to offer. */
-export function routineStep(status: Status, hasDiskTasks: boolean): NextStep | false {
-    const hasRolls = status.rolls.length > 0, raid = raidRisk(status);
-    const tonight = raid.level !== "survives" && tonightStep(status);
-    if (tonight)
-        return tonight;
-    if (hasRolls && raid.level === "lost")
-        return { name: "raid", sign: "pin", title: _("One raid could lose footage"),
-            label: _("See what to do"), act: raid.act };
-    if (hasDiskTasks)
-        return false;
-    if (lacksOnlyAbsentDisks(status))
-        return { name: "absent", sign: "pin", ...absentDisksText(), label: _("See the keepers"),
-            act: () => goTo("keepers") };
-    if (hasRolls)
-        return healthStep(status, "unknown") || { name: "footage", sign: "film",
-            title: _("Nothing urgent is waiting"), label: _("Open the footage"),
-            act: () => goTo("footage") };
-    return { name: "card", sign: "card", title: _("Back up a card"),
-        text: _("Put a card into the reader"), label: _("Continue"), act: () => goTo("backup") };
-}
-
-export function nextStepBox(step: NextStep, isMain: boolean, id = "next-step") {
-    return make("section card row wrap next-step" + (isMain ? " first" : ""),
-        { id, "data-step": step.name }, tile(step.sign, "act"),
-        make("div grow", {}, make(isMain ? "h2 title" : "h2", {}, step.title), soft(step.text)),
-        step.other, button(step.does ?? id, step.label, step.act, isMain ? "main large" : ""));
 }

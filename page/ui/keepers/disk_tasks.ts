@@ -7,15 +7,15 @@ import { button } from "../core/controls";
 import { type Key } from "../core/keys";
 import { goTo } from "../core/navigation";
 import { type Status } from "../core/status";
-import { type DiskTask, roomTasks, tripTasks, updateTasks } from "../shoot/disk_tasks";
 import { keysOfFilm } from "../shoot/other_kits";
+import { type Task } from "../shoot/task_list";
 import { tasksOfKeys } from "../shoot/tasks_of_kits";
 import { addDiskSet, closeFullSet, closingText, disksAlreadyAdded } from "./new_set";
 import { taskButton } from "./parts";
 import { disksOfSet } from "./rows";
 
 /** What the administrator has postponed while adding a set. */
-function setTasks(status: Status): DiskTask[] {
+function setTasks(status: Status): Task[] {
     const added = disksAlreadyAdded(status).length;
     if (added > 0 && added + disksOfSet(status, 0).length <= status.need)
         return [{ kind: "finish-set", sign: ["plus", "warn"],
@@ -27,10 +27,7 @@ function setTasks(status: Status): DiskTask[] {
 }
 
 /** Until the status is fresh, no disk is sent away: it may lack a roll that is not known yet. */
-export function diskTasks(key: Key, status: Status, fresh: boolean): DiskTask[] {
-    if (key.kit)
-        return tasksOfKeys(keysOfFilm({ key, status }), fresh);
-    const { rotation } = status;
-    return !rotation ? [] : [...updateTasks(key, rotation), ...fresh ? tripTasks(rotation) : [],
-        ...roomTasks(key, rotation), ...fresh && status.administrator ? setTasks(status) : []];
+export function tasksOfFilm(key: Key, status: Status, fresh: boolean): Task[] {
+    return [...fresh && status.rotation && status.administrator ? setTasks(status) : [],
+        ...tasksOfKeys(keysOfFilm({ key, status }), fresh)];
 }

@@ -8,15 +8,14 @@ import { icon, type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { type Answer } from "../core/answers";
 import { button, stateCard } from "../core/controls";
-import { countUnsent } from "../core/copies";
 import { host } from "../core/host";
 import { type Key, readers } from "../core/keys";
 import { details, problemOf } from "../core/messages";
 import { goHome, goTo, mayChangeKeepers } from "../core/navigation";
 import { openKey, requireMemberKey } from "../core/open_key";
-import { big, listPanel, pageHead, row, small, soft, tile } from "../core/parts";
+import { big, listPanel, pageHead, row, small, tile } from "../core/parts";
 import { go, show } from "../core/screen";
-import { lookingForRolls, type SharedStatus, sharedStatus } from "../core/shared_status";
+import { lookingForRolls, sharedStatus, type SharedStatus } from "../core/shared_status";
 import { type Keeper, type ListedKeeper, type Status } from "../core/status";
 import { facts, named, plain, say } from "../core/text";
 import { warnedOf, warningNotes } from "../core/warnings";
@@ -25,19 +24,16 @@ import { receiveParcels } from "../parcels/receive";
 import { sendAbroad } from "../parcels/send";
 import { oldKitsWarning } from "../people/seizure";
 import { explainedByLoss } from "../raid/state";
-import { raidSentences, roomText } from "../shoot/disk_facts";
-import { taskPanel } from "../shoot/disk_tasks";
+import { roomText } from "../shoot/disk_facts";
 import { awayWords, unmountedDisks } from "../shoot/disk_trouble";
-import { updateCard } from "../shoot/update";
+import { taskPanel } from "../shoot/task_list";
 import { recordPlaces } from "./countries";
-import { diskTasks } from "./disk_tasks";
+import { tasksOfFilm } from "./disk_tasks";
 import { healthCard } from "./health_card";
-import { holdingsTable } from "./holdings";
 import { credentialsButton, showKeeper } from "./keeper";
 import { confirmTeamWasAsked } from "./lost_news";
 import { addDiskSet } from "./new_set";
 import { connectButton, startTask, taskButton } from "./parts";
-import { showRaids } from "./raids";
 import { addKeeper, replaceDisk } from "./replace_disk";
 import {
     activeKeepers, hasDamage, isServer, keeperIcon, keeperRow, keeperRows, keepersOfSet, lacksData,
@@ -108,30 +104,17 @@ function keeperTasks(status: Status) {
     ] : taskRow("member-key", "key", _("Verify, repair or replace"),
         _("This needs the film's key"), useMemberKey),
     taskRow("disks-full", "plus", _("The disks are full"), _("Continue the film on new disks"),
-        addDiskSet),
-    taskRow("raids", "alert", _("What would one raid take?"), "", showRaids));
+        addDiskSet));
 }
 
 /** What this computer has not yet stored at the keepers. It names no roll. */
 function spoolCard(status: Status, isFirst: boolean) {
-    const { unfinished } = status, waits = status.waiting_objects > 0, kind = isFirst ? "main" : "";
     const absent = activeKeepers(status).filter((one) => one.away && one.waiting > 0);
-    const unsent = countUnsent(status);
-    const due = waits || unfinished > 0;
-    return (due || !status.health) && stateCard({ id: "spool" }, {
-        sign: due ? ["clock", "warn"] : ["laptop", ""], marked: isFirst && due,
-        title: waits ? _("Data is waiting for a keeper")
-            : due ? _("A backup is unfinished") : _("No data is waiting for a keeper"),
-        text: [absent.length > 0 && big(awayWords(absent.map((one) => one.name))),
-            unfinished > 0 && big(
-                say(_("Cards started here and not yet safe, because their backup is unfinished: %s."),
-                    unfinished), " ", _("Plug each card in again when its keepers are working.")),
-            !status.can_read && status.rotation &&
-                raidSentences(status.rotation).map((sentence) => soft(sentence)),
-            unsent > 0 && soft(say(_("Rolls not sent abroad with this key: %s."), unsent))],
-        buttons: waits
-            ? button("send", _("Send waiting data"), () => goTo("keepers", sendWaiting), kind)
-            : due && button("back-up", _("Back up"), () => goTo("backup"), kind),
+    return status.waiting_objects > 0 && stateCard({ id: "spool" }, {
+        sign: ["clock", "warn"], marked: isFirst, title: _("Data is waiting for a keeper"),
+        text: absent.length > 0 && big(awayWords(absent.map((one) => one.name))),
+        buttons: button("send", _("Send waiting data"), () => goTo("keepers", sendWaiting),
+            isFirst ? "main" : ""),
     });
 }
 
@@ -174,21 +157,19 @@ function keepersHead(key: Key, status?: Status) {
 export async function showKeepers(key: Key): Promise<void> {
     if (key.kit && !await mayChangeKeepers()) // A kit's state is in a folder on its stick.
         return goHome();
-    const table = { allRolls: false };
     return show("keepers", () => {
         const runs = keeperRuns(key);
         const job = runs.find((one) => !one.ended) ?? runs.pop(), idle = !isKeeperJobRunning(key);
         const live = sharedStatus(key, !idle);
         const status = live.status?.exit === 0 ? live.status : undefined;
         const current = idle && live.fresh;
-        return [keepersHead(key, status), job && runCard(job), updateCard(),
+        return [keepersHead(key, status), job && runCard(job),
             idle && stateCards(live, !job),
-            status && [idle && taskPanel(diskTasks(key, status, live.fresh)),
+            status && [idle && taskPanel(tasksOfFilm(key, status, live.fresh)),
                 make("div keeper-columns", { id: "keeper-columns" },
                     make("div col", {}, keeperList(status, idle),
                         warningNotes(status, ...SHOWN_IN_ROWS, ...explainedByLoss(status))),
-                    idle && keeperTasks(status)),
-                idle && status.health && holdingsTable(status, table)],
+                    idle && keeperTasks(status))],
             small(_("This screen does not say whether a card is safe to format.")),
             current && details([status?.health?.says])];
     });

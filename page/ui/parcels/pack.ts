@@ -13,9 +13,12 @@ import { details, failedWith, problemText } from "../core/messages";
 import { big, heading, pageHead, warning, wrong } from "../core/parts";
 import { whoStopped } from "../core/progress";
 import { type Back, BACK, moment, question } from "../core/screen";
+import { sharedStatus } from "../core/shared_status";
 import { amount, facts, say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
+import { taskPanel } from "../shoot/task_list";
+import { keysInUse, tasksOfKeys } from "../shoot/tasks_of_kits";
 import { budgetField, HOUR_BYTES, proposedBudget, uploadTime } from "./amount";
 import { acknowledgeRun, folderWords, followRun, numberedSteps, startParcelRun } from "./parts";
 
@@ -123,26 +126,36 @@ export async function packParcels(key: Key, courier: boolean, order: JobFields):
     return undefined;
 }
 
-function deliverySteps(one: Run) {
+function deliverySteps(one: Run, diskSteps: Content) {
     const folder = folderWords(one, PARCEL_FOLDER);
     const call: [Content, Content] = [_("Call the receiver"),
         _("Then enter their codes here, and make lost parcels again.")];
     return one.errand === "pack-courier" ? [
         warning(_("A courier must never carry a key or a recovery phrase together with parcels.")),
-        numberedSteps([_("Eject the disk, and give it to the courier"), folder], call),
+        numberedSteps([_("Eject the disk, and give it to the courier"), folder], call), diskSteps,
     ] : [
         warning(_("Do not sign in to a cloud drive here. Anyone who takes this computer could delete the parcels.")),
-        numberedSteps([world.choosesDisks ? _("Close this page, and go online") : _("Go online"),
+        diskSteps,
+        numberedSteps([!world.choosesDisks ? _("Go online")
+            : _("When the disks are done, close this page, and go online"),
             _("Open the receiver's upload link in a private window. The provider sees your network address.")],
         [_("Upload the parcels, lowest number first, and then delete them here"), folder], call)];
 }
 
-export async function followPacking(started: Run) {
+/** The upload may close this page, so what is left to do with the disks comes first. */
+function diskStepsLeft(key: Key) {
+    const tasks = tasksOfKeys(keysInUse(key), sharedStatus(key).fresh);
+    return taskPanel(tasks.filter((task) => !task.isDone));
+}
+
+/** Returns whether all that must not wait was packed. */
+export async function followPacking(started: Run, key: Key) {
     const one = await followRun(started, () => _("Packing the parcels"));
     const answer = one && resultOf<"pack-parcels">(one);
     if (!one || !answer)
-        return;
+        return false;
     const hasParcels = answer.parcels > 0;
+    const isComplete = answer.exit === 0 && !answer.early_rolls_left;
     await question("parcels-packed", (done) => [
         pageHead(hasParcels ? _("The parcels are packed, but not abroad yet")
             : _("The work was not finished"),
@@ -150,12 +163,12 @@ export async function followPacking(started: Run) {
         button("done", _("Continue"), done, "main")),
         one.stopped && answer.exit !== 0 ? warning(whoStopped(one))
             : packingProblem(answer),
-        hasParcels && deliverySteps(one),
-        answer.exit !== 0 || answer.early_rolls_left > 0
-            ? big(_("This is not everything. Pack again to continue."))
+        hasParcels && deliverySteps(one, diskStepsLeft(key)),
+        !isComplete ? big(_("This is not everything. Pack again to continue."))
             : one.errand === "pack-parcels" &&
                 big(_("Send again every night, after the day's last card.")),
         hasParcels && answer.needs_earlier && big(_("The receiver needs the earlier parcels too.")),
         warningNotes(answer)]);
     await acknowledgeRun(one);
+    return isComplete;
 }

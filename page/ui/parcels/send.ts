@@ -9,7 +9,7 @@ import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { trouble } from "../core/messages";
-import { goTo, useChrome } from "../core/navigation";
+import { goTo, navigation, useChrome } from "../core/navigation";
 import { requireMemberKey } from "../core/open_key";
 import {
     big, heading, listPanel, pageHead, pill, small, soft, warning, wrong,
@@ -192,8 +192,9 @@ function sendView(key: Key, status: Status) {
 
 export async function sendAbroad(key: Key): Promise<unknown> {
     const packing = parcelRun(...PACKING_JOBS);
-    if (packing)
-        return followPacking(packing).then(() => go(sendAbroad, key));
+    if (packing) // The evening's list goes on after the packing.
+        return followPacking(packing, key)
+            .then(() => navigation().place === "backup" ? goTo("backup") : go(sendAbroad, key));
     if (!host.canWrite)
         return show("use-chrome", useChrome);
     await host.chooseKeepers(); // An arrival can be recorded without any disk.
@@ -206,6 +207,14 @@ export async function sendAbroad(key: Key): Promise<unknown> {
     await trouble(() => _("Send abroad"), status);
     await host.chooseKeepers(true);
     return go(sendAbroad, key);
+}
+
+/** Tonight's upload, without the other choices. Returns whether nothing urgent is left to pack. */
+export async function packUpload(key: Key) {
+    if (!parcelRun(...PACKING_JOBS))
+        await packParcels(key, false, {});
+    const packing = parcelRun(...PACKING_JOBS);
+    return packing !== undefined && followPacking(packing, key);
 }
 
 /** Returns nothing if no more clips can be chosen. */

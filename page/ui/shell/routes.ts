@@ -22,7 +22,7 @@ import { showStart } from "./start";
 
 function allPlaces(): Place[] {
     return [
-        { name: "home", icon: "home", title: _("Home"), show: showHome },
+        { name: "home", icon: "home", title: _("Home"), show: showHome, withKit: true },
         { name: "backup", icon: "card", title: _("Back up"), show: showBackup, withKit: true,
             writes: true },
         { name: "footage", icon: "film", title: _("Footage"), show: showFootage },

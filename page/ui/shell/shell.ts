@@ -10,7 +10,7 @@ import { _, digits, language, languages, translate } from "../../common/language
 import { backupBanner } from "../backup/backup";
 import { followBackups } from "../backup/replies";
 import { button, typed } from "../core/controls";
-import { type Host, host, setHost } from "../core/host";
+import { host, type Host, setHost } from "../core/host";
 import { goHome, goOutside, goTo, navigation, openPlaces, setRoutes } from "../core/navigation";
 import { openFilm } from "../core/open_key";
 import { onPoll } from "../core/poll";
@@ -23,6 +23,7 @@ import { newsBanner } from "../core/warnings";
 import { world } from "../core/world";
 import { showLostOrTaken } from "../people/lost";
 import { changePassphraseButton } from "../setup/change_passphrase";
+import { pauseUpdateDuringBackup } from "../shoot/update";
 import { isBackingUpBehindLock, lockNow, showLocked } from "./lock";
 import { shellRoutes } from "./routes";
 import { hero } from "./start";
@@ -89,7 +90,11 @@ function drawFrame() {
 export function startShell(implementation: Host) {
     setHost(implementation);
     setRoutes(shellRoutes);
-    Object.assign(onPoll, { locked: showLocked, updated: followBackups });
+    onPoll.locked = showLocked;
+    onPoll.updated = () => {
+        pauseUpdateDuringBackup();
+        followBackups();
+    };
     onStatus.fresh = (status) => status.can_read && host.team.noteOldKits(status);
     translate();
     stage.frame = drawFrame;

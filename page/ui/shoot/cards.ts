@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The cards of this session, and their colours. colourOf() is the only place where a card becomes
-// amber or green, and safeLine() always includes the condition.
+// amber or green.
 
 import { _ } from "../../common/language";
 import { type KeeperProgress } from "../core/answers";
 import { answerOf, resultOf } from "../core/jobs";
+import { type Key, offloadLockers, writers } from "../core/keys";
 import { hasKind } from "../core/messages";
 import { type Step, type StepReply, type Verdict } from "../core/offload";
 import { type Rotation } from "../core/rotation";
-import { sessionState } from "../core/session";
+import { session, sessionState } from "../core/session";
 import { clockTime, say } from "../core/text";
 import { type Run, world } from "../core/world";
 import { activeCard, cardsOf, verdictInEvening, wholeRun } from "./evening";
@@ -67,23 +68,28 @@ export function hasReason(one: Run, ...kinds: string[]) {
 
 /**
  * Only the answer of this very run counts, and never a bar. A verdict that rests on what somebody
- * declared is amber, also after it was confirmed: the laptop has still not checked it.
+ * declared about the disks is amber, also after it was confirmed: nothing has tested that.
  */
 export function colourOf(one: Run) {
     const answer = verdictOf(one);
     if (answer === undefined || answer.verb !== "offload" || answer.exit !== 0 ||
         answer.safe !== true || answer.dry_run !== false || answer.reason_kinds?.length !== 0)
         return "red";
-    return answer.said_disks === 0 && !answer.pulled_card ? "green" : "amber";
+    return (answer.pulled_card ? answer.labelled_disks : answer.said_disks) === 0 ? "green"
+        : "amber";
 }
 
-export function isGuided(one: Run) {
+export function isGuided(one: Pick<Run, "errand">) {
     return one.errand === "guided-offload";
 }
 
 export function offloads() {
     return world.runs.flatMap(cardsOf).filter((one) =>
         (one.errand === "offload" || isGuided(one)) && !hasReason(one, "not-started"));
+}
+
+export function isBackingUp() {
+    return offloads().some((one) => !one.ended);
 }
 
 /** Only one runs at a time, because the user unplugs the keepers' disks. */
@@ -120,16 +126,34 @@ export function isFolder(one: Run) {
     return one.card ? one.card.step?.card === false : one.steps.some((step) => !step.card);
 }
 
-/** The verdict of a card that is not red, as one line with its condition. */
+/** The verdict of a card that is not red. Show confirmedSteps() once beside such lines. */
 export function safeLine(one: Run, name = rollOf(one)) {
-    const answer = verdictOf(one);
-    if (answer?.pulled_card)
-        return isFolder(one) ? say(_("%s: kept, if everything was really unplugged"), name) : say(
-            _("%s: safe to format, if you pulled %s disks and the card, and the card is one drive"),
-            name, answer.pulled_disks ?? 0);
-    return colourOf(one) === "green" ? say(_("%s: safe to format"), name)
-        : say(_("%s: safe to format, if %s disks are what you said"), name,
-            answer?.said_disks ?? 0);
+    if (colourOf(one) === "amber")
+        return say(_("%s: safe to format, if %s disks are what you said"), name,
+            verdictOf(one)?.said_disks ?? 0);
+    return say(isFolder(one) ? _("%s: kept") : _("%s: safe to format"), name);
+}
+
+/** What the verdicts of a guided backup rest on (P4). */
+export function confirmedSteps(cards: Run[]) {
+    const guided = cards.filter((one) => colourOf(one) !== "red" && verdictOf(one)?.pulled_card);
+    return guided.length > 0 && (guided.every(isFolder) ? _("You confirmed the unplugging.")
+        : _("You confirmed the unplugging, and one drive per card."));
+}
+
+/** The answer to the question before a card's copy (PAGE-8), and what the user saw with it. */
+export interface CardAnswer {
+    reply: "yes" | "folder" | "unsure";
+    clips: number;
+    sawNotices: boolean;
+}
+
+/** By these, a name is proposed for a card whose clips have none. */
+export interface CardTraits {
+    /** The same for the cards of one camera or recorder. */
+    kind: string;
+    /** The same only if this very card comes again. */
+    contents: string;
 }
 
 /** What the screens remember about a run, because its host reports only the newest lines. */
@@ -138,10 +162,10 @@ class RunNotes {
     /** The keepers that the user chose to do without. */
     leftOut: string[] = [];
     unplugging = new Map<string, "next" | "back" | "dropped">();
-    /** How the user answers the questions before the copy. */
-    questions?: "yes-to-both" | "one-by-one";
-    /** The user has seen the card's deleted files and placeholders, and continues. */
-    acceptedNotices = false;
+    /** For the card that is about to be copied. */
+    answer?: CardAnswer;
+    /** By the card's name. */
+    traits = new Map<string, CardTraits>();
     /** The newest step, and the line of progress and `world.plugs` when it was first seen. */
     stepNumber = 0;
     progressAtStep = "";
@@ -165,7 +189,7 @@ const runNotes = sessionState(() => new Map<number, RunNotes>());
 /** A guided backup continues behind the lock. Its notes hold nothing that a kit may not show. */
 const guidedNotes = new Map<number, RunNotes>();
 
-export function notesOf(one: Run) {
+export function notesOf(one: Pick<Run, "run" | "errand">) {
     const all = isGuided(one) ? guidedNotes : runNotes();
     const notes = all.get(one.run) ?? new RunNotes();
     all.set(one.run, notes);
@@ -181,4 +205,12 @@ export function hasMovedOn(one: Run) {
 /** The newest step of a guided offload. */
 export function stepOf(one: Run): Step | undefined {
     return one.steps[one.steps.length - 1];
+}
+
+/** An offload saves its progress beside the key, so the key must be on a writable disk. */
+export function canBackUp(key: Key) {
+    const isReplaced = key.kit && session.oldKits.has(key.name) &&
+        !writers().some((other) => other.id === key.id);
+    return offloadLockers(key).length > 0 && !key.memory && !isReplaced &&
+        !Array.isArray(key.disk?.files);
 }

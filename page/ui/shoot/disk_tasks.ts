@@ -3,29 +3,19 @@
 // What to do with the disks: which to update, which to carry tonight, and when to get new ones
 // (SHOOT-6, SHOOT-10).
 
-import { type Content, make } from "../../common/dom";
-import { type Icon } from "../../common/icons";
+import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
 import { button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { goTo, routes } from "../core/navigation";
 import { requireMemberKey } from "../core/open_key";
-import { row, tile, type Tone } from "../core/parts";
 import { disksBehind, type Rotation } from "../core/rotation";
 import { BACK } from "../core/screen";
 import { listed, say } from "../core/text";
 import { roomText } from "./disk_facts";
+import { type Task } from "./task_list";
 import { updateButton } from "./update";
-
-export interface DiskTask {
-    /** Identifies the task for tests. */
-    kind: string;
-    sign: [Icon, Tone];
-    title: Content;
-    text?: Content;
-    tool?: Content;
-}
 
 async function fillAsMember() {
     const key = await requireMemberKey();
@@ -33,36 +23,35 @@ async function fillAsMember() {
 }
 
 /** One for each connected disk that is behind. */
-export function updateTasks(key: Key, rotation: Rotation, isMain = false): DiskTask[] {
+export function updateTasks(key: Key, rotation: Rotation): Task[] {
     const { update, fill } = rotation;
     return disksBehind(rotation).map(({ name, cards }) => ({
-        kind: "behind", sign: ["disk", "warn"],
-        title: say(_("%s is behind (rolls missing: %s)"), name, cards.behind),
-        ...update.includes(name) ? { text: _("Update it before you take any disk away."),
-            tool: updateButton(key, name, isMain && name === update[0] ? "main" : "") }
+        kind: "behind", sign: ["disk", update.includes(name) ? "act" : "warn"],
+        title: say(_("%s is behind (cards missing: %s)"), name, cards.behind),
+        ...update.includes(name) ? { tool: updateButton(key, name) }
         : fill.includes(name) ? {
-            text: key.kit ? _("A kit cannot copy these rolls. Update the disk with the film's key.")
+            text: key.kit ? _("A kit cannot copy these cards. Update the disk with the film's key.")
                 : _("Update it before you take any disk away."),
             tool: button("fill-" + name, say(_("Update %s"), name),
                 () => goTo("keepers", fillAsMember)) }
-        : { text: _("It can be updated when it next meets the disks that hold these rolls.") },
+        : { text: _("It can be updated when it next meets the disks that hold these cards.") },
     }));
 }
 
 function tripTitle({ take, bring }: Rotation) {
     if (take.length === 0)
         return bring.length > 0 && say(_("For the next card, bring %s"), listed(bring));
-    return bring.length === 0 ? say(_("Tonight take %s away"), listed(take))
-        : say(_("Tonight take %s away, and bring %s"), listed(take), listed(bring));
+    return bring.length === 0 ? say(_("Take %s away."), listed(take))
+        : say(_("Take %s away. Bring %s back."), listed(take), listed(bring));
 }
 
-export function tripTasks(rotation: Rotation): DiskTask[] {
+export function tripTasks(rotation: Rotation): Task[] {
     const { take, store, update_there: there, disks_short: short } = rotation;
     const doubtful = rotation.disks.filter((disk) => rotation.own_rolls_only &&
         disk.place === "connected" && disk.cards.unknown > 0).map((disk) => disk.name);
-    const all: DiskTask[] = [
+    const all: Task[] = [
         { kind: "doubtful", sign: ["disk", "warn"], title: doubtful.length > 0 &&
-            say(_("This key cannot check all rolls on: %s"), listed(doubtful)),
+            say(_("Other cards may be missing on: %s"), listed(doubtful)),
         text: _("Before such a disk leaves, update it under Keepers, with the film's key.") },
         { kind: "trip", sign: ["moon", "act"], title: tripTitle(rotation),
             tool: host.hands?.carry(take, rotation.bring),
@@ -80,9 +69,15 @@ export function tripTasks(rotation: Rotation): DiskTask[] {
     return all.filter((task) => task.title);
 }
 
+/** Takes the place of the trip, so that nobody thinks that the evening is over. */
+export function waitingTrip(): Task {
+    return { kind: "trip-waits", sign: ["moon", ""],
+        title: _("After the update, take a disk away"), text: _("Its name then appears here.") };
+}
+
 /** The way on from disks that are full, or nearly so. */
-export function roomTask(key: Key, rotation: Rotation | undefined, title: Content): DiskTask {
-    const task: DiskTask = { kind: "room", sign: ["alert", "warn"], title };
+export function roomTask(key: Key, rotation: Rotation | undefined, title: Content): Task {
+    const task: Task = { kind: "room", sign: ["alert", "warn"], title };
     const next = rotation?.disks.filter((disk) =>
         disk.set > 0 && disk.set === rotation.next_set && disk.place !== "lost") ?? [];
     if (next.length > 0)
@@ -94,18 +89,6 @@ export function roomTask(key: Key, rotation: Rotation | undefined, title: Conten
         () => goTo("keepers", routes.addDiskSet)) };
 }
 
-export function roomTasks(key: Key, rotation: Rotation): DiskTask[] {
+export function roomTasks(key: Key, rotation: Rotation): Task[] {
     return rotation.few_cards_left ? [roomTask(key, rotation, roomText(rotation))] : [];
-}
-
-/** @param number takes the place of the icon, in a numbered list */
-export function taskRow({ kind, sign, title, text, tool }: DiskTask, number?: { text: string }) {
-    const line = row(tile(number ?? sign[0], sign[1]), title, text, tool);
-    line.dataset.task = kind;
-    return line;
-}
-
-export function taskPanel(tasks: DiskTask[]): Content {
-    return tasks.length > 0 &&
-        make("section card list", { id: "disk-tasks" }, tasks.map((task) => taskRow(task)));
 }

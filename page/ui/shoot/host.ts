@@ -11,7 +11,7 @@ import { type Disk, type Run } from "../core/world";
 export interface BackupHost {
     /** The connected cards that have no backup yet. The app sees none. */
     waitingCards(): Disk[];
-    /** One box that begins a backup, for Home. */
+    /** For Home: a box that begins the backup of a waiting card. */
     firstCard(key: Key, isMain: boolean): Content;
     /** Lets the user choose and name a card. `alone`: no other card is above it. */
     newCards(key: Key, alone: boolean): Content;
@@ -34,9 +34,7 @@ export interface BackupHost {
     returnedCardChooser(one: Run): Content;
     /** What to do if proxy clips cannot be made here. */
     proxyRemedy: View;
-    /** A guess for the first card: bytes of it a second, on a fast and on a slow laptop. */
-    copyPace: number[];
-    /** The same for all that is read back. */
+    /** A guess for the first read-back: bytes a second, on a fast and on a slow laptop. */
     readPace: number[];
 }
 

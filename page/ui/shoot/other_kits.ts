@@ -16,7 +16,7 @@ import { type Status } from "../core/status";
 import { listed } from "../core/text";
 import { unlock } from "../core/unlock";
 import { world } from "../core/world";
-import { type DiskTask } from "./disk_tasks";
+import { type Task } from "./task_list";
 
 export interface KeyStatus {
     key: Key;
@@ -132,7 +132,7 @@ export async function keyForNextCard(key: Key) {
 }
 
 /** It shows no name, because a kit's file is often named after the film (P1). */
-export function lockedKitTasks(key: Key): DiskTask[] {
+export function lockedKitTasks(key: Key): Task[] {
     const locked = kitsBeside(key)
         .filter(({ id }) => kits().locked.has(id) && !session.unlocked.has(id));
     const open = async () => {

@@ -14,9 +14,11 @@ export interface RaidFacts {
     raids: Raid[];
     keepers: { name: string, lost?: boolean, away?: boolean }[];
     need: number;
+    /** Some cards have arrived in parcels. */
+    hasCopyAbroad?: boolean;
 }
 
-export function raidName(raid: Raid) {
+function raidName(raid: Raid) {
     if (raid.what === "machine")
         return _("This laptop, and what is plugged into it");
     if (raid.what === "country")
@@ -44,11 +46,12 @@ function raidAdvice(raid: Raid) {
         step(raid.add_on_set, _("Too few keepers then remain for a backup. Disks to add on set: %s.")));
 }
 
-function dangerBox(raid: Raid, { keepers, need }: RaidFacts) {
+function dangerBox(raid: Raid, { keepers, need, hasCopyAbroad }: RaidFacts) {
     const active = keepers.filter((one) => !one.lost);
     // An absent keeper may hold some of the rolls, or more than it did when it was last seen.
     const outcome = active.some((one) => one.away) ? _("footage could be lost.")
-        : _("the film would be lost.");
+        : hasCopyAbroad ? _("only what has arrived abroad would remain.")
+            : _("the film would be lost.");
     return make("div box row raid", {}, tile("alert", "bad"),
         make("div grow", {}, make("b", {}, raidName(raid), ": ", outcome),
             small(say(_("Keepers taken: %s."), listed(raid.keepers) || digits(0)), " ",

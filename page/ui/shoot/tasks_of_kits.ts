@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Chooses the advice about disks that "Back up" shows: that of a verdict or of a later status,
+// Chooses the advice about disks that the screens show: that of a verdict or of a later status,
 // together with that of the film's other kits.
 
 import { resultOf } from "../core/jobs";
@@ -8,10 +8,11 @@ import { type Key } from "../core/keys";
 import { disksAt, disksBehind, type Rotation } from "../core/rotation";
 import { sharedStatus } from "../core/shared_status";
 import { type Run } from "../core/world";
-import { notesOf, offloads, verdictOf } from "./cards";
-import { type DiskTask, roomTasks, tripTasks, updateTasks } from "./disk_tasks";
+import { isBackingUp, notesOf, verdictOf } from "./cards";
+import { roomTasks, tripTasks, updateTasks, waitingTrip } from "./disk_tasks";
 import { keysOfFilm, type KeyStatus, lockedKitTasks } from "./other_kits";
-import { isUpdating, lastUpdate } from "./update";
+import { type Task } from "./task_list";
+import { hasUpdateFailed, isUpdating, lastUpdate, updateState } from "./update";
 
 /** The first one takes the next card. There is none until the status has come. */
 export function keysInUse(key: Key): KeyStatus[] {
@@ -67,7 +68,7 @@ export function storedDisks(key: Key, rotation: Rotation) {
 
 /** A disk that several kits must update has one line, for one kit after the other. */
 function allUpdateTasks(key: Key, rotation: Rotation, others: KeyStatus[]) {
-    const byDisk = new Map<string, DiskTask>();
+    const byDisk = new Map<string, Task>();
     for (const [owner, own] of [...others.map((one) => [one.key, one.status.rotation] as const),
         [key, rotation] as const])
         if (own)
@@ -80,17 +81,20 @@ function allUpdateTasks(key: Key, rotation: Rotation, others: KeyStatus[]) {
 }
 
 /**
+ * The trip is the last task, and waits for an update. But a full disk whose update keeps failing
+ * must not keep the cards here overnight.
  * @param rotation as `key` sees it
  * @param isCurrent it is recent enough to send a disk away
  */
 export function diskTasks(key: Key, rotation: Rotation, others: KeyStatus[], isCurrent: boolean) {
-    // A full disk whose update keeps failing must not keep the new set's rolls here overnight.
-    const waits = !isCurrent || isUpdating() || offloads().some((one) => !one.ended) ||
-        others.some(({ status: { rotation: other } }) =>
-            other && other.set >= rotation.set && other.update.length > 0);
-    return [...allUpdateTasks(key, rotation, others), ...lockedKitTasks(key),
-        ...waits ? [] : tripTasks(others.reduce(withOtherKit, rotation)),
-        ...roomTasks(key, rotation)];
+    const all = [rotation, ...others.flatMap(({ status }) => status.rotation ?? [])];
+    const isBehind = all.some((one) => one.update.length > 0);
+    const trip = isCurrent ? tripTasks(others.reduce(withOtherKit, rotation)) : [];
+    const waits = isUpdating() || (isBehind && !hasUpdateFailed());
+    const atRisk = all.some((one) => one.cards.at_risk.count > 0);
+    return [...updateState(rotation), ...isUpdating() ? [] : allUpdateTasks(key, rotation, others),
+        ...lockedKitTasks(key), ...roomTasks(key, rotation),
+        ...isBackingUp() ? [] : !waits ? trip : atRisk || trip.length > 0 ? [waitingTrip()] : []];
 }
 
 /** The same tasks, whichever of the film's kits is open. */

@@ -1,106 +1,156 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Updates the connected disks that are behind, with `send` (SHOOT-2). The run continues behind the
-// lock, and gives way to a backup.
+// Updates the connected disks that are behind, with `send` (SHOOT-2). The run starts by itself,
+// continues behind the lock, and gives way to a backup.
 
 import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
-import { type AnswerOf } from "../core/answers";
-import { actions, button, stateCard } from "../core/controls";
+import { button } from "../core/controls";
 import { host } from "../core/host";
-import { begin, progressOf, resultOf } from "../core/jobs";
+import { begin, isChangeRunning, progressOf, resultOf } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { failedWith, problemOf, trouble } from "../core/messages";
+import { details, failedWith, problemText, trouble } from "../core/messages";
 import { goTo, mayChangeKeepers, navigation } from "../core/navigation";
-import { big, progressRow, small, soft } from "../core/parts";
+import { progressBar, small } from "../core/parts";
 import { poll } from "../core/poll";
-import { stopButton, timeLeft, whoStopped } from "../core/progress";
+import { timeLeft, whoStopped } from "../core/progress";
+import { disksBehind, type Rotation } from "../core/rotation";
 import { go, pause, within } from "../core/screen";
+import { sessionState } from "../core/session";
 import { facts, listed, percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
-import { offloads } from "./cards";
+import { isBackingUp } from "./cards";
+import { type KeyStatus } from "./other_kits";
+import { type Task } from "./task_list";
 
 const STOP_POLL_MS = 100, STOP_POLLS = 100;
+
+const updates = sessionState(() => ({
+    isStarting: false,
+    /** What was lacking at each unasked start. A stale status must not start it again. */
+    tried: new Set<string>(),
+}));
 
 export function lastUpdate() {
     return world.runs.filter((one) => one.errand === "update-disks").pop();
 }
 
 export function isUpdating() {
-    return lastUpdate()?.ended === false;
-}
-
-async function dismissUpdate() {
     const one = lastUpdate();
-    if (one?.ended)
-        await host.post("/forget", { run: one.run }).then(poll);
+    return one !== undefined && resultOf(one) === undefined;
 }
 
-/** A backup needs the disks' speed, and may unplug them. Its verdict offers the update again. */
+/** Also if the user has stopped it. It then waits for a click, or for the end of a backup. */
+export function hasUpdateFailed() {
+    const one = lastUpdate(), answer = one && resultOf<"update-disks">(one);
+    // `send` also fails if a server is out of reach, which does not matter to the disks.
+    return answer !== undefined && !((answer.exit === 0 || failedWith(answer, "data-waiting")) &&
+        answer.rotation?.update.length === 0);
+}
+
+function forgetUpdate() {
+    return host.post("/forget", { run: lastUpdate()?.run });
+}
+
+function stopUpdate() {
+    return host.post("/stop", { run: lastUpdate()?.run });
+}
+
+/** A backup needs the disks' speed, and may unplug them. */
 export async function stopUpdateForBackup() {
     if (isUpdating() && !lastUpdate()?.stopped)
-        await host.post("/stop", { run: lastUpdate()?.run });
+        await stopUpdate();
     for (let polls = 0; isUpdating() && polls < STOP_POLLS; polls++)
         await pause(STOP_POLL_MS).then(poll);
-    await dismissUpdate();
+}
+
+/** Called after each poll. Another window may have begun the backup. */
+export function pauseUpdateDuringBackup() {
+    if (!isBackingUp())
+        return;
+    updates().tried.clear();
+    if (lastUpdate()?.ended === false && !lastUpdate()?.stopped)
+        stopUpdate();
+    else if (hasUpdateFailed())
+        forgetUpdate();
+}
+
+async function beginUpdate(key: Key) {
+    if (lastUpdate()?.ended)
+        await forgetUpdate();
+    await host.backup.prepareState(key);
+    const begun = await begin("update-disks", {}, key);
+    await poll();
+    return begun;
+}
+
+/** For a view to call on each redraw, with fresh statuses. Each kit updates its own cards. */
+export async function startDueUpdate(all: KeyStatus[]) {
+    const state = updates();
+    const lack = ({ key, status: { rotation } }: KeyStatus) => rotation?.update.length &&
+        JSON.stringify([key.id, world.plugs, disksBehind(rotation)]);
+    const due = all.find((one) => lack(one) && !state.tried.has(String(lack(one))));
+    const isFree = () => state === updates() && !world.working && !isUpdating() &&
+        !isChangeRunning() && !hasUpdateFailed();
+    if (!due || state.isStarting || !isFree())
+        return;
+    state.isStarting = true;
+    if (await host.mayWriteUnasked() && isFree()) {
+        state.tried.add(String(lack(due)));
+        await beginUpdate(due.key);
+    }
+    Object.assign(state, { isStarting: false });
 }
 
 async function startUpdate(key: Key) {
-    if (await mayChangeKeepers() && !isUpdating()) {
-        await within(dismissUpdate());
-        await within(host.backup.prepareState(key));
-        const begun = await within(begin("update-disks", {}, key));
-        await (begun.run ? within(poll())
-            : trouble(() => _("The update is not finished"), begun));
+    const state = updates();
+    if (await mayChangeKeepers() && !isUpdating() && !state.isStarting) {
+        state.isStarting = true;
+        const begun = await within(beginUpdate(key).finally(() => { state.isStarting = false; }));
+        if (!begun.run)
+            await trouble(() => _("The update is not finished"), begun);
     }
     goTo(navigation().place ?? "backup");
 }
 
 /** The run updates every connected disk that this key can, not only the named one. */
-export function updateButton(key: Key, disk: string, kind = ""): Content {
-    return offloads().some((one) => !one.ended) ? small(_("Update it after the running backup."))
-        : !isUpdating() &&
-            button("update-" + disk, say(_("Update %s"), disk), () => go(startUpdate, key), kind);
+export function updateButton(key: Key, disk: string): Content {
+    return isBackingUp() ? small(_("The update follows the backup."))
+        : button("update-" + disk, say(_("Update %s"), disk), () => go(startUpdate, key));
 }
 
-function runningCard(one: Run) {
+function runningUpdate(one: Run, rotation: Rotation): Task {
     const at = progressOf(one), { done_bytes: done = 0, all_bytes: all = 0 } = at;
-    return stateCard({ id: "disk-update", "data-state": "running" }, {
-        sign: ["clock", "act"], title: _("Leave all disks plugged in"), marked: true,
-        text: [progressRow(_("Updating the keeper"), done, all,
-            facts(all > 0 && percent(done / all), timeLeft(at))),
-        soft(_("You can back up a card at any time. The update then stops, and loses nothing.")),
-        actions(stopButton(one)), warningNotes(one, "keeper-unreachable", "keeper-cached")] });
+    return { kind: "updating", sign: ["clock", "act"],
+        title: rotation.update.length > 0 ? say(_("Updating %s"), listed(rotation.update))
+            : _("Updating the keeper"),
+        text: [facts(all > 0 && percent(done / all), timeLeft(at)), " ",
+            _("Leave the disks plugged in. You can back up a card at any time."),
+            progressBar(done, all), warningNotes(one, "keeper-unreachable", "keeper-cached")],
+        tool: one.stopped ? small(_("Stopping in a few seconds."))
+            : button("stop-update", _("Stop for now"), () => stopUpdate().then(poll)) };
 }
 
-function resultCard(one: Run, answer: AnswerOf<"update-disks">) {
-    const updated = (answer.updated ?? []).filter((disk) => disk.rolls > 0);
-    const names = listed(updated.map((disk) => disk.name));
-    const unverified = updated.some((disk) => !disk.verified);
-    // `send` also fails if a server is out of reach, which does not matter to the disks.
-    const complete = (answer.exit === 0 || failedWith(answer, "data-waiting")) &&
-        updated.length > 0 && answer.rotation?.update.length === 0;
-    const verifier = answer.rotation?.few_cards_left // A full disk gets no further backup.
-        ? _("Verify it under Keepers, with the film's key.")
-        : _("The next backup to this disk verifies the copy.");
-    return stateCard({ id: "disk-update", "data-state": complete ? "complete" : "incomplete" }, {
-        sign: complete ? ["check", "act"] : ["alert", "warn"],
-        title: !complete ? _("The update is not finished")
-            : say(unverified ? _("Copied, not verified: %s") : _("Updated and verified: %s"),
-                names),
-        text: [complete
-            ? unverified && soft(verifier, " ",
-                _("Eject the disk before you unplug it. Otherwise files may be incomplete."))
-            : [one.stopped ? big(whoStopped(one))
-                : answer.exit !== 0 && problemOf(answer),
-            soft(_("You can continue later. The unfinished part then starts again."))],
-        warningNotes(one, "keeper-cached", ...complete ? ["keeper-unreachable"] : [])],
-        buttons: button("dismiss-update", _("OK"), dismissUpdate) });
-}
-
-/** The progress or the result of the last update, if there is one. */
-export function updateCard(): Content {
+/** The progress or the result of the last update, as long as it concerns a connected disk. */
+export function updateState(rotation: Rotation): Task[] {
     const one = lastUpdate(), answer = one && resultOf<"update-disks">(one);
-    return one && (answer ? resultCard(one, answer) : runningCard(one));
+    if (!one || !answer)
+        return one ? [runningUpdate(one, rotation)] : [];
+    if (hasUpdateFailed())
+        return rotation.update.length === 0 && one.stopped ? [] : [{
+            kind: "update-failed", sign: ["alert", "warn"], title: _("The update is not finished"),
+            text: [one.stopped ? whoStopped(one) : answer.exit !== 0 &&
+                [problemText(answer), details([answer.error])], warningNotes(one, "keeper-cached")],
+            tool: rotation.update.length === 0 &&
+                button("dismiss-update", _("OK"), () => forgetUpdate().then(poll)) }];
+    const updated = (answer.updated ?? []).filter(({ name, rolls }) => rolls > 0 &&
+        rotation.disks.some((disk) =>
+            disk.name === name && disk.place === "connected" && disk.cards.behind === 0));
+    // A full disk gets no further backup, whose read-back would verify the copies.
+    const needsCheck = answer.rotation?.few_cards_left && updated.some((disk) => !disk.verified);
+    return updated.length === 0 ? [] : [{ kind: "updated", sign: ["check", "good"], isDone: true,
+        title: say(_("Up to date: %s"), listed(updated.map((disk) => disk.name))),
+        text: [needsCheck && _("Verify it under Keepers, with the film's key."),
+            warningNotes(one, "keeper-cached", "keeper-unreachable")] }];
 }

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The list below the result: first the cards, then the upload, and last the trip.
+
+import { _ } from "../../common/language";
+import { button } from "../core/controls";
+import { type Key } from "../core/keys";
+import { maskedIfLocked } from "../core/messages";
+import { goTo } from "../core/navigation";
+import { type Verdict } from "../core/offload";
+import { progressBar, warning } from "../core/parts";
+import { type Rotation } from "../core/rotation";
+import { draw } from "../core/screen";
+import { sessionState } from "../core/session";
+import { say } from "../core/text";
+import { type Run } from "../core/world";
+import { packUpload } from "../parcels/send";
+import { cardRows, isTripOverdue, rowsAtRisk } from "../shoot/card_rows";
+import {
+    colourOf, isCurrent, isFolder, isGuided, isMakingProxies, isSameCard, notesOf, offloads, rollOf,
+} from "../shoot/cards";
+import { cardCount } from "../shoot/disk_facts";
+import { unfinishedCards } from "../shoot/routine";
+import { step, type Task } from "../shoot/task_list";
+import { diskTasks, keysInUse, rotationAfter } from "../shoot/tasks_of_kits";
+import { isUpdating } from "../shoot/update";
+import { adviceFor } from "./advice";
+import { showCard } from "./backup";
+import { shareDone } from "./copying";
+import { areDisksFull, failureTasks } from "./failure";
+import { resumeProxiesTask } from "./proxies";
+import { declaredCards, type Finished, isConfirmed, namesOf, type Tonight } from "./tonight";
+
+/** The run of the newest backup when parcels were last packed. */
+const upload = sessionState(() => ({ packedAfter: 0 }));
+
+function showButton(one: Run) {
+    return button("show-" + rollOf(one), _("Show"), () => showCard(one));
+}
+
+function unsafeCardTasks({ shown, red, running, keys }: Tonight, key?: Key) {
+    const unfinished = unfinishedCards(keys);
+    return [...colourOf(shown.one) === "red" ? failureTasks(shown, key) : [],
+        ...red.filter(({ one }) => red.length > 1 || !isSameCard(one, shown.one))
+            .map(({ one, answer }): Task => ({ kind: "red", sign: ["x", "bad"],
+                title: say(_("Do not format %s"), rollOf(one)),
+                text: maskedIfLocked(one, () => adviceFor(one, answer)[0]),
+                tool: isCurrent(one) && !isSameCard(one, shown.one) && showButton(one) })),
+        unfinished && !unfinished.isTonights &&
+            step("unfinished", unfinished.title, unfinished.text),
+        ...running.map((one) => ({ tool: showButton(one),
+            ...step("running", say(_("Backing up %s"), rollOf(one)),
+                _("Do not format this card yet."), progressBar(shareDone(one), 1)) }))];
+}
+
+/** A kit does not know whether its user works alone, so the question names no team. */
+function confirmationTask(cards: Finished[]): Task {
+    const confirmed = cards.every(isConfirmed);
+    const toggle = () => {
+        cards.forEach(({ one }) => Object.assign(notesOf(one), { confirmed: !confirmed }));
+        draw();
+    };
+    return confirmed
+        ? { ...step("confirm", _("Confirmed: the disks are different")), isDone: true,
+            tool: button("unconfirm", _("Withdraw the confirmation"), toggle, "link") }
+        : { ...step("confirm", say(
+            _("Are these keepers on %s different disks? Only the person who set them up can confirm it."),
+            Math.max(...cards.map(({ answer }) => answer.said_disks))),
+        _("If not, keep the card. The film needs a keeper on another disk.")),
+        tool: button("confirm", _("Confirmed: the disks are different"), toggle) };
+}
+
+function safeCardTasks(tonight: Tonight, key?: Key) {
+    const { safe, red, running } = tonight, declared = declaredCards(tonight);
+    const free = safe.filter((card) =>
+        isConfirmed(card) && !isFolder(card.one) && !isMakingProxies(card.one));
+    const isEvery = free.length === safe.length && red.length + running.length === 0 &&
+        !unfinishedCards(tonight.keys);
+    return [declared.length > 0 && confirmationTask(declared),
+        ...safe.map(({ one, answer }) => resumeProxiesTask(one, answer, key)),
+        free.length > 0 && step("format", say(isEvery ? _("Format %s in the camera")
+            : _("Format only %s in the camera"), namesOf(free)),
+        _("First check the tape, and tick the card report."))];
+}
+
+/** Somebody who has never packed parcels has nobody to upload to yet. */
+export function hasReceiver({ keys }: Tonight) {
+    return keys.some(({ status }) =>
+        status.parcel_rolls.some((roll) => roll.parcels !== "only-here" || roll.partly_packed));
+}
+
+/** Comes before the trip, because parcels are made from the disks. */
+function uploadTask(tonight: Tonight): Task | false {
+    const newest = offloads().pop()?.run ?? 0;
+    const pack = () => goTo("backup", async (key) => {
+        if (await packUpload(key))
+            upload().packedAfter = newest;
+        goTo("backup");
+    });
+    if (!hasReceiver(tonight) || tonight.safe.length === 0)
+        return false;
+    const missing = tonight.safe.flatMap(({ answer }) => answer.proxies?.without ?? [])
+        .filter((clip) => !clip.unshrunk).length;
+    return upload().packedAfter === newest
+        ? { ...step("packed", _("Tonight's upload is packed"),
+            _("Upload the parcels when you have finished here.")), isDone: true }
+        : { ...step("pack", _("Pack tonight's upload"),
+            missing > 0 && say(_("Without a proxy clip: %s"), missing)),
+        tool: button("pack-tonight", _("Pack"), pack, tonight.red.length > 0 ? "" : "main") };
+}
+
+function tripText({ safe, keys }: Tonight, { cards: { at_risk: atRisk } }: Rotation) {
+    const rows = cardRows(keys), all = Math.max(atRisk.count, rowsAtRisk(rows).length);
+    if (isTripOverdue(rows))
+        return warning(say(_("This is overdue: a raid here would destroy %s, not only tonight's."),
+            cardCount(all)));
+    const known = safe.filter(({ answer }) => atRisk.numbers.includes(answer.number));
+    return all > 0 && say(_("Until then, a raid here would destroy %s."),
+        known.length === all ? namesOf(known) : cardCount(all));
+}
+
+/** For a verdict that could not say which disks to carry. */
+function moveTask({ move_disks: count }: Verdict) {
+    return count > 0 && step("move", count === 1
+        ? say(_("Take %s of the verified disks to another place today."), count)
+        : say(_("Take %s of the verified disks away today, each to a different place"), count),
+    _("One raid here would take this footage."));
+}
+
+/** The advice depends on the film's other kits, so the lock screen cannot give it. */
+function diskAndUploadTasks(tonight: Tonight, key?: Key) {
+    const { one, answer } = tonight.shown, rotation = key && rotationAfter(one, key);
+    const eject = isGuided(one) && _("Eject each disk before you unplug it.");
+    if (!key || !rotation)
+        return [key ? colourOf(one) !== "red" && moveTask(answer)
+            : step("unlock", _("Unlock Safelight to see which disk to take away tonight")),
+        eject && step("eject", eject)];
+    const tasks = diskTasks(key, rotation,
+        keysInUse(key).filter((other) => other.key.id !== key.id), true)
+        .filter(({ kind }) => kind !== "room" || !areDisksFull(one));
+    const trip = tasks.find(({ kind }) => ["trip", "trip-waits", "store"].includes(kind));
+    const at = trip ? tasks.indexOf(trip) : tasks.length;
+    const leaves = trip?.kind === "store" || (trip?.kind === "trip" && rotation.take.length > 0);
+    const text = trip?.kind === "trip-waits" ? [isTripOverdue(cardRows(tonight.keys))
+        ? tripText(tonight, rotation) : trip.text]
+        : [eject, " ", leaves && trip?.kind === "trip" ? tripText(tonight, rotation) : trip?.text];
+    return [...tasks.slice(0, at), uploadTask(tonight),
+        trip ? { ...trip, text } : eject && !isUpdating() && step("eject", eject),
+        ...tasks.slice(at + 1)];
+}
+
+export function eveningTasks(tonight: Tonight, key?: Key) {
+    return [...unsafeCardTasks(tonight, key), ...safeCardTasks(tonight, key),
+        ...offloads().some(isMakingProxies)
+            ? [step("wait", _("Wait for the proxy clips. The next steps then appear here"))]
+            : diskAndUploadTasks(tonight, key)];
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Says in one banner whether the daily routine was kept, and otherwise what is most overdue.
+
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { banner, type Banner, type Colour } from "../core/banner";
+import { button } from "../core/controls";
+import { goTo } from "../core/navigation";
+import { disksAt } from "../core/rotation";
+import { clockTime, listed, say } from "../core/text";
+import {
+    type CardRow, cardRows, dayName, isTripOverdue, rowsAtRisk, shootingDaysAgo,
+} from "./card_rows";
+import { isBackingUp, redCards } from "./cards";
+import { cardCount } from "./disk_facts";
+import { type KeyStatus } from "./other_kits";
+import { type Task } from "./task_list";
+
+export interface Routine extends Banner {
+    /** Identifies the finding for tests. */
+    state: string;
+    /** The tasks that the banner does not show. */
+    tasks: Task[];
+}
+
+type Finding = Omit<Routine, "tasks" | "colour"> & { colour?: Colour, showsTrip?: boolean };
+
+function keepersButton() {
+    return button("see-keepers", _("See the keepers"), () => goTo("keepers"));
+}
+
+function namesOf(keepers: { name: string }[]) {
+    return listed(keepers.map((one) => one.name));
+}
+
+function lostCards(rows: CardRow[]): Finding | false {
+    const lost = rows.filter(({ card, roll }) => card.now === "nowhere" && !roll?.misread);
+    const partial = rows.filter(({ roll }) => roll?.whole === false);
+    return lost.length + partial.length > 0 && { state: "incomplete", tools: keepersButton(),
+        title: say(_("No complete backup was found of %s"),
+            cardCount(new Set([...lost, ...partial]).size)),
+        lines: [_("If you still have such a card, keep it, and back it up again.")] };
+}
+
+/** A dead disk looks like one that is away, so only its missing place on set gives it away. */
+function missingDisks({ key, status }: KeyStatus): Finding | false {
+    const { need, rotation } = status, tools = keepersButton();
+    const keepers = status.copies.keepers.filter(({ set }) => set === 0 || set === rotation?.set);
+    const at = (place: string) => keepers.filter((one) => !one.server && one.place === place);
+    const blank = keepers.filter((one) => one.blank);
+    const silent = at("here").filter(({ name }) =>
+        status.keepers.some((one) => one.name === name && one.away));
+    const isShort = at("here").length +
+        keepers.filter((one) => one.server && one.place !== "gone").length <= need;
+    const replace = key.kit ? _("Ask the administrator today for a new disk and a new kit.")
+        : _("Replace it today, under Keepers.");
+    if (blank.length > 0)
+        return { state: "erased", tools, title: say(_("%s seems to be erased"), namesOf(blank)),
+            lines: [[replace, " ", _("If this is another disk with the same name, unplug it.")]] };
+    if (silent.length > 0)
+        return { state: "silent", tools, title: say(_("%s does not answer"), namesOf(silent)),
+            lines: [_("Check the disk's cable, or use another disk.")] };
+    if (at("gone").length > 0 && (rotation?.disks_short || (isShort && at("away").length <= need)))
+        return { state: "lost", tools, showsTrip: true,
+            title: say(_("%s is lost"), namesOf(at("gone"))), lines: [replace] };
+    // The film's key is also used far from the set, and after the shoot.
+    return isShort && at("away").length > need && { state: "unplugged", tools,
+        colour: key.kit ? "amber" : "plain", sign: "disk",
+        title: say(_("Not plugged in: %s"), namesOf(at("away"))),
+        lines: [say(_("A backup needs %s disks. Plug in those that are here."), need + 1),
+            _("If one is dead, erased or gone, choose it under Keepers, and stop counting it.")] };
+}
+
+function cardsAtRisk(rows: CardRow[], isTripPlanned: boolean): Finding | false {
+    const atRisk = rowsAtRisk(rows), count = cardCount(atRisk.length);
+    const isCertain = atRisk.every(({ card }) => card.after_raid === "nowhere");
+    if (atRisk.length === 0)
+        return false;
+    if (isTripPlanned && !isTripOverdue(rows))
+        return { state: "tonight", colour: "green", showsTrip: true,
+            title: _("Only tonight's trip is left"),
+            lines: [say(_("Until then, a raid here would destroy %s."), count)] };
+    return { state: "overdue", showsTrip: true,
+        title: say(isCertain ? _("A raid here would destroy %s")
+            : _("A raid here could destroy %s"), count),
+        lines: [Boolean(atRisk[0].daysAgo) &&
+            say(_("The oldest is from %s."), dayName(atRisk[0].daysAgo)),
+        !isCertain && _("Some copies are not verified. Update and verify each disk before it leaves."),
+        !isTripPlanned && isCertain && _("Update a disk, and keep it in another place.")] };
+}
+
+function weakCards(rows: CardRow[]): Finding | false {
+    const weak = rows.filter(({ card, roll }) =>
+        card.after_dead_disk === "nowhere" && !roll?.misread);
+    return weak.length > 0 && { state: "weak", tools: keepersButton(), showsTrip: true,
+        title: say(_("One dead disk could destroy %s"), cardCount(weak.length)),
+        lines: [_("Update the disks that are behind, or add a disk.")] };
+}
+
+function unknownCards(all: KeyStatus[]): Finding | false {
+    if (all.some(({ status }) => status.copies.incomplete))
+        return { state: "unreadable", title: _("Some cards may be missing from this table"),
+            lines: [_("Their records cannot be read. Verify the film under Keepers, with its key.")] };
+    return Boolean(all[0].status.health?.omits_later_sets) && { state: "older-set",
+        colour: "plain", sign: "disk", title: _("Only a disk of the newest set lists all rolls") };
+}
+
+function keptRoutine(rows: CardRow[], { status }: KeyStatus): Finding {
+    if (rows.length === 0)
+        return { state: "empty", colour: "plain", sign: "card", title: status.copies.own_cards_only
+            ? _("No card was backed up with this key yet") : _("No card was found") };
+    const away = status.rotation ? disksAt(status.rotation, "elsewhere") : [];
+    return { state: "kept", colour: "green", title: _("Every card would survive a raid here"),
+        lines: [away.length > 0 && say(_("Keep %s in another place."), listed(away)),
+            rows.some(({ card }) => card.after_raid === "abroad") &&
+                _("Some would remain only abroad, so a key must be there too.")] };
+}
+
+/** @param all with fresh statuses, the key for the next card first */
+export function routineOf(all: KeyStatus[], tasks: Task[]): Routine {
+    const rows = cardRows(all), trip = tasks.find(({ kind }) => kind === "trip");
+    const risk = cardsAtRisk(rows, tasks.some(({ kind }) =>
+        ["trip", "trip-waits", "store", "behind"].includes(kind)));
+    const isDue = (one: Finding | false) => one && one.colour === undefined && one;
+    const disks = rows.length > 0 && missingDisks(all[0]);
+    const found = lostCards(rows) || (disks && disks.colour !== "plain" && disks) || isDue(risk) ||
+        weakCards(rows) || unknownCards(all) || disks || risk || keptRoutine(rows, all[0]);
+    const shown = found.showsTrip ? trip : undefined;
+    return { colour: "amber", ...found, tasks: tasks.filter((task) => task !== shown),
+        lines: [shown && make("span", { "data-task": "trip" }, make("b", {}, shown.title)),
+            ...found.lines ?? []],
+        tools: [found.tools, shown?.tool] };
+}
+
+/**
+ * The cards whose backup was begun and not finished, apart from those that have a name on the
+ * screen. A kit has kept no name (P1), but the date of a file tells which card it was.
+ */
+export function unfinishedCards(all: KeyStatus[]) {
+    const count = all.reduce((sum, { status }) => sum + status.unfinished, 0) - redCards().length;
+    const time = Math.max(0, ...all.map(({ status }) => status.unfinished_at));
+    const daysAgo = shootingDaysAgo(time), isDated = count === 1 && redCards().length === 0 &&
+        daysAgo !== undefined;
+    return count > 0 && { isTonights: !daysAgo,
+        title: isDated
+            ? say(_("Do not format the card from %s, %s"), dayName(daysAgo), clockTime(time * 1000))
+            : say(_("Do not format %s whose backup is not finished"), cardCount(count)),
+        text: _("To finish a backup, put its card in, and back it up under the same name.") };
+}
+
+export function unfinishedBanner(all: KeyStatus[]) {
+    const found = !isBackingUp() && unfinishedCards(all);
+    return found &&
+        banner({ colour: "red", title: found.title, lines: [found.text] }, { id: "unfinished" });
+}
