@@ -46,7 +46,7 @@ NO_PICTURES = """{
         route === "/exchange" && input.startsWith("read ") ? "read 0 0 0\\n" : input);
 }; true"""
 
-IS_FRESH = "document.querySelector('#risk-disk') && !document.querySelector('#looking')"
+IS_FRESH = "document.querySelector('#banner') && !document.querySelector('#looking')"
 PATIENCE_S = 3600
 
 
@@ -124,18 +124,18 @@ class Clicks:
         (card := self.top / roll).mkdir()
         (card / "clip.mov").write_bytes(os.urandom(3000))
         self.page.list_folder(card)
-        self.page.at("roll")
+        self.page.has("#roll")
         self.page.answer_picker(card)
         self.note(name, "world.runs.some((one) => one.progress || one.steps.length > 0)",
                   f"part('roll').value = '{roll}'; document.querySelector('[type=submit]').click()")
 
     def first_opening(self) -> None:
-        self.open_film("first opening: Home is usable", "stick", "#risk-disk")
+        self.open_film("first opening: Home is usable", "stick", "#banner")
         self.note("first opening: then every entry is read", IS_FRESH)
 
     def everyday_use(self) -> None:
         for _ in range(ROUNDS):
-            self.open_film("Home is usable", "stick", "#risk-disk")
+            self.open_film("Home is usable", "stick", "#banner")
         self.note("then the entries are listed", IS_FRESH)
         for visit in range(ROUNDS):
             self.click("Keepers is usable", "place-keepers", "#keeper-tasks")

@@ -7,12 +7,15 @@ from laptop import until
 LAST_BACKUP = "world.runs.filter((one) => one.errand === 'guided-offload').pop()"
 
 
-def name_card(page, card, roll):
-    """On the screen that asks for the name, and for the same card once more."""
-    page.at("roll")
+def name_card(page, card, roll, does="yes"):
+    """On the one screen before a card. The answer opens the dialog for the same card once more."""
+    page.has("#at-roll #roll")
     page.answer_picker(card)
     page.clicks -= 1  # That drop only got the handle.
-    page.answer("roll", roll=roll)
+    if roll:
+        page.run("part('roll').select()")
+        page.write("#roll", roll)
+    page.click(does)
 
 
 def answer_step(page, name, does="yes"):
@@ -33,7 +36,7 @@ def unplugged(folder):
 
 
 def prove(page, card, disks):
-    """From the end of the copy to the amber verdict, with plain folders as disks."""
+    """From the end of the copy to the green verdict, with plain folders as disks."""
     page.at("step-pull-card")
     with unplugged(card):
         answer_step(page, "pull-card")
@@ -44,14 +47,13 @@ def prove(page, card, disks):
                 page.at("step-return-disk")
         page.at("step-return-card")
     page.list_folder(card)
-    page.has(".verdict.amber")
+    page.has(".verdict.green")
     page.gone("#at-making-proxies")
 
 
 def back_up(page, card, roll, disks):
-    """From the place "Back up" to the amber verdict."""
+    """From the place "Back up" to the green verdict."""
     page.at("card")
     page.list_folder(card)
     name_card(page, card, roll)
-    answer_step(page, "source")
     prove(page, card, disks)

@@ -102,4 +102,4 @@ def back_up_card(laptop: Laptop, kit: pathlib.Path, effort: Effort) -> None:
     assistant = User(laptop, effort, "assistant")
     assistant.answer("passphrase", passphrase=KIT_PASSPHRASE)
     assistant.user.click(".waiting [type=submit]")
-    assistant.user.reads("A001 is safe to format", ".verdict")
+    assistant.user.reads("A001", ".verdict.safe h2")

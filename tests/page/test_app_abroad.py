@@ -68,9 +68,13 @@ def packed(page, world):
     page.reads("at 2 Mbit/s")
     assert not files_in(world.top / "upload")
     page.click("pack")
-    page.reads("Close this page, and go online")
+    page.reads("close this page, and go online")
+    page.reads("Take", "[data-task=trip]")
     page.look("parcels-packed")
     page.click("done")
+    page.reads("Take", "#tasks [data-task=trip]")
+    page.place("keepers")
+    page.click("send-abroad")
     page.has("[data-parcels=packed]")
     assert FILM not in page.text("body") and ROLL not in page.text(".view")
     page.look("send-abroad")
@@ -177,7 +181,7 @@ def home_works_online_and_without_disks(page, world):
     page.click("[data-step=connect] [data-does=next-step], [data-does=choose-disks]")
     page.drop_folders(*(world.top / name for name in KEEPERS))
     page.click("continue")
-    page.reads("At 3 of 3 keepers")
+    page.has("#card-table [data-copy=verified]", 3)
     page.reads("Keep 2 up-to-date disks in 2 other places")
     page.reads("The administrator can invite you again")
     page.look("home-app")
@@ -188,7 +192,7 @@ def home_works_online_and_without_disks(page, world):
     give(page, "parcels-store", folder(world, "beside"))
     page.reads("Every known roll has arrived")
     page.place("home")
-    page.reads("At 3 of 3 keepers")  # The received copies have not replaced the disks.
+    page.has("#card-table [data-copy=verified]", 3)  # The received copies have not replaced the disks.
 
 
 def nothing_is_named_or_requested(page, world):

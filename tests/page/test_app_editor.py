@@ -42,7 +42,7 @@ def look(page, screen, language):
 
 
 def blames_no_disk(page):
-    assert page.count("[data-does=more-keepers], #lack, #away, #keepers-away, .risk") == 0
+    assert page.count("[data-does=more-keepers], #lack, #away, #keepers-away, #card-table") == 0
     assert not [word for word in ("keeper", "نگه‌دارنده") if word in page.text()], page.text()
 
 

@@ -10,7 +10,8 @@ import tempfile
 
 import app
 from app_screens import run_cases
-from backup_screens import answer_step
+from backup_screens import answer_step, name_card
+from laptop import until
 from short_form import SHORT_FORM
 from test_app_shoot import Assistant, Shoot
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
@@ -63,20 +64,18 @@ class Evening:
         self.inside, self.moves = roll, self.moves + 1
         self.page.list_folder(self.reader)
 
-    def name(self, roll, typed=""):
+    def name(self, roll, typed="", does="yes"):
         """Unless a name is typed, the page must have proposed the right one."""
         self.page.at("card")
         self.choose(roll)
-        self.page.at("roll")
+        self.page.has("#roll")
         assert not self.page.count(".wrong")
         assert typed or self.page.run("part('roll').value") == roll
-        self.page.answer_picker(self.reader)
-        self.page.clicks -= 1  # That drop only got the handle.
-        self.page.answer("roll", **{"roll": typed} if typed else {})
+        self.page.reads("C0001.MP4", "#card-names")  # PAGE-2
+        name_card(self.page, self.reader, typed, does)
 
     def copy(self, roll):
         self.name(roll, roll if roll == ROLLS[0] else "")
-        answer_step(self.page, "source")
         self.page.at("step-pull-card")
 
     def pull(self, reply):
@@ -98,12 +97,14 @@ class Evening:
     def verify(self, roll):
         self.page.at("step-return-card")
         self.choose(roll)
-        self.page.has(f".amber[data-roll={roll}]")
-        self.page.has("#at-step-return-card, #at-verdicts")
+        until(lambda: roll in self.safe_rolls(), self.page.text)
+        self.page.has("#at-step-return-card, .verdict")
 
     def safe_rolls(self):
-        return tuple(self.page.run(
-            "[...document.querySelectorAll('#evening .amber')].map((one) => one.dataset.roll)"))
+        """In the list of tonight's cards, or in the result."""
+        return tuple(self.page.run("""[...document.querySelectorAll(
+            "#evening .green b, .verdict.green h2, .verdict .group b")]
+            .flatMap((one) => one.textContent.match(/A\\d+/g))"""))
 
 
 def four_cards(evening):
@@ -121,22 +122,20 @@ def four_cards(evening):
         if done == 2:
             evening.look("return")
         evening.verify(roll)
-    page.reads("green", "#at-verdicts [data-task=trip]")
+    page.reads("green", "#at-safe [data-task=trip]")
     evening.reads("Eject each disk", "[data-task=trip]")
     evening.look("verdicts")
-    assert evening.safe_rolls() == ROLLS and page.filled() == {"amber"}
+    assert evening.safe_rolls() == ROLLS and page.filled() == {"green"}
     evening.take_out()
     print(f"# clicks: {page.clicks}, plug movements: {evening.moves + 3}")
-    assert page.clicks <= 30 and evening.moves + 3 <= 26
+    assert page.clicks <= 26 and evening.moves + 3 <= 26
     assert page.run("chimes") >= len(ROLLS)
     evening.shoot.restore_from([evening.shoot.top / "taken/red"], map(evening.card, ROLLS))
 
 
-def four_cards_take_30_clicks_and_26_plug_movements(page, top):
+def four_cards_take_26_clicks_and_26_plug_movements(page, top):
     four_cards(Evening(page, top))
-    page.click("show-A009")
-    page.reads("A009 is safe to format, if", ".verdict")
-    page.click("all-cards")
+    assert page.text().count("You confirmed the unplugging") == 1
     page.click("next-card")
     page.at("card")
     assert "A009" not in page.text()  # P1
@@ -150,7 +149,7 @@ def a_second_card_is_asked_its_own_questions(page, top):
     evening.pull("another-card")
     evening.copy("A009")
     answer_step(page, "pull-card", "give-up")
-    page.has("#at-verdicts .stripe", 2)
+    page.reads("Do not format A008, A009", ".verdict.red")
     assert not page.filled() and page.run("chimes") == 1
 
 
@@ -163,20 +162,18 @@ def wrong_cards_and_disks(evening):
     evening.look("same-card")
     page.click("lock")
     page.at("locked")
-    evening.name("A009")
+    evening.name("A009", does="not-both")
     page.at("step-source")
-    page.reads("C0001.MP4", "#card-names")  # PAGE-2
     evening.look("locked-question")
     answer_step(page, "source", "back")
     evening.copy("A009")
     evening.pull("another-card")
-    evening.name("A010")
-    page.click("not-both")
-    for step, reply in ("source", "yes"), ("one-drive", "no"), ("begin", "yes"):
+    evening.name("A010", does="not-both")
+    for step, reply in ("source", "yes"), ("one-drive", "no"):
         answer_step(page, step, reply)
     page.reads("A010", "#at-step-next-card .wrong")
     evening.choose("A011")
-    page.at("roll")
+    page.has("#roll")
     assert page.run("part('roll').value") == ""  # It may be the failed card again.
     evening.look("locked-roll")
     evening.take_out()
@@ -197,8 +194,8 @@ def wrong_cards_and_disks(evening):
     page.reads("A009", ".wrong")
     evening.look("wrong-card")
     evening.verify("A008")
-    evening.reads("Format only the cards whose tape says: A008, A009\n", "#tasks")
-    evening.reads("Do not format A010", "#evening .stripe")
+    evening.reads("Format only A008, A009 in the camera", "#tasks")
+    evening.reads("Do not format A010", ".verdict.red h2")
     evening.look("mixed")
 
 
@@ -212,7 +209,7 @@ def reload_after_two_copies(evening):
         evening.pull("yes")
         if reloads:
             evening.open_page()
-            evening.reads("(2 in all)", "#unfinished")
+            evening.reads("Do not format 2 cards", "#unfinished")
             evening.look("reloaded")
     evening.cycle_disks()
     evening.verify("A008")
@@ -242,7 +239,7 @@ def main():
     with tempfile.TemporaryDirectory() as top, Assistant() as page:
         return run_cases("app_evening", [
             a_second_card_is_asked_its_own_questions,
-            four_cards_take_30_clicks_and_26_plug_movements,
+            four_cards_take_26_clicks_and_26_plug_movements,
             wrong_cards_and_disks_are_refused_also_behind_the_lock,
             after_a_reload_the_cards_are_backed_up_again, the_same_evenings_work_in_persian,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,

@@ -79,7 +79,7 @@ def an_old_backup_is_repaired_behind_the_lock(top):
         assert not page.filled()
         page.look("keepers-repaired")
         page.place("home")
-        page.reads("if each keeper has its own disk", "#risk-disk")
+        page.has("#card-table [data-copy=verified]", 3)
     restores_without(world, "b")
 
 
@@ -171,7 +171,7 @@ def a_kit_sends_its_spool_and_shows_no_names(top):
         page.reads("The waiting data was sent")
         assert list(world.top.glob("carried/*/f/*/*"))
         page.reads("Plugged in", "[data-keeper=c]")
-        page.has("#spool")
+        page.gone("#spool")
         assert page.count("[data-does=send]") == 0
         page.click("read")
         page.click("member-key")

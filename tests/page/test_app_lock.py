@@ -55,14 +55,14 @@ def a_backup_reaches_its_verdict_without_reading_keys(user, film):
     user.open_film(film.stick, film.disks, film.passphrase)
     user.place("backup")
     user.list_folder(card)
-    name_card(user, card, "A001")
+    name_card(user, card, "A001", "not-both")
     user.at("step-source")
     assert SHORT_FORM or refers_to(user, film.passphrase)
     leave_alone(user)
-    for click in (lambda: user.click("accept-notices"), lambda: answer_step(user, "source")):
+    for step in "source", "one-drive":
         shown = user.run("part('screen').textContent")
         assert "WITNESS" not in shown and film.name not in shown, shown
-        click()
+        answer_step(user, step)
     user.at("step-pull-card")
     if not SHORT_FORM:
         user.look("locked-backup")
@@ -78,11 +78,11 @@ def a_backup_reaches_its_verdict_without_reading_keys(user, film):
     user.click("start")
     prove(user, card, film.disks)
     leave_alone(user)
-    user.has(".verdict.amber")
+    user.has(".verdict.green")
     if not SHORT_FORM:
         user.look("locked-verdict")
     unlock(user, film)
-    user.has("#at-backup .verdict.amber")
+    user.has("#at-backup .verdict.green")
     leave_alone(user)
     assert "A001" not in user.text()
     film.run("restore", "A001", "back")
@@ -98,7 +98,7 @@ def another_key_reveals_no_name_of_a_locked_backup(user, film):
     user.open_film(film.stick, film.disks, film.passphrase)
     user.place("backup")
     user.list_folder(card)
-    name_card(user, card, "A002")
+    name_card(user, card, "A002", "not-both")
     user.at("step-source")
     assert "WITNESS" in user.run("part('screen').textContent")
     user.click("lock")

@@ -28,6 +28,7 @@ ODD_NAMES = ("مصاحبه\u200cها/نمی\u200cدانم.mp4", "فیلم\u200c�
              'a:b?c*d".txt', "ends with a space ", "ends~", "aux.wav", "\U0001f3ac.txt",
              "CON/x.lnk")
 CONDITION = "if you pulled 3 disks and the card, and the card is one drive"
+CONFIRMED = "You confirmed the unplugging, and one drive per card."
 
 
 class Desk:
@@ -162,16 +163,17 @@ class Assistant(AppUser):
         self.see(f"step-{name}")
         answer_step(self, name, does)
 
-    def choose_card(self, name: str, roll: str) -> None:
-        """Up to the command's first question."""
+    def show_card(self, name: str) -> None:
+        """Up to the one screen before its copy."""
         self.see("card")
         self.list_folder(self.desk.places[name])
+        self.has("#roll")
         self.see("roll")
-        name_card(self, self.desk.places[name], roll)
 
-    def start_copying(self) -> None:
-        """With the answers for a whole card."""
-        self.step("source")
+    def choose_card(self, name: str, roll: str, does: str = "yes") -> None:
+        """And answers the question about it."""
+        self.show_card(name)
+        name_card(self, self.desk.places[name], roll, does)
 
     def pull(self, step: str, name: str) -> None:
         """Once the page asks for it."""
@@ -208,15 +210,14 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
     wanted = content(card)
     with Assistant(desk, "red", "green") as page:
         assert "blue\nElsewhere" in page.text("#backup-keepers") and page.count("#too-few") == 1
-        page.choose_card("A001", "A001")
+        page.show_card("A001")
+        assert ODD_NAMES[0] in page.text("#card-names") and page.count(".wrong") == 0
+        name_card(page, card, "A001")
         page.see("step-connect")
         assert "blue" in page.text() and "green" not in page.text()
         assert "must stay plugged in" in page.text()
-        page.drop_folders(desk.places["blue"])
-        page.at("step-source")
-        assert ODD_NAMES[0] in page.text("#card-names") and page.count(".wrong") == 0
         page.hold("copying")
-        page.start_copying()
+        page.drop_folders(desk.places["blue"])
         page.see_held("copying", "step-pull-card")
         page.step("pull-card")  # without pulling it
         page.has("#at-step-pull-card .wrong")
@@ -241,9 +242,8 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         for name in KEEPERS:
             desk.eject(name)
         assert told["safe"] and told["pulled_disks"] == 3 and told["mhl"]["agreed"] == 2, told
-        assert page.filled() == {"amber"} and CONDITION in page.text("#report-line")
-        assert "unplugged the card and 3 disks, and the card is one drive" in page.text(".verdict")
-        page.reads("Tonight take green, blue away", "[data-task=trip]")
+        assert page.filled() == {"green"} and page.text().count(CONFIRMED) == 1
+        page.reads("Take green, blue away", "[data-task=trip]")
 
         for name in KEEPERS:
             desk.plug(name, "green 1" if name == "green" else "")
@@ -262,7 +262,6 @@ def refuse_two_bad_cards(page: Assistant, desk: Desk, earlier_number: str) -> No
     page.reads(earlier_number, "#other-cards")
     assert "A001" not in page.text()  # P1
     page.choose_card("A002", "A002")
-    page.start_copying()
     told = page.result("not-safe", "refused")
     assert told["exit"] == 7 and "lists" in told["reason_kinds"] and not page.filled(), told
     assert desk.last_line("check", "A002").startswith("do not format")
@@ -272,7 +271,7 @@ def refuse_two_bad_cards(page: Assistant, desk: Desk, earlier_number: str) -> No
     page.choose_card("A003", "A003")
     page.see("step-source", "missing-names")
     assert "DCIM/\ufffd" in page.text("#card-names .bad")
-    page.start_copying()
+    page.step("source")
     told = page.result("not-safe", "left-out")
     assert "left-out" in told["reason_kinds"] and "DCIM/" in page.text(), told
 
@@ -283,7 +282,6 @@ def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
     wanted = content(desk.card("B001", 3_000_000))
     with Assistant(desk, "green", "blue") as page:
         page.choose_card("B001", "B001")
-        page.start_copying()
         page.pull("pull-card", "B001")
         page.cycle_disk("red")
         page.at("step-pull-disk")
@@ -301,13 +299,11 @@ def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
     with Assistant(desk, "green", "blue") as page:
         page.has("#unfinished")
         page.choose_card("B001", "B001")
-        page.start_copying()
         page.step("pull-card", "give-up")
         told = page.result("not-safe", "given-up")
         assert told["copied"] and "card-not-pulled" in told["reason_kinds"] and not page.filled()
         page.click("again")
         page.choose_card("B001", "B001")
-        page.start_copying()
         page.pull("pull-card", "B001")
         for name in KEEPERS:
             page.cycle_disk(name)
@@ -324,17 +320,17 @@ def two_of_three_disks_are_enough_on_set(laptop: Laptop) -> None:
     desk.eject("green")
     with Assistant(desk, "red", "blue") as page:
         page.choose_card("C001", "C001")
-        page.start_copying()
         page.pull("pull-card", "C001")
         page.cycle_disk("red")
         page.cycle_disk("blue")
         page.return_card("C001")
         assert page.result("safe")["move_disks"] == 1
-        page.reads("Tonight take red away, and bring green")
+        page.reads("Take red away. Bring green back.")
+        page.details()
         assert page.text("#keeper-results").split("\n")[1:] == [
             "red", "Verified", "blue", "Verified"]
         page.place("keepers")
-        page.reads("Rolls missing: 1", "[data-keeper=green]")
+        page.reads("Cards missing: 1", "[data-keeper=green]")
         for step in "keeper-green", "lose", "yes":  # AWAY-2
             page.click(step)
         page.reads("No longer counted", "[data-keeper=green]")
@@ -350,7 +346,6 @@ def disks_that_are_pulled_together_count_as_one(laptop: Laptop) -> None:
         page.drop_folders(card)
         page.reads("Click the button below", ".wrong")
         page.choose_card("G001", "G001")
-        page.start_copying()
         page.pull("pull-card", "G001")
         page.at("step-pull-disk")
         for name in KEEPERS:
@@ -361,7 +356,7 @@ def disks_that_are_pulled_together_count_as_one(laptop: Laptop) -> None:
             desk.plug(name)
         page.return_card("G001")
         assert page.result("not-safe")["proved"] == 3
-        assert "A safe card needs" not in page.text("#keeper-results")
+        assert "A safe card needs" not in page.details()
 
 
 def proxies_follow_the_verdict_and_continue_after_a_stop(laptop: Laptop) -> None:
@@ -376,9 +371,8 @@ def proxies_follow_the_verdict_and_continue_after_a_stop(laptop: Laptop) -> None
     def back_up_card() -> None:
         page.list_folder(desk.places["G001"])
         page.reads("for about 1 minute", ".proxy-choice")
-        page.see("roll")
+        page.see("roll", "roll-proxies")
         name_card(page, desk.places["G001"], "G001")
-        page.start_copying()
         page.pull("pull-card", "G001")
         for name in KEEPERS:
             page.cycle_disk(name)
@@ -396,23 +390,23 @@ def proxies_follow_the_verdict_and_continue_after_a_stop(laptop: Laptop) -> None
                       options); } }; true""")
         back_up_card()
         page.see("making-proxies")
-        line = page.text("#report-line")
-        assert page.filled() == {"amber"} and page.count("[data-does=next-card]") == 0
-        assert "Eject" not in page.text() and "format the card" not in page.text()
+        line = page.text(".verdict")
+        assert page.filled() == {"green"} and page.count("[data-does=next-card]") == 0
+        assert "Eject" not in page.text() and page.count("[data-task=format]") == 0
         page.run("guard.touched -= 601000; guardWork(false)")
         page.at("locked")
         page.click("on")
         page.has("#at-backup #at-making-proxies")
         page.click("stop")
-        page.reads("G001C002", "#proxy-results")
-        assert page.filled() == {"amber"} and page.text("#report-line") == line
+        page.has("[data-does=resume-proxies]")
+        assert "G001C002" in page.details()
+        assert page.filled() == {"green"} and page.text(".verdict") == line
         page.run("hang = ''")
         page.click("resume-proxies")
         back_up_card()
-        page.reads("Proxy clips made: 1")
-        page.reads("count as one more roll", "#disk-facts")
-        page.see("safe", "proxies-made")
-        page.click("send-tonight")
+        page.result("safe", "proxies-made")
+        assert "Proxy clips made: 1" in page.details()
+        page.click("send-abroad")
         page.has("[data-parcels]", 2)
     assert len(laptop.say("maker", "ls")["entries"][1:]) == 2
     laptop.say("maker", "restore", "G001-proxies", "back")
@@ -421,25 +415,24 @@ def proxies_follow_the_verdict_and_continue_after_a_stop(laptop: Laptop) -> None
          "-of", "csv=p=0", *laptop.top.glob("back/**/G001C002.*")]).split() == [b"25"]
 
 
-def an_assistant_with_a_kit_needs_15_clicks(laptop: Laptop) -> None:
+def an_assistant_with_a_kit_needs_14_clicks(laptop: Laptop) -> None:
     """The first card of a day. No shard is renamed, or read before the unplugging. Then a disk is
     full, which is said before any unplugging."""
     desk = Desk(laptop, passphrase="a long passphrase for the kit")
     desk.card("E001", 5000)
     with Assistant(desk, *KEEPERS, counting=True) as page:
         page.choose_card("E001", "E001")
-        page.start_copying()
         page.pull("pull-card", "E001")
         copying = take_counts(page)
         assert (copying.shard_moves, copying.shard_reads) == (0, 0), copying
         for name in KEEPERS:
             page.cycle_disk(name)
         page.return_card("E001")
-        assert page.result("safe")["safe"] and page.filled() == {"amber"}
+        assert page.result("safe")["safe"] and page.filled() == {"green"}
         reading = take_counts(page)
         assert reading.shard_moves == 0 and reading.shard_reads >= len(KEEPERS), reading
         print("# clicks:", page.clicks)
-        assert page.clicks <= 15
+        assert page.clicks <= 14
 
         filler = desk.places["blue"] / "other work"
         space = os.statvfs(filler.parent)
@@ -449,15 +442,12 @@ def an_assistant_with_a_kit_needs_15_clicks(laptop: Laptop) -> None:
         desk.card("E002", 3_000_000)
         page.click("next-card")
         page.choose_card("E002", "E002")
-        page.start_copying()
         assert page.result("not-safe", "full")["reason_kinds"] == ["keepers-away"]
         assert "The disk is full: blue." in page.text(".verdict") and not page.filled()
-        assert "blue\nFull" in page.text("#keeper-results")
-        assert page.text().count("is full") == 1
+        assert page.text().count("is full") == 1 and "blue\nFull" in page.details()
         filler.unlink()
         page.click("again")
         page.choose_card("E002", "E002")
-        page.start_copying()
         page.pull("pull-card", "E002")
         page.at("step-pull-disk")
         assert page.run(f"{LAST_BACKUP}.steps[0].keepers") == list(KEEPERS)
@@ -471,16 +461,12 @@ def trash_and_placeholders_are_named_before_the_copy(laptop: Laptop) -> None:
     (card / "DCIM/IMG_4.MOV").touch()
     before = content(desk.places["red"])
     with Assistant(desk, *KEEPERS) as page:
-        page.choose_card("P001", "P001")
-        page.see("step-source", "card-notices")
+        page.show_card("P001")
+        page.look("offload-card-notices")
         shown = page.text(".card-notices")
         assert all(name in shown for name in ("VID_7", "IMG_2", "IMG_4")), shown
-        assert "IMG_3" not in shown and page.count("[data-does=yes]") == 0
-        page.click("not-now")
-        page.choose_card("P001", "P001")
-        page.click("accept-notices")
-        assert content(desk.places["red"]) == before
-        page.start_copying()
+        assert "IMG_3" not in shown and content(desk.places["red"]) == before
+        name_card(page, card, "P001")
         assert "placeholder" in page.result("not-safe", "placeholders")["reason_kinds"]
 
 
@@ -495,21 +481,20 @@ def each_question_takes_a_no(laptop: Laptop) -> None:
         name_card(page, desk.stick, "F001")
         page.reads("That is another folder", ".wrong")
         name_card(page, card / "PRIVATE", "F001")
-        page.start_copying()
         page.reads("Choose the card itself", ".wrong")
         page.look("offload-part-of-a-card")
         assert page.count("[data-does=yes]") == 0
         page.click("choose-again")
-        page.choose_card("F001", "F001")
-        page.click("not-both")
+        page.show_card("F001")
+        page.run("part('roll').focus()")
+        page.call("Input.dispatchKeyEvent", type="keyDown", key="Enter", text="\r")
+        assert page.run("document.activeElement.closest('.card-question h2') !== null")
+        name_card(page, card, "F001", "not-both")
         page.step("source")
         page.step("one-drive", "no")
-        page.step("begin")
         assert "partition" in page.result("not-safe", "two-drives")["reason_kinds"]
         page.click("again")
-        page.choose_card("F001", "F001")
-        page.step("source", "folder")
-        page.step("begin")
+        page.choose_card("F001", "F001", "folder")
         page.pull("pull-card", "F001")
         page.pull("pull-disk", "red")
         page.step("return-disk", "no")
@@ -517,8 +502,8 @@ def each_question_takes_a_no(laptop: Laptop) -> None:
         page.cycle_disk("blue")
         page.return_card("F001")
         assert page.result("safe", "kept")["pulled_disks"] == 2
-        assert "F001: kept" in page.text(".verdict") and "format the card" not in page.text()
-        assert page.text("#keeper-results").count("Verified") == 2
+        assert "Kept: F001" in page.text(".verdict") and "format" not in page.text().lower()
+        assert page.details().count("Verified") == 2
 
 
 def a_member_backs_up_without_a_kit(laptop: Laptop) -> None:
@@ -567,7 +552,7 @@ def the_native_command_asks_the_same_steps(laptop: Laptop) -> None:
 
 
 sys.exit(run_cases("app_offload", [
-    the_native_command_asks_the_same_steps, an_assistant_with_a_kit_needs_15_clicks,
+    the_native_command_asks_the_same_steps, an_assistant_with_a_kit_needs_14_clicks,
     a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not,
     a_killed_tab_proves_nothing_and_the_offload_resumes, two_of_three_disks_are_enough_on_set,
     disks_that_are_pulled_together_count_as_one,
@@ -576,6 +561,6 @@ sys.exit(run_cases("app_offload", [
     trash_and_placeholders_are_named_before_the_copy,
     window.every_screen_fits_and_speaks_every_language, window.axe_finds_nothing_on_any_screen
 ], short=[
-    the_native_command_asks_the_same_steps, an_assistant_with_a_kit_needs_15_clicks,
+    the_native_command_asks_the_same_steps, an_assistant_with_a_kit_needs_14_clicks,
     a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not,
     window.every_screen_fits_and_speaks_every_language, window.axe_finds_nothing_on_any_screen]))

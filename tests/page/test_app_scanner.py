@@ -15,7 +15,7 @@ import app
 from app_production import KEEPERS, World, files_in
 from app_scanner import hold, install, rule, unspent
 from app_screens import AppUser, run_cases
-from backup_screens import LAST_BACKUP, answer_step, name_card, prove
+from backup_screens import LAST_BACKUP, name_card, prove
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
 CARD = {b"DCIM/100CANON/MVI_0001.MP4": os.urandom(5_000_000), b"DCIM/100CANON/A.THM": b"small"}
@@ -44,8 +44,6 @@ def start_backup(page, world):
     page.at("card")
     page.list_folder(world.top / "card")
     name_card(page, world.top / "card", "A001")
-    page.reads("this page in front", "#estimate")
-    answer_step(page, "source")
 
 
 def said_by_backup(page):

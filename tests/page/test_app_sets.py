@@ -59,10 +59,10 @@ def home_is_usable_before_the_entries_are_listed(top):
         start_counting(page)
         page.run(HOLD_LISTINGS)
         open_film(page, world, "ab")
-        page.reads("Elsewhere", "[data-keeper=c]")
+        page.reads("Not checked yet", "#banner")
         page.wait("testWaiting > 0")
         assert take_counts(page).listings == 0 and page.count("#looking") == 1
-        assert not re.search("survive|good|Tonight|No roll", page.text())
+        assert not re.search("survive|good|Take|No card", page.text())
         page.look("home-looking")
         page.place("keepers")
         page.has("#keeper-tasks")
@@ -70,16 +70,13 @@ def home_is_usable_before_the_entries_are_listed(top):
         assert page.count("#health") == 0
         page.run("testHeld = false")
         page.reads("spot-checked now", "[data-keeper=a]")
-        page.reads("Rolls missing: 1", "[data-keeper=c]")
+        page.reads("Cards missing: 1", "[data-keeper=c]")
         assert page.count("[data-keeper=c] :is(.warn, .bad)") == 0  # SHOOT-4
         page.look("keepers-elsewhere")
         page.place("home")
-        page.reads("and bring c", "[data-task=trip]")
-        assert re.findall(r"A00\d", page.text("#risk-raid")) == ["A002"]
+        page.reads("Bring c back", "[data-task=trip]")
+        assert re.findall(r"A00\d", page.text("[data-raid=nowhere]")) == ["A002"]
         page.look("home-only-here")
-        page.click("risk-raid")
-        page.reads("(1 of 2): A002", "#raid-here")
-        page.look("raid-only-here")
         for place, shown in ("footage", "[data-listed]"), ("backup", "#backup-keepers"):
             page.place(place)
             page.has(shown)
@@ -103,7 +100,7 @@ def a_read_only_stick_remembers_a_disk_that_left(top):
     with AppUser() as page:
         start_counting(page)
         open_film(page, world, "ac")
-        page.reads("c is behind (rolls missing: 2)", "[data-task=behind]")
+        page.reads("c is behind (cards missing: 2)", "[data-task=behind]")
         page.gone("#looking")
         page.look("home-behind")
         assert take_counts(page).file_calls < 9000  # Copying a file takes three.
@@ -111,7 +108,7 @@ def a_read_only_stick_remembers_a_disk_that_left(top):
         for button in "connect-b", "remove-c", "continue":
             page.click(button)
         page.has("#health")
-        page.reads("Rolls missing: 2", "[data-keeper=c][data-away]")
+        page.reads("Cards missing: 2", "[data-keeper=c][data-away]")
     assert files_in(world.top / "home") == before
 
 

@@ -14,7 +14,7 @@ import tempfile
 import app
 from app_production import files_in
 from app_screens import AppUser, run_cases
-from backup_screens import answer_step, name_card, prove
+from backup_screens import name_card, prove
 from keeper_screens import name_new_disks
 from laptop import SAFELIGHT
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
@@ -106,22 +106,15 @@ class Assistant(AppUser):
         self.click("save-sizes")
         self.settle()
 
-    def update_disks(self):
-        """Returns those that the screen has named."""
-        behind = disks_named(self.text("[data-task=behind] b"))
-        for name in behind:
-            self.click("update-" + name)
-            self.reads(f"Copied, not verified: {name}", "#disk-update")
-            self.gone("[data-task=behind]")
-            self.settle()
-        return behind
+    def updated_disks(self):
+        """Waits for the update, which starts by itself. Returns the disks that it names."""
+        self.gone(":is([data-task=behind], [data-task=updating], [data-task=trip-waits])")
+        self.settle()
+        return disks_named(self.text("[data-task=updated] b"))
 
     def begin_card(self, card):
         self.list_folder(card)
         name_card(self, card, card.name)
-        self.has("#at-step-source, .verdict")
-        if not self.count(".verdict"):
-            answer_step(self, "source")
 
     def back_up(self, card, disks):
         self.begin_card(card)
@@ -129,7 +122,7 @@ class Assistant(AppUser):
         self.settle()
 
     def carry_disks(self, shoot):
-        take, _, bring = map(disks_named, self.text("[data-task=trip] b").partition("bring"))
+        take, _, bring = map(disks_named, self.text("[data-task=trip] b").partition("Bring"))
         assert self.count("[data-task=update-there]") == 0, self.text()
         shoot.carry(take + disks_named(self.text("[data-task=store] b")), "safe")
         shoot.carry(bring, "set")
@@ -175,16 +168,14 @@ def an_obedient_user_loses_nothing_in_four_days(top):
             user.open_kit(shoot, shoot.disks())
             assert user.count("#backup-keepers .warn, .wrong, .warning-notes") == 0, user.text()
             assert user.count("#disk-sizes") == (day <= 2), user.text()
-            assert user.count("[data-task=behind]") == (day > 1), user.text()
+            assert len(user.updated_disks()) == (day > 1), user.text()
             if day <= 2:
                 user.look(f"shoot-morning-{day}")
                 user.state_sizes(DISK_SIZE)
-            if day == 3:  # On other days the card cannot wait. Day 4 then needs the old kit.
-                user.update_disks()
             card, disks = shoot.new_card(), shoot.disks()
             if day == 4:
                 user.begin_card(card)
-                user.reads("no room", ".verdict.stripe")
+                user.reads("no room", ".verdict.red")
                 user.look("shoot-full")
                 assert not re.search("free (some )?space", user.text(), re.I), user.text()
                 user.add_new_set(shoot)
@@ -193,10 +184,9 @@ def an_obedient_user_loses_nothing_in_four_days(top):
             user.back_up(card, disks)
             if day in (2, 4):
                 user.look(f"shoot-verdict-{day}")
-                user.reads("Tonight take", "[data-task=trip]")
-            assert len(user.update_disks()) == (day in (2, 4)), user.text()
+                user.reads("Take", "[data-task=trip]")
             assert user.count("[data-task=room]") == (day < 4), user.text()
-            user.reads(f"would destroy (1 of {day if day < 4 else 1})", "#disk-facts")
+            user.reads(f"would destroy {card.name}.", "[data-task=trip]")
             shoot.restore_from(shoot.disks("safe"), shoot.cards[:-1])
             user.carry_disks(shoot)
             shoot.restore_from(shoot.disks("safe"), shoot.cards)
@@ -215,22 +205,21 @@ def an_open_page_follows_a_swap_and_a_stopped_update(top):
         assert not list(shoot.top.rglob("DISK-SIZE.txt"))
         user.state_sizes("۰٫۲ GB")
         user.back_up(shoot.new_card(), shoot.disks())
-        user.reads("Room for about 14 more cards")
+        assert "Room for about 14 more cards" in user.details()
         shoot.carry(["blue"], "safe")
         user.settle()
         user.settle()
-        assert "take blue away, and bring green" in user.text("#tasks"), user.text()
-        (shoot.top / "safe/green").rename(shoot.top / "set/blue")
-        user.reads("green is behind")
+        assert "Take blue away. Bring green back." in user.text("#tasks"), user.text()
         user.run("""{ const { post } = host; host.post = async (route, fields, input) => {
             const reply = await post(route, fields, input);
             if (fields.errand === "update-disks")
                 await (host.post = post)("/stop", JSON.parse(reply.text));
             return reply; }; }""")
-        user.click("update-green")
-        user.reads("The update is not finished", "#disk-update")
+        (shoot.top / "safe/green").rename(shoot.top / "set/blue")
+        user.reads("The update is not finished", "[data-task=update-failed]")
         user.settle()
-        assert user.update_disks() == ["green"]
+        user.click("update-green")  # A stopped update waits for the user.
+        assert user.updated_disks() == ["green"]
         user.look("shoot-updated")
     shoot.restore_from([(shoot.top / "set/blue").rename(shoot.top / "safe/green")], shoot.cards)
 
@@ -252,17 +241,12 @@ def the_new_kit_takes_the_card_after_a_disk_was_replaced(top):
         user.reads("red, blue, oak", "[data-does=disks-1]")
         user.look("which-disks")
         user.click("disks-1")
-        answer_step(user, "source")
         prove(user, card, shoot.disks())
-        user.reads("and bring oak", "[data-task=trip]")
+        user.reads("Bring oak back", "[data-task=trip]")
         user.carry_disks(shoot)
         user.open_kit(shoot, shoot.disks())
-        assert "green" not in user.text()
-        user.place("keepers")
-        user.reads("oak is behind", "#at-keepers")
-        user.place("backup")
+        assert user.updated_disks() == ["oak"] and "green" not in user.text()
         user.back_up(shoot.new_card(), shoot.disks())
-        assert user.update_disks() == ["oak"]
     shoot.carry(["oak"], "safe")
     shoot.restore_from([shoot.top / "safe/oak"], shoot.cards)
 

@@ -34,7 +34,7 @@ def the_first_card(laptop: Laptop, window: Window, passphrase: str, *homes: str)
     laptop.plug("CARD")
     window.click("on")
     window.click(".waiting [type=submit]")
-    window.reads("A001 is safe to format", ".verdict")
+    window.reads("A001", ".verdict.safe h2")
     (laptop.top / "words").write_text(passphrase)
     for home in homes:
         laptop.say(f"{home}/safelight", "restore", "camera/A001", f"back-{home}",

@@ -274,7 +274,8 @@ def a_kit_sends_what_is_waiting(laptop: Laptop) -> None:
     window.look("keepers-kit-waiting")
     (laptop.top / "carried").rename(laptop.top / "Oslo")
     window.click("send")
-    window.reads("No data is waiting", "#spool")
+    window.reads("The waiting data was sent")
+    window.gone("#spool")
     assert list((laptop.top / "Oslo").glob("*/f/*/*"))
 
 

@@ -26,11 +26,6 @@ def shoot(laptop: Laptop, roll: str, *more: str) -> None:
     laptop.say("", "offload", roll, "--to=camera", f"--roll={roll}", *more)
 
 
-def has_risks(window: Window, **levels: str) -> None:
-    for name, level in levels.items():
-        window.has(f"#risk-{name}[data-level={level}]")
-
-
 def follow_the_advice(laptop: Laptop, need: int) -> None:
     """The disks that Home says to keep elsewhere must bring the film back by themselves."""
     three_disks(laptop, need)
@@ -38,31 +33,25 @@ def follow_the_advice(laptop: Laptop, need: int) -> None:
     laptop.say("", "home", "abroad", "--out=spare", "--new-no-passphrase")
     window = Window(laptop)
     window.open_film()
-    has_risks(window, disk="survives", raid="lost", key="survives")
-    assert not window.filled() and "safe to format" not in window.text()
+    window.has("#banner[data-state=tonight]")
+    assert "safe to format" not in window.text().lower()
     window.look("home")
-    advice = window.text("#risk-raid button")
-    count = int(re.findall(r"\d+", advice.replace("one", "1"))[0])
-    assert count == 1 or f"{count} other places" in advice, advice
-    for name in DISKS[:count]:
-        has_risks(window, raid="lost")
+    taken = re.findall("|".join(DISKS), window.text("[data-task=trip]").partition("Bring")[0])
+    assert len(taken) == need, window.text()
+    for name in taken:
+        window.reads("a raid here would destroy one card", "#banner")
         laptop.pull(name)
-        window.reads("Elsewhere", f"[data-keeper={name}]")
+        window.reads("away", f"[data-keeper={name}]")
         window.gone("#looking")
-        window.reads("At 3 of 3 keepers")
         assert not re.search("Connect the keeper |Too few keepers", text := window.text()), text
-    has_risks(window, raid="elsewhere")  # An unplugged disk may still be on the table.
+    window.reads("Every card would survive a raid here", "#banner.green")
+    window.reads("only means that a disk is not plugged in")  # It may still be on the table.
     window.look("home-disks-away")
-    window.click("risk-raid")
-    window.reads("counted as being in another place: " + ", ".join(DISKS[:count]))
-    window.look("raid-disks-away")
     window.place("keepers")
     window.has("#health")
     assert not re.search("Connect the keeper |Replace", window.text("#health"))
-    for name in DISKS[count:]:
-        laptop.pull(name)
-    for name in DISKS[:count]:
-        laptop.plug(name)
+    for name in DISKS:
+        (laptop.plug if name in taken else laptop.pull)(name)
     laptop.say("spare", "restore", "camera/A001", "out")
     assert files_in(laptop.top / "out") == files_in(laptop.top / "A001")
 
@@ -80,20 +69,19 @@ def the_next_step_is_the_most_urgent(laptop: Laptop) -> None:
     shoot(laptop, "A001")
     window = Window(laptop)
     window.open_film()
-    window.has("[data-step=key].first")
-    has_risks(window, key="lost")
+    window.has(".amber[data-step=key] .main")
     window.look("home-only-key")
     laptop.card("CARD", "A002")
     laptop.plug("CARD")
-    window.has("[data-step=key]:not(.first)")
+    window.has(".waiting .main")
     window.look("home-card")
     laptop.pull("CARD")
     for name in DISKS[:2]:
         for shard in (laptop.top / name).glob("*/f/*/*"):
             shard.unlink()
     window.place("home")
-    window.has("[data-step=health].first")
-    has_risks(window, disk="lost", raid="lost")
+    window.has(".amber[data-step=health]")
+    window.reads("damaged", "#card-table")
     window.look("home-damaged")
     for name in DISKS:
         laptop.pull(name)
@@ -111,7 +99,7 @@ def each_dangerous_raid_is_named(laptop: Laptop) -> None:
     window.reads("The disk Berlin", ".survived")
     laptop.say("", "keeper", "lost", "Oslo")
     window.place("home")
-    window.reads("See what to do", "#risk-raid")  # Moving disks is not enough.
+    window.gone("#looking")
     window.click("risk-raid")
     window.reads("Everything in France: the film would be lost.")
     window.look("raid")
@@ -125,13 +113,11 @@ def trustees_count_once_they_have_accepted(laptop: Laptop) -> None:
     window = Window(laptop)
     window.open_film()
     window.has("[data-step=people]")
-    has_risks(window, key="unknown")
     for who in names:
         laptop.say(who, "trustee", "accept", f"{who}.invite")
     shoot(laptop, "A001")
     window.place("home")
-    window.reads("2 of 3 trustees can unlock")
-    window.has("[data-step=raid]")
+    window.has("#banner[data-state=tonight]")
     assert "A001" not in window.text()  # Its locker is locked.
     window.look("home-trustees")
 
@@ -144,7 +130,7 @@ def a_revoked_member_is_told(laptop: Laptop) -> None:
     laptop.say("maker", "person", "revoke", "ed")
     window = Window(laptop)
     window.open_film()
-    window.reads("This key is blocked", "[data-step=revoked].first")
+    window.reads("This key is blocked", ".amber[data-step=revoked]")
 
 
 def pack_for_a_courier(laptop: Laptop, window: Window) -> None:
@@ -351,22 +337,39 @@ def tonights_amount_is_packed_from_the_spool(laptop: Laptop) -> None:
     assert laptop.say("maker", "receive", outbox, "received")["rolls"][0]["state"] == "arrived"
 
 
-def home_asks_to_send_new_proxy_clips(laptop: Laptop) -> None:
+def home_shows_what_is_abroad(laptop: Laptop) -> None:
+    """Its details do not call the film lost once every card has arrived."""
     three_disks(laptop, 1)
     laptop.say("", "home", "abroad", f"--out={laptop.plug('SPARE')}/key", "--new-no-passphrase")
     laptop.pull("SPARE")
-    proxy = laptop.top / "A001/PRIVATE/M4ROOT/SUB/A001C001_260120DBS03.MP4"
-    proxy.parent.mkdir(parents=True)
-    proxy.write_bytes(b"proxy")
-    shoot(laptop, "A001", "--proxies")
+    shoot(laptop, "A001")
+    laptop.say("", "send", "--parcels=out")
     window = Window(laptop)
     window.open_film()
-    window.has("[data-step=tonight]")
-    window.look("home-tonight")
-    for step in ("next-step", "upload", "yes", "here", "pack", "done"):
-        window.click(step)
+    window.has("#card-table [data-copy=packed]")
+    [roll] = laptop.say("", "receive", "out", "received")["rolls"]
+    laptop.say("", "send", "--arrived", roll["code"])
     window.place("home")
-    window.has("[data-step=raid]")
+    window.reads("Also abroad", "#card-table")
+    window.reads("so a key must be there too", "#banner.green")
+    window.click("risk-raid")
+    assert "would be lost" not in window.text()
+    window.look("home-abroad")
+
+
+def a_wiped_disk_is_named(laptop: Laptop) -> None:
+    """Only the window sees the disk itself. To the app, it looks like a dead one."""
+    three_disks(laptop, 1, "maker")
+    shoot(laptop, "A001", f"--kit={laptop.kit()}")
+    laptop.pull("Small")
+    shutil.rmtree(next((laptop.top / "Black").iterdir()))
+    window = Window(laptop)
+    window.open_film()
+    for place in "backup", "home":
+        window.place(place)
+        window.reads("Black seems to be erased", f"#at-{place} #banner.amber")
+    assert window.count("[data-copy=verified]") == 2 and "SaltRoad" not in window.text("body")
+    window.look("home-wiped")
 
 
 def an_editor_saves_new_rolls_to_two_disks(laptop: Laptop) -> None:
@@ -413,7 +416,8 @@ if __name__ == "__main__":
         the_advice_saves_a_film_that_needs_two_disks, the_advice_saves_a_film_that_needs_one_disk,
         the_next_step_is_the_most_urgent, each_dangerous_raid_is_named,
         trustees_count_once_they_have_accepted, a_revoked_member_is_told,
-        tonights_amount_is_packed_from_the_spool, home_asks_to_send_new_proxy_clips,
+        tonights_amount_is_packed_from_the_spool, home_shows_what_is_abroad,
+        a_wiped_disk_is_named,
         a_kit_sends_parcels_and_a_member_receives_them, an_editor_saves_new_rolls_to_two_disks,
         *CHECKS,
     ], short=[the_advice_saves_a_film_that_needs_two_disks, *CHECKS]))

@@ -41,22 +41,22 @@ def two_cards_with_one_click_each(laptop: Laptop) -> None:
     window.look("two-cards")
     window.watch()
     window.click(GO)
-    window.reads("A001 is safe to format", ".verdict")
+    window.reads("A001", ".verdict.safe h2")
     assert not any("B001" in heading for heading in window.seen())
     window.shows("Other cards waiting: 1", ".page-head")
     window.look("safe")
     window.click(GO)
-    window.reads("B001: safe to format", "#report-line")
+    window.reads("A001, B001", ".verdict.safe h2")
     for clip, roll in zip(clips, laptop.say("maker", "ls")["entries"][1:]):
         assert re.search(f"{roll['path'][-4:]}: safe to format.*\\s{roll['number']}",
-                         window.text())
+                         window.details())
         laptop.say("maker", "restore", roll["path"], roll["number"])
         back = next(laptop.top.glob(f"{roll['number']}/**/{clip.name}"))
         assert back.read_bytes() == clip.read_bytes()
     laptop.pull("CARD")
     laptop.pull("CARD1")
     until(lambda: window.run("world.runs.every((one) => one.pulled)"))
-    assert window.text().count(": safe to format, if 5 disks") == 2
+    assert window.details().count(": safe to format, if 5 disks") == 2
     window.click("next-card")
     window.reads("Put a card into the reader")
     laptop.card("CARD", "A002")
@@ -105,11 +105,11 @@ def a_counterfeit_disk_is_named(laptop: Laptop) -> None:
     laptop.env.update(LD_PRELOAD=library, COUNTERFEIT="/Oslo/")
     window = Window(laptop)
     window.click(GO)
-    window.reads("A001 is safe to format", ".verdict")
+    window.reads("A001", ".verdict.safe h2")
     laptop.plug("CARD1")
     window.click(GO)
     window.reads("A disk is counterfeit", ".verdict")
-    assert "safe to format" not in window.text(), window.text()
+    assert "safe to format" not in window.text().lower(), window.text()
     assert "Oslo" in window.text("#reasons")
     window.look("counterfeit")
 
@@ -126,11 +126,10 @@ def red_with_two_keepers_away(laptop: Laptop) -> None:
     window.watch()
     window.click(GO)
     window.reads("Not connected or unreachable: Berlin, Lisbon.")
-    window.reads("Verified keepers: 3. A safe card needs 4.")
-    window.reads("Some cards are not safe to format yet (1 in all)")
+    assert "Verified keepers: 3. A safe card needs 4." in window.details()
     seen = window.seen()
     assert "Do not format A001" in seen
-    assert "green" not in seen and not any("safe to format" in one for one in seen), seen
+    assert "green" not in seen and not any("afe to format" in one for one in seen), seen
     window.look("not-yet")
     for city in ("Berlin", "Lisbon"):
         (laptop.top / f"{city}-away").rename(laptop.top / city)
@@ -139,7 +138,7 @@ def red_with_two_keepers_away(laptop: Laptop) -> None:
     until(lambda: window.count("[data-does=send]") == 0)
     assert "green" not in window.seen()
     window.click("again")
-    window.reads("A001 is safe to format", ".verdict")
+    window.reads("A001", ".verdict.safe h2")
 
 
 def a_disk_that_was_elsewhere_is_updated(laptop: Laptop) -> None:
@@ -152,13 +151,12 @@ def a_disk_that_was_elsewhere_is_updated(laptop: Laptop) -> None:
     window = Window(laptop)
     window.reads("Oslo\nElsewhere", "#backup-keepers")
     window.click(GO)
-    window.reads("A001 is safe to format", ".verdict")
-    window.reads("bring Oslo", "[data-task=trip]")
+    window.reads("A001", ".verdict.safe h2")
+    window.reads("Bring Oslo back", "[data-task=trip]")
     assert window.count(".pill.warn, [data-does=send]") == 0, window.text()
     away.rename(laptop.top / "Oslo")
     window.place("backup")
-    window.click("update-Oslo")
-    window.reads("Updated and verified: Oslo", "#disk-update")
+    window.reads("Up to date: Oslo", "[data-task=updated]")
     window.gone("[data-task=behind]")
     window.look("disk-updated")
 
@@ -171,14 +169,14 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
     laptop.plug("CARD")
     window = Window(laptop)
     window.click(GO)
-    window.reads("A001: safe to format, if 5 disks are what you said", "#report-line")
-    assert window.filled() == {"amber"} and "take the tape off" not in window.text()
+    assert "A001: safe to format, if 5 disks are what you said" in window.details()
+    assert window.filled() == {"amber"} and window.count("[data-task=format]") == 0
     assert "Some keepers seem to be on one disk" in window.text("#remarks")
     assert "production team" not in window.text()
     window.click("confirm")
-    window.shows("Then take the tape off", "#tasks small")
+    window.shows("Format A001 in the camera", "#tasks b")
     assert window.filled() == {"amber"} and "on 5 different disks" in window.text(".verdict")
-    assert re.search("what you said.*disks confirmed", window.text("#report-line"))
+    assert re.search("what you said.*disks confirmed", window.details())
     window.click("unconfirm")
     window.shows("Leave the tape on", ".verdict")
     window.run("window.real = [...currentSession().answers][0]")
@@ -187,12 +185,12 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
         window.run(f"currentSession().answers.set(real[0], {{ ...real[1], {fields} }}); poll()")
         window.run("document.querySelector('#reasons details')?.setAttribute('open', '')")
         return window.text()
-    assert "A001 is safe to format\n" in answered("said_disks: 0")
+    assert "Safe to format: A001\n" in answered("said_disks: 0")
     assert window.filled() == {"green"}
     window.look("safe-alone")
     for fields in ("safe: false", "safe: 'true'", "exit: 7", "dry_run: true", "verb: 'check'",
                    "reason_kinds: ['new']"):
-        assert "safe to format" not in answered(fields) and window.count(".safe") == 0, fields
+        assert "afe to format" not in answered(fields) and window.count(".safe") == 0, fields
     for kind, words in {"card-read": "Do not let the camera repair the card",
                         "disk-full": "is full",
                         "card-changed": "The card was changed or removed",
@@ -226,21 +224,20 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
 
 
 def check_estimate_follows_the_last_card(window: Window) -> None:
-    """The card on the screen has copied 32 GB in 9 minutes, and no read-back was measured yet."""
+    """No read-back was measured yet."""
     def show(step: str, progress: str = "{}") -> None:
         window.run(f"""Object.assign(world.runs[0], {{ errand: "guided-offload", warnings: [],
-            step_answered: {str(step != "begin").lower()}, progress: JSON.stringify({progress}),
+            step_answered: true, progress: JSON.stringify({progress}),
             steps: [{{ step: "{step}", card: true, keepers: ["a", "b", "c"], need: 2, files: 9,
                 clips: 9, bytes: 64e9, bytes_each: 32e9 }}] }}); poll()""")
     show("begin")
-    window.reads("These times are a guess.", "#estimate")
+    window.reads("From 14 minutes to 45 minutes.", "#estimate")
+    assert window.count(".red") == 0
     window.look("time-guessed")
     show("eject", "{ task: 'read-back', done_bytes: 0, all_bytes: 80e9, left_s: 870 }")
     window.reads("15 minutes", "#at-reading-back")
     show("begin")
-    window.reads("These times follow the speed of the last card.", "#estimate")
-    assert re.search("About .?1[89] minutes.*About .?29 minutes", window.text("#estimate"), re.S)
-    window.look("time-measured")
+    window.reads("About 29 minutes.", "#estimate")
 
 
 def the_last_click_is_in_view(laptop: Laptop) -> None:
@@ -264,7 +261,7 @@ def the_last_click_is_in_view(laptop: Laptop) -> None:
         for city in ("Berlin", "Lisbon"):
             (laptop.top / (city + old)).rename(laptop.top / (city + new))
     bring("A001")
-    window.shows("A001 is safe to format", ".verdict")
+    window.shows("A001", ".verdict.safe h2")
     assert window.filled() == {"green"}
     move_keepers("", "-away")
     bring("A002")
@@ -274,25 +271,25 @@ def the_last_click_is_in_view(laptop: Laptop) -> None:
     window.size(800, 480)
     window.speak("fa")
     bring("A003")
-    window.shows("A003", ".verdict.stripe")
+    window.shows("A003", ".verdict.red h2")
     move_keepers("-away", "")
     window.size(390, 600)
     window.click("show-A002")
     window.click("again")
-    window.shows("A002", ".safe")
-    window.shows("A003", "#red-cards")
+    window.shows("A002", ".verdict .group")
+    window.shows("A003", ".verdict.red h2")
     assert not window.filled()
     window.speak("en")
     laptop.plug("THREE", "FOUR")  # the server never sees this folder without a card
     bring("A004")
-    window.shows("A004 is safe to format", ".verdict")
-    window.shows("Do not format A003", "#red-cards")
+    window.shows("A004", ".verdict .group")
+    window.shows("Do not format A003", ".verdict.red h2")
     assert not window.filled()
     window.look("several-cards")
     second = Window(laptop)
     second.size(1366, 768)
-    second.shows("A004 is safe to format", ".verdict")
-    second.shows("Do not format A003", "#red-cards")
+    second.shows("A004", ".verdict .group")
+    second.shows("Do not format A003", ".verdict.red h2")
 
 
 def a_disk_that_stores_nothing_is_not_out_of_reach(laptop: Laptop) -> None:
@@ -338,7 +335,7 @@ def a_key_in_memory_is_copied_first(laptop: Laptop) -> None:
     window.click("copy-key")
     window.click("disk-STICK")
     choose_passphrase(window, "film-passphrase")
-    window.reads("A001 is safe to format", ".verdict")
+    window.reads("A001", ".verdict.safe h2")
     assert (laptop.top / "STICK/safelight").is_dir()
 
 
@@ -367,7 +364,7 @@ def a_keeper_sleeps(laptop: Laptop) -> None:
     window.has(".safe, [data-does=again]")
     if window.count(".safe") == 0:  # it was given up meanwhile
         window.click("again")
-    window.reads("A001 is safe to format", ".verdict")
+    window.reads("A001", ".verdict.safe h2")
 
 
 def the_window_is_closed_in_the_middle_of_a_card(laptop: Laptop) -> None:
@@ -391,7 +388,7 @@ def the_window_is_closed_in_the_middle_of_a_card(laptop: Laptop) -> None:
     windows[1].reads("Another window is open.")
     assert windows[1].count(GO) == 0
     for window in windows:
-        window.reads("A001: safe to format, if")
+        until(lambda: re.search("A001: safe to format, if|if confirmed: A001", window.text()))
         window.close()
     assert first.verb.wait(PATIENCE) == 0
 
@@ -414,7 +411,7 @@ def the_screen_stays_on_during_a_backup(laptop: Laptop) -> None:
     window.run("locks[0].release()")
     until(lambda: window.run("locks.length === 2 && !locks[1].released"))
     (laptop.top / "shut").unlink()
-    window.reads("A001: safe to format")
+    window.reads("A001", ".verdict.safe h2")
     until(lambda: window.run("locks.every((lock) => lock.released)"))
 
 
@@ -447,7 +444,7 @@ def a_card_is_stopped_and_pulled(laptop: Laptop) -> None:
     window.look("pulled")
     laptop.plug("CARD")
     window.click(GO)
-    window.reads("A-1 is safe to format", ".verdict")
+    window.reads("A-1", ".verdict.safe h2")
     second = Window(laptop, *laptop.gate())
     window.run("setTimeout(() => location.reload())")
     until(lambda: "only once" in window.text() if settled(window) else False)
@@ -477,7 +474,7 @@ def a_laptop_that_is_left_alone_is_locked(laptop: Laptop) -> None:
         window.click("on")
     window.answer("passphrase", passphrase="lantern oboe quiver")
     window.click(GO)
-    window.reads("A001 is safe to format", ".verdict")
+    window.reads("A001", ".verdict.safe h2")
     window.run("clearInterval(hand)")
     window.reads("Safelight is locked")
     assert "A001" not in window.run("document.title + part('screen').textContent")
@@ -489,7 +486,7 @@ def a_laptop_that_is_left_alone_is_locked(laptop: Laptop) -> None:
     window.has("#at-passphrase")
     assert "A001" not in window.text()
     window.answer("passphrase", passphrase="lantern oboe quiver")
-    window.reads("A001 is safe to format", ".verdict")
+    window.reads("A001", ".verdict.safe h2")
 
 
 def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
@@ -505,7 +502,6 @@ def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
         window.click("on")
     window.answer("passphrase", passphrase="lantern oboe quiver")
     window.click(GO)
-    window.click("#at-step-source [data-does=yes]")
     window.has("#at-step-pull-card")
     window.run("present = false")
     window.reads("Safelight is locked")
@@ -529,7 +525,6 @@ def a_window_that_is_opened_again_asks_what_is_on_the_next_card(laptop: Laptop) 
     window.run("""Object.defineProperty(world, "guided", { get: () => true, set() {} }); 0""")
     window.open_film("")
     window.click(GO)
-    answer_step(window, "source")
     window.at("step-pull-card")
     laptop.pull("READER")
     answer_step(window, "pull-card", "another-card")
@@ -602,7 +597,7 @@ def names_from_a_card_are_text(laptop: Laptop) -> None:
     window.look("no-kit")
     window = Window(laptop, kit.name)
     window.click(GO)
-    window.reads("A001 is safe to format", ".verdict")
+    window.reads("A001", ".verdict.safe h2")
     assert "<img src=x onerror=alert(1)>\\u{202e}\ufffd" in window.text()
     assert ".kit" not in window.text() and window.count("main img") == 0  # P1
     assert "TrustedHTML" in window.run(
@@ -632,7 +627,7 @@ def of_two_kits_and_two_lockers_one_is_chosen(laptop: Laptop) -> None:
     window.run("document.querySelector('#cards select').value = 'sound'")
     window.write(".roll-name input", "S001")
     window.click(GO)
-    window.reads("S001 is safe to format", ".verdict")
+    window.reads("S001", ".verdict.safe h2")
     assert laptop.say("maker", "ls", "sound/S001")["entries"]
 
 

@@ -31,9 +31,9 @@ def back_up(page, rolls, disks=2):
     for roll in rolls:
         page.at("card")
         choose(page, roll)
-        page.answer("roll", roll=roll)
+        page.has(f"#roll[value={roll}]")  # The name comes from the clips.
+        page.click("yes")
         page.click("practice-" + roll)
-        answer_step(page, "source")
         page.at("step-pull-card")
         if roll == "A002":
             look(page, "unplug")
@@ -43,15 +43,15 @@ def back_up(page, rolls, disks=2):
         page.click(".device [data-does=practice-unplug]")
         answer_step(page, "pull-disk")
         page.click(".device [data-does=practice-plug]")
-    for done, roll in enumerate(rolls, 1):
+    for roll in rolls:
         page.at("step-return-card")
         choose(page, roll)
-        page.has("#evening .amber" if len(rolls) > 1 else ".verdict.amber", done)
+        page.has(".verdict.green" if roll == rolls[-1] else "#evening .green")
 
 
 def two_days(page):
     """Ends when the raid is offered. DISK-2 has the first day, and is in the safe place."""
-    page.has("#risk-raid")
+    page.has("#banner[data-state]")
     look(page, "home")
     page.click("#at-home [data-does=practice-kit].main")
     page.at("backup")
@@ -65,10 +65,8 @@ def two_days(page):
     page.click("more-disks")
     choose(page, "DISK-3")
     page.click("continue")
-    page.has("[data-does=update-DISK-3]")
+    page.reads("DISK-3", "[data-task=updated]")
     look(page, "second-day")
-    page.click("update-DISK-3")
-    page.has("#disk-update[data-state=complete]")
     page.click("lock")
     page.at("locked")
     page.has("[data-lesson=second-day]")
@@ -171,7 +169,7 @@ def practice_in_the_app_cannot_reach_a_real_folder(laptop):
         page.at("home")
         assert page.run("document.dir") == "rtl"
         page.speak("en")
-        page.has("#risk-disk")
+        page.has("#banner")
         assert page.count("[data-does=practice-kit].main") == 1, page.text()
         page.click("switch-key")
         page.click("other-key")

@@ -17,7 +17,7 @@ from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
 
 GO = ".waiting [type=submit]"
-FORMAT = "format the card in the camera"
+FORMAT = "Format A001 in the camera"
 IN_SANDBOX = "/usr/src"  # FFmpeg's sandbox sees all of /usr
 WAITING_FFMPEG = f"""#!/bin/sh
 case "$*" in *libx264*) while [ -e {IN_SANDBOX}/wait ]; do sleep 0.2; done ;; esac
@@ -48,8 +48,9 @@ def prepare(laptop: Laptop, passphrase: str = "") -> pathlib.Path:
 
 
 def verdict(window: Window) -> tuple[object, ...]:
-    window.reads("A001 is safe to format", ".verdict")
-    return window.filled(), *map(window.text, (".verdict", "#report-line", "#keeper-results"))
+    window.reads("A001", ".verdict.safe h2")
+    window.details()
+    return window.filled(), *map(window.text, (".verdict", ".report-line", "#keeper-results"))
 
 
 def verdict_while_in_use(window: Window) -> tuple[object, ...]:
@@ -82,18 +83,18 @@ def proxies_are_stopped_and_continued(laptop: Laptop) -> None:
     first = verdict_while_in_use(window)
     window.look("making-proxies")
     window.click("stop")
-    window.reads("A001C002", "#proxy-results")
+    window.reads("A001C002", ".proxy-results")
     assert verdict(window) == first and FORMAT in window.text()
     window.look("proxies-stopped")
     wait.unlink()
     window.click("resume-proxies")
-    window.reads("Proxy clips made: 1")
-    named = window.text("#proxy-results")
+    until(lambda: "Proxy clips made: 1" in window.details(), window.text)
+    named = window.text(".proxy-results")
     assert "A001C001" in named and "A001C002" not in named, named
     window.look("proxies-made")
     check_stored_proxy(laptop)
-    number = window.text("#proxy-results small bdi")
-    window.click("send-tonight")
+    number = window.text(".proxy-results small bdi")
+    window.click("send-abroad")
     window.has(f"#roll-{number} input")
 
 
@@ -118,7 +119,7 @@ def the_verdict_survives_a_lock_a_new_window_and_a_pulled_card(laptop: Laptop) -
     wait.unlink()
     laptop.plug("CARD")
     window.click(GO)
-    window.reads("Proxy clips made: 1")
+    until(lambda: "Proxy clips made: 1" in window.details(), window.text)
     check_stored_proxy(laptop)
 
 
@@ -150,14 +151,14 @@ def other_cards_go_on_and_a_no_is_remembered(laptop: Laptop) -> None:
     window.click(".proxy-choice input")
     window.gone(".proxy-choice :checked")
     window.click(GO)
-    window.reads("B001 is safe to format", ".verdict")
-    window.reads("Still in use", "#other-cards")
+    window.reads("B001", ".verdict.safe h2")
+    window.reads("A001", "#cards-in-use")
     window.reads("Wait for the proxy clips", "#tasks")
-    assert window.count("#proxy-results, .proxy-choice :checked") == 0
+    assert window.count(".proxy-results, .proxy-choice :checked") == 0
     window.look("proxies-of-another-card")
     wait.unlink()
     window.gone("#cards-in-use")
-    window.reads("Without a proxy clip: 1", "#other-cards")
+    assert "Without a proxy clip: 1" in window.details()
 
 
 def without_ffmpeg_the_card_is_backed_up(laptop: Laptop) -> None:

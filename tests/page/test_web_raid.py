@@ -55,7 +55,7 @@ def a_new_laptop_gets_from_the_phrase_to_a_safe_card(laptop: Laptop) -> None:
     laptop.card("CARD", "A002")
     laptop.plug("CARD")
     window.click(".waiting [type=submit]")
-    window.reads("A002 is safe to format", ".verdict")
+    window.reads("A002", ".verdict.safe h2")
 
 
 def a_director_with_trustees_sees_numbers_and_is_sent_to_a_vote(laptop: Laptop) -> None:

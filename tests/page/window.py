@@ -81,6 +81,12 @@ class Screens(Browser):
             .filter((one) => one.innerText.includes({json.dumps(words)})).some({IN_VIEW})"""),
               lambda: (words, "is not in view", self.text()))
 
+    def details(self) -> str:
+        """Opens the Details of an evening's result, and returns their text."""
+        self.has("#result-details")
+        self.run("part('result-details').open = true")
+        return self.text("#result-details")
+
     def filled(self) -> set[str]:
         """Which of "green" and "amber" fill a large area of the page."""
         return set(self.run(FILLED))

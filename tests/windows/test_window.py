@@ -112,14 +112,14 @@ def create_production(w, window):
 
 def copy_card(w, window, button):
     window.click(button)
-    window.step("source")
+    if button == "again":  # The card's form has the question, but a retry does not pass it.
+        window.step("source")
     window.step("pull-card", action=lambda: w.unplug("K"))
 
 
 def going_back_and_stale_replies(window):
     window.has(".waiting input")
     window.run("document.querySelector('.waiting input').value = 'A001'")
-    window.click(".waiting [type=submit]")
     window.click("not-both")
     window.step("source")
     got = window.run("""(({ run, step_number }) => Promise.all(
@@ -127,8 +127,7 @@ def going_back_and_stale_replies(window):
             host.post("/reply", { run, step_number: step_number + by }, reply)
                 .then(({ status }) => status))))""" + f"({LAST_BACKUP})")
     check(got == [409, 409, 400], "a reply answers only the question that is shown", got)
-    window.step("one-drive")
-    window.step("begin", "back")
+    window.step("one-drive", "back")
     window.has(".waiting input")
     check(window.count(".stripe") == 0, "Back returns to the card's name", window.text())
 
@@ -166,14 +165,14 @@ def every_step(w, window):
     w.unplug("K")
     window.wait("host.isKnown() && !world.disks.some((disk) => disk.card)")
     window.step("return-card", "returned-L:", lambda: w.drive("L", w.folder / "K"))
-    window.reads("A001: safe to format, if you pulled 2 disks and the card")
-    window.look("amber")
-    check(window.filled() == {"amber"} and "L:" in window.text(".page-head"),
-          "with every step it is amber, also under another letter", window.text())
+    window.reads("You confirmed the unplugging, and one drive per card.", ".verdict")
+    window.look("green")
+    check(window.filled() == {"green"} and "L:" in window.text(".page-head"),
+          "with every step it is green, also under another letter", window.text())
     w.unplug("L")
     w.drive("G")
     window.reads("Earlier: ")
-    check("relies on your answers" in window.text(), "an earlier verdict keeps its condition")
+    check("You confirmed the unplugging" in window.text(), "an earlier verdict keeps its condition")
 
 
 def other_screens(w, window, passphrase):

@@ -1,0 +1,241 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Five evenings in app.html, with a kit and three disks. Each banner is held against the disks: a
+card survives a raid if it can be restored from those in the safe place. Prints TAP.
+"""
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import wave
+
+import app
+from app_screens import run_cases
+from backup_screens import answer_step, name_card, unplugged
+from laptop import SAFELIGHT
+from short_form import SHORT_FORM
+from test_app_shoot import Assistant, Shoot
+from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
+
+KIT = "--kit=KIT/first.kit", "--passphrase-file=words"
+WORDS = r"""((main) => main.innerText.split(/\s+/).filter((word) => /\p{L}/u.test(word)).length -
+    (main.querySelector("#card-table")?.innerText.split(/\s+/)
+        .filter((word) => /\p{L}/u.test(word)).length ?? 0))(document.querySelector("main"))"""
+
+
+class Days(Shoot):
+    """It begins on the second morning: A001 was backed up yesterday, and blue has not left yet."""
+
+    def __init__(self, parent):
+        super().__init__(parent)
+        self.kit("offload", self.camera_card("A001"), "--to=camera", "--roll=A001",
+                 "--connected-only")
+        self.let_a_day_pass()
+
+    def kit(self, *args):
+        self.native(*args, *KIT, home="KIT/safelight-state")
+
+    def camera_card(self, reel):
+        (clips := self.top / reel / "PRIVATE/M4ROOT/CLIP").mkdir(parents=True)
+        for number in 1, 2:
+            (clips / f"{reel}C00{number}_270103AB.MP4").write_bytes(os.urandom(450_000))
+        self.cards.append(self.top / reel)
+        return self.top / reel
+
+    def sound_card(self):
+        (takes := self.top / "S001/FOLDER01").mkdir(parents=True)
+        with wave.open(str(takes / "ZOOM0001.WAV"), "wb") as take:
+            take.setparams((1, 2, 48000, 0, "NONE", ""))
+            take.writeframes(os.urandom(96000))
+        self.cards.append(takes.parent)
+        return takes.parent
+
+    def let_a_day_pass(self):
+        for path in (self.top / "KIT").rglob("*"):
+            os.utime(path, (then := path.stat().st_mtime - 86400, then))
+
+    def swap(self):
+        self.carry(["blue"], "safe")
+        self.carry(["green"], "set")
+
+    def lost_in_a_raid(self):
+        """The cards that the native program cannot restore from the safe place."""
+        home = shutil.copytree(self.top / "KEY/safelight", self.top / "raid/home")
+        with unplugged(self.top / "set"):
+            shutil.copytree(self.top / "safe", self.top / "set")
+            lost = [card.name for card in self.cards if subprocess.run(
+                [SAFELIGHT, "--home", home, "restore", f"camera/{card.name}",
+                 home.parent / card.name], capture_output=True, stdin=subprocess.DEVNULL,
+                check=False).returncode != 0]
+            shutil.rmtree(self.top / "set")
+        shutil.rmtree(home.parent)
+        return lost
+
+
+def look(page, name):
+    if not SHORT_FORM:
+        page.gone("#looking")
+        page.look("routine-" + name)
+
+
+def copy_card(page, card, typed, reply):
+    page.list_folder(card)
+    page.has("#roll")
+    assert page.run("part('roll').value") == ("" if typed else card.name), page.text()
+    look(page, "before-" + card.name)
+    name_card(page, card, typed)
+    page.at("step-pull-card")
+    card.rename(card.with_suffix(".out"))
+    answer_step(page, "pull-card", reply)
+
+
+def back_up(page, days, *cards):
+    """A sound card's name must be typed."""
+    for card in cards:
+        copy_card(page, card, card.name * card.name.startswith("S"),
+                  "yes" if card == cards[-1] else "another-card")
+    for disk in days.disks():
+        page.at("step-pull-disk")
+        with unplugged(disk):
+            answer_step(page, "pull-disk")
+            page.at("step-return-disk")
+    for card in cards:
+        page.reads(card.name, "#at-step-return-card")
+        page.list_folder(card.with_suffix(".out").rename(card))
+    page.has("#tasks [data-task=trip]")
+    page.settle()
+
+
+def home(page, state):
+    page.place("home")
+    page.has(f"#at-home #banner[data-state={state}]")
+    assert not re.search("A00|S00|film", page.text("#card-table") + page.text("h1"))  # P1
+    return page.text("#banner")
+
+
+def cards_at_risk(page):
+    return page.run("""[...document.querySelectorAll("[data-raid=nowhere]")]
+        .reduce((sum, row) => sum + Number(row.dataset.cards), 0)""")
+
+
+def a_good_evening(page, top):
+    (days := Days(top)).kit("send", "--parcels=first-parcels")
+    days.swap()
+    page.clicks = 0
+    page.open_kit(days, days.disks())
+    assert page.updated_disks() == ["green"] and not page.filled()
+    back_up(page, days, days.camera_card("A002"), days.sound_card())
+    print(f"# clicks: {page.clicks}, words in the result: {page.run(WORDS)}")
+    assert page.clicks <= 18 and page.run(WORDS) <= 75
+    assert page.filled() == {"green"} and page.text(".verdict h2") == "Safe to format: A002, S001"
+    assert days.lost_in_a_raid() == ["A002", "S001"]
+    page.reads("Take red away. Bring blue back.", "#tasks > :last-child")
+    page.reads("would destroy A002, S001.", "[data-task=trip]")
+    look(page, "good-result")
+    page.click("pack-tonight")
+    (days.top / "upload").mkdir()
+    page.drop_folders(days.top / "upload")
+    page.click("pack")
+    page.reads("Take red away", "#at-parcels-packed")
+    page.click("done")
+    page.has("#tasks [data-task=packed]")
+    page.reads("Take red away", "#tasks > :last-child")
+    page.place("keepers")
+    page.has("[data-keeper=green]")
+    assert "not verified" not in page.text()
+    assert "destroy 2 cards" in home(page, "tonight") and cards_at_risk(page) == 2
+    look(page, "good-home-tonight")
+    days.carry(["red"], "safe")
+    days.carry(["blue"], "set")
+    days.let_a_day_pass()
+    page.open_kit(days, days.disks())
+    assert page.updated_disks() == ["blue"]
+    assert "Keep red in another place" in home(page, "kept") and page.filled() == {"green"}
+    assert days.lost_in_a_raid() == [] and cards_at_risk(page) == 0
+    print("# words on Home beside its table:", page.run(WORDS))
+    assert page.run(WORDS) <= 60
+    look(page, "good-home")
+
+
+def a_forgotten_swap(page, top):
+    days = Days(top)
+    page.open_kit(days, days.disks())
+    page.reads("A raid here would destroy one card", "#banner.amber")
+    look(page, "forgotten-morning")
+    back_up(page, days, days.camera_card("A002"))
+    page.reads("overdue: a raid here would destroy 2 cards", "[data-task=trip]")
+    look(page, "forgotten-result")
+    assert "A raid here would destroy 2 cards" in home(page, "overdue")
+    assert page.filled() == {"amber"} and "yesterday" in page.text("#card-table")
+    assert len(days.lost_in_a_raid()) == cards_at_risk(page) == 2
+    look(page, "forgotten-home")
+    page.carry_disks(days)
+    assert days.lost_in_a_raid() == []
+
+
+def an_unfinished_card(page, top):
+    """The page is closed before the unplugging, and another card is finished afterwards."""
+    (days := Days(top)).swap()
+    page.open_kit(days, days.disks())
+    copy_card(page, days.camera_card("A002"), "", "yes")
+    page.at("step-pull-disk")
+    page.open_kit(days, days.disks())
+    page.reads("Do not format the card from today", "#unfinished")
+    back_up(page, days, days.camera_card("A003"))
+    page.reads("Do not format the card from today", ".verdict.red h2")
+    page.reads("Safe to format: A003", ".verdict .group")
+    page.reads("Format only A003", "#tasks")
+    look(page, "unfinished-result")
+    page.place("home")
+    page.has("#at-home #unfinished")
+    look(page, "unfinished-home")
+    assert not page.filled()
+    for roll, is_safe in ("A002", False), ("A003", True):
+        checked = subprocess.run([SAFELIGHT, "--json", "--home=KEY/safelight", "check", roll],
+                                 cwd=days.top, capture_output=True, check=False)
+        assert json.loads(checked.stdout).get("safe", False) == is_safe, checked
+
+
+def a_disk_fails(page, top, name, fail):
+    """It is the one that has just come back. Nothing may be called overdue or lost before."""
+    (days := Days(top)).swap()
+    fail(days.top / "set/green")
+    page.open_kit(days, [days.top / "set/red"])
+    page.reads("Not plugged in: blue, green", "#banner.amber")
+    look(page, name + "-morning")
+    home(page, "unplugged")
+    look(page, name + "-home")
+    page.click("see-keepers")
+    for button in "keeper-green", "lose", "yes":
+        page.click(button)
+    page.reads("No longer counted", "[data-keeper=green]")
+    assert "green is lost" in home(page, "lost") and page.filled() == {"amber"}
+    assert days.lost_in_a_raid() == [] and cards_at_risk(page) == 0
+    look(page, name + "-declared")
+
+
+def a_wiped_disk(page, top):
+    a_disk_fails(page, top, "wiped", lambda disk: shutil.rmtree(next(disk.iterdir())))
+
+
+def a_dead_disk(page, top):
+    a_disk_fails(page, top, "dead", shutil.rmtree)
+
+
+def main():
+    if why := app.missing():
+        print(f"1..0 # SKIP {why}")
+        return 0
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as top, Assistant() as page:
+        return run_cases("app_routine", [
+            a_good_evening, a_forgotten_swap, an_unfinished_card, a_wiped_disk, a_dead_disk,
+            every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
+        ], page, pathlib.Path(top), short=[a_good_evening, a_forgotten_swap, a_dead_disk])
+
+
+if __name__ == "__main__":
+    sys.exit(main())
