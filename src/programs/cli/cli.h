@@ -28,11 +28,13 @@ struct sl_cli {
     const char *user_dir;                     /* $HOME, or NULL if it is unusable */
     bool accepts_kit;                         /* the command, as it was called, accepts --kit */
     bool home_given;                          /* set by --home, not by the environment */
+    bool home_from_environment;               /* set by SAFELIGHT_HOME */
     bool has_derived_keys;                    /* --passphrase-derived was applied */
     char default_home[SL_PATH_MAX + 1]; /* from the environment, whichever is used; may be "" */
     char home[SL_PATH_MAX + 1], known_hosts[SL_PATH_MAX + 1];
     /* the production in a key folder that was found on a connected disk */
     char production[SL_ALIAS_MAX + 1];
+    char found_kit[SL_PATH_MAX + 1]; /* see sl_cli_use_default_kit() */
 };
 
 /* Groups of commands, by who uses them, in the order of `safelight help`. */

@@ -68,6 +68,7 @@ const char *sl_cmd_offload_help(void)
              "      --more-cards      like --unplug, but copy several cards before the disks\n"
              "                        are unplugged. At a terminal, --unplug offers this too\n"
              "      --dry-run         check the card, key folder and keepers; write nothing\n"
+             "  -v, --verbose         also print the details behind a good result\n"
              "\n"
              "The roll's ASC MHL history gets a new generation. By default it names nobody:\n"
              "      --mhl-hash c4          write these hashes in addition to xxh128\n"

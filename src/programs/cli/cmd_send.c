@@ -12,6 +12,7 @@
 #include "base/message.h"
 #include "base/user_paths.h"
 #include "cli/cmd.h"
+#include "cli/find_keys.h"
 #include "cli/rotation_output.h"
 #include "cli/send_parcels.h"
 
@@ -20,7 +21,7 @@ const char *sl_cmd_send_help(void)
     return _("send waiting data to its keepers, or footage abroad in parcels\n"
              "\n"
              "`safelight send` updates each disk that was away, and sends the data that waits\n"
-             "on this machine. If a kit did the offload, add --kit FILE.\n"
+             "on this machine. It finds a kit as `safelight offload` does.\n"
              "\n"
              "example: safelight send\n"
              "example: safelight send --parcels parcels\n"
@@ -43,6 +44,7 @@ const char *sl_cmd_send_help(void)
              "      --new-kit FILE  use the keepers' addresses in this newer kit, which the\n"
              "                      administrator made after a keeper moved; the waiting data\n"
              "                      stays encrypted to the old kit's lockers\n"
+             "  -v, --verbose       also print the amounts, and each roll of the parcels\n"
              "\n"
              "Parcels are numbered, encrypted files that you upload or give to a courier.\n"
              "They are made from the keepers' disks: first the rolls that you name, then\n"
@@ -145,7 +147,7 @@ static void write_updated_disks(struct sl_json_writer *writer, const struct sl_u
     sl_json_end(writer);
 }
 
-static void print_spool_result(struct sl_cli *c, const struct sl_sent *sent)
+static void print_spool_result(struct sl_cli *c, const struct sl_sent *sent, bool is_brief)
 {
     sl_cli_print(&c->out, N_("sent: %llu object, %s", "sent: %llu objects, %s", sent->objects),
                  (unsigned long long)sent->objects, sl_amount_format_bytes(sent->bytes).text);
@@ -153,10 +155,43 @@ static void print_spool_result(struct sl_cli *c, const struct sl_sent *sent)
         &c->out, /* The error message names the keepers for which objects are still waiting. */
         N_("; still waiting: %llu object\n", "; still waiting: %llu objects\n", sent->waiting),
         (unsigned long long)sent->waiting);
-    sl_cli_print_wrapped(
-        &c->out, "%s",
-        _("sending the waiting data does not tell whether a card can be formatted: run "
-          "the same offload again, with the card plugged in\n"));
+    if (!is_brief || sent->objects > 0)
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            _("sending the waiting data does not tell whether a card can be formatted: run "
+              "the same offload again, with the card plugged in\n"));
+}
+
+/* The result names the disks that are away, and the error those for which data waits. */
+static bool is_about_unplugged_disk(enum sl_level, const struct sl_meaning *meaning)
+{
+    return sl_meaning_has_kind(meaning, "disk-gone");
+}
+
+static bool has_keeper_at(const struct sl_rotation *r, enum sl_disk_place place)
+{
+    for (unsigned i = 0; i < r->disk_count; i++)
+        if (r->disks[i].place == place)
+            return true;
+    return false;
+}
+
+static uint32_t find_updated_disks(const struct sl_updated *updated, const struct sl_rotation *r)
+{
+    uint32_t disks = 0;
+
+    for (unsigned i = 0; i < r->disk_count; i++)
+        for (unsigned k = 0; k < updated->count; k++)
+            disks |= strcmp(r->disks[i].name, updated->disks[k].name) == 0 ? 1u << i : 0;
+    return disks;
+}
+
+static void print_advice(struct sl_cli *c, const struct sl_rotation *r)
+{
+    /* A trip, if there is one, is the answer to that risk. */
+    if (r->cards_at_risk.count + r->cards_uncertain.count > 0 && r->take == 0)
+        sl_cli_print_rotation_headline(&c->out, r, "", "");
+    sl_cli_print_rotation(c, r);
 }
 
 static sl_rc run_send(struct sl_cli *c, struct sl_send job, struct sl_err *err)
@@ -165,6 +200,7 @@ static sl_rc run_send(struct sl_cli *c, struct sl_send job, struct sl_err *err)
     struct sl_updated updated = { 0 };
     struct sl_rotation rotation = { 0 };
 
+    c->out.is_routine = is_about_unplugged_disk;
     job.at = c->at;
     job.updated = &updated;
     job.rotation = &rotation;
@@ -172,13 +208,29 @@ static sl_rc run_send(struct sl_cli *c, struct sl_send job, struct sl_err *err)
     if (rc != SL_OK && rc != SL_E_RETRY && rotation.disk_count == 0)
         return rc;
     sl_cli_erase_progress(&c->out);
-    print_updated_disks(c, &updated, job.dry_run);
-    sl_cli_print_rotation(c, &rotation);
+    const bool has_server = has_keeper_at(&rotation, SL_DISK_SERVER);
+    /* Data may wait for a disk that is away (SHOOT-4). A connected disk that takes none causes a
+     * warning, but a server need not. */
+    const bool waits_for_disk = rc == SL_E_RETRY && has_keeper_at(&rotation, SL_DISK_ELSEWHERE) &&
+                                !has_server && c->out.printed_warnings.len == 0 &&
+                                c->out.progress != SL_CLI_PROGRESS_JSON &&
+                                strcmp(err->meaning.kinds[0], "data-waiting") == 0;
+    const bool is_brief = !c->out.verbose && !c->out.json && !job.dry_run &&
+                          rotation.disk_count > 0 && (rc == SL_OK || waits_for_disk);
+    if (!is_brief)
+        print_updated_disks(c, &updated, job.dry_run);
+    else if (rc == SL_OK || updated.count > 0)
+        sl_cli_print_rotation_disks(&c->out, &rotation,
+                                    updated.count > 0 ? find_updated_disks(&updated, &rotation)
+                                                      : UINT32_MAX);
+    print_advice(c, &rotation);
     /* The daily update concerns cards that are already formatted, so it ends without a verdict. */
     if (rc == SL_OK && updated.count > 0 && sent.objects + sent.waiting == 0)
         c->out.ends_with_verdict = false;
-    else
-        print_spool_result(c, &sent);
+    else if (!is_brief || sent.objects > 0 || (rc == SL_OK && has_server))
+        print_spool_result(c, &sent, is_brief);
+    if (is_brief && waits_for_disk)
+        sl_cli_rotation_blame_absent_disks(&rotation, err);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
     sl_json_put_u64(writer, "objects", sent.objects);
     sl_json_put_u64(writer, "bytes", sent.bytes);
@@ -228,6 +280,7 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
         return sl_fail(
             err, SL_E_USAGE,
             _("--disk only writes to a disk: it cannot be used with --stay or --new-kit"));
+    SL_TRY(sl_cli_use_default_kit(c, err));
     if (disk != NULL)
         return copy_spool_to_disk(c, disk, err);
     return run_send(c, job, err);

@@ -9,8 +9,10 @@
 #include "base/limits.h"
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/find_keys.h"
 #include "cli/health_line.h"
 #include "cli/replies.h"
+#include "cli/status_copies.h"
 #include "cli/status_keepers.h"
 #include "cli/status_parcels.h"
 #include "cli/work_output.h"
@@ -22,7 +24,7 @@ const char *sl_cmd_status_help(void)
 {
     return _("show what is safe, and which losses it would survive\n"
              "\n"
-             "Shows each roll, what a raid would take, and what to do next. This is not\n"
+             "Shows each keeper, what a raid would take, and what to do next. This is not\n"
              "permission to format a card: for that verdict, name the card's roll.\n"
              "\n"
              "example: safelight status\n"
@@ -41,7 +43,8 @@ const char *sl_cmd_status_help(void)
              "\n"
              "      --all        fetch every list and read every entry\n"
              "      --known      answer at once, without the journal, its rolls or the health\n"
-             "      --kit FILE   show the status of this kit (see safelight-kit)\n");
+             "      --kit FILE   show the status of this kit (see safelight-kit)\n"
+             "  -v, --verbose    also show every roll, every raid, and the trustees\n");
 }
 
 /* Landlock, a Linux sandbox, matters only if at least one keeper is a server. */
@@ -55,13 +58,17 @@ static bool needs_landlock_warning(const struct sl_status *s)
 
 static void print_trustees(struct sl_cli_out *o, const struct sl_status *s)
 {
-    if (s->quorum > 0) {
+    bool in_full = o->verbose || s->accepted < s->trustee_count;
+
+    for (unsigned i = 0; i < s->trustee_count; i++)
+        in_full |= s->trustees[i].lied;
+    if (s->quorum > 0 && in_full) {
         sl_cli_print(
             o, _("trustees: %u of %u have accepted%s\n"), s->accepted, s->trustee_count,
             s->test_opened && !s->heirs ? _("; together they have unlocked the test locker") : "");
         sl_cli_print_quorum(o, s->quorum, s->trustee_count);
     }
-    for (unsigned i = 0; i < s->trustee_count; i++) {
+    for (unsigned i = 0; i < s->trustee_count && in_full; i++) {
         const struct sl_status_trustee *t = &s->trustees[i];
         sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(t->alias).text,
                      t->lied       ? _("gave an invalid answer, which does not prove their share")
@@ -273,23 +280,35 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
     sl_status_parcels_print_roll(o, &roll->parcels);
 }
 
+/* Proxy clips are written after the read-back, so they are often only copied. The last line counts
+ * the rolls that were given up. */
+static bool needs_attention(const struct roll_details *r)
+{
+    return !r->health.given_up &&
+           (r->misread || !r->summary.whole || r->health.level >= SL_HEALTH_DAMAGED ||
+            r->health.distrusted != 0 ||
+            !(r->holders.safe_as_last_seen || r->holders.kept || r->parcels.is_proxy));
+}
+
 static sl_rc print_rolls(struct sl_cli_out *o, struct status_view view, struct sl_err *err)
 {
     const struct sl_status *s = view.status;
 
-    if (s->shut_parts > 0)
+    if (s->shut_parts > 0 && o->verbose)
         sl_cli_print(o,
                      _("some rolls are in lockers that are locked here (parts of rolls: %llu)\n"),
                      (unsigned long long)s->shut_parts);
-    sl_cli_print(
-        o, "%s",
-        s->roll_count > 0
-            ? _("rolls (to see whether a card is safe to format: safelight status NUMBER):\n")
-        : s->shut_parts + s->revoked_count == 0 ? _("no rolls\n")
-                                                : "");
-    for (size_t i = 0; i < s->roll_count; i++) {
+    if (s->roll_count + s->shut_parts + s->revoked_count == 0 && o->verbose)
+        sl_cli_print(o, "%s", _("no rolls\n"));
+    for (size_t i = 0, printed = 0; i < s->roll_count; i++) {
         struct roll_details r;
         SL_TRY(load_roll_details(view, i, &r, err));
+        if (!o->verbose && !needs_attention(&r))
+            continue;
+        if (printed++ == 0)
+            sl_cli_print(
+                o, "%s",
+                _("rolls (to see whether a card is safe to format: safelight status NUMBER):\n"));
         print_roll(o, s, &r);
     }
     return SL_OK;
@@ -340,12 +359,9 @@ static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view vi
     return SL_OK;
 }
 
-static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_err *err)
+static void print_production(struct sl_cli_out *o, const struct sl_status *s,
+                             const struct sl_rotation *rotation)
 {
-    const struct sl_status *s = view.status;
-    struct sl_cli_out *o = &c->out;
-
-    const struct sl_rotation *rotation = &sl_status_get_disks(view.rolls)->rotation;
     if (rotation->set > 1 || rotation->next_set != 0)
         sl_cli_print_wrapped(o,
                              _("production '%s': set %u of disks is in use; keepers of its set "
@@ -360,6 +376,32 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
                s->need),
             sl_cli_escape(s->production).text, s->need, sl_cli_count_keepers_not_lost(s),
             s->locker_count);
+}
+
+static void print_unfinished_work(struct sl_cli_out *o, const struct sl_status *s)
+{
+    if (o->verbose)
+        sl_cli_print_wrapped(
+            o,
+            N_("waiting to be sent: %llu object; rolls started here and not yet safe: %u\n",
+               "waiting to be sent: %llu objects; rolls started here and not yet safe: %u\n",
+               s->waiting_objects),
+            (unsigned long long)s->waiting_objects, s->unfinished);
+    else if (s->unfinished > 0)
+        sl_cli_print_wrapped(o,
+                             _("Offloads started here and not yet safe: %u. Do not format their "
+                               "cards: put each in, and run the same offload again.\n"),
+                             s->unfinished);
+}
+
+static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_err *err)
+{
+    const struct sl_status *s = view.status;
+    struct sl_cli_out *o = &c->out;
+
+    if (o->verbose)
+        print_production(o, s, &sl_status_get_disks(view.rolls)->rotation);
+    sl_status_copies_print_headline(o, view.rolls);
     sl_status_keepers_print(o, s, view.rolls);
     sl_cli_print_raid_outlook(c, s, view.rolls);
     print_trustees(o, s);
@@ -376,19 +418,17 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
     } else if (s->can_read) {
         SL_TRY(print_rolls(o, view, err));
         SL_TRY(print_rolls_by_revoked_keys(c, view, err));
-        sl_cli_print(o, _("journal: entries %llu, written in %llu runs of Safelight\n"),
-                     (unsigned long long)s->entries, (unsigned long long)s->sessions);
+        if (o->verbose)
+            sl_cli_print(o, _("journal: entries %llu, written in %llu runs of Safelight\n"),
+                         (unsigned long long)s->entries, (unsigned long long)s->sessions);
     } else {
-        sl_cli_print(o, "%s", _("this key folder is write-only, so it cannot read the journal\n"));
+        if (o->verbose)
+            sl_cli_print(o, "%s",
+                         _("this key folder is write-only, so it cannot read the journal\n"));
         SL_TRY(sl_status_parcels_print_offloaded_here(o, view.rolls, err));
     }
     print_journal_problems(o, s);
-    sl_cli_print_wrapped(
-        o,
-        N_("waiting to be sent: %llu object; rolls started here and not yet safe: %u\n",
-           "waiting to be sent: %llu objects; rolls started here and not yet safe: %u\n",
-           s->waiting_objects),
-        (unsigned long long)s->waiting_objects, s->unfinished);
+    print_unfinished_work(o, s);
     return SL_OK;
 }
 
@@ -601,6 +641,8 @@ sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)
     if (known_only && (job.roll != NULL || fetch_all))
         return sl_fail(err, SL_E_USAGE,
                        _("--known cannot be used with --all or with a single roll"));
+    if (job.roll == NULL) /* A kit cannot give a verdict without the card. */
+        SL_TRY(sl_cli_use_default_kit(c, err));
     if (known_only)
         return sl_status_show_without_journal(c->sl, &c->at, show_status, c, err);
     if (job.roll != NULL && fetch_all)

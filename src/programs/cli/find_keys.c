@@ -204,7 +204,39 @@ sl_rc sl_cli_choose_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH
     if (rc != SL_E_USAGE || !sl_cli_can_ask(&c->out))
         return rc;
     SL_TRY(sl_kit_list_near(c->sl, &c->at, card, add_kit_to_menu, &kits, err));
-    SL_TRY(ask_menu_choice(&kits, _("number of the kit to use for this card"), &choice, err));
+    SL_TRY(ask_menu_choice(&kits,
+                           card != NULL ? _("number of the kit to use for this card")
+                                        : _("number of the kit to use"),
+                           &choice, err));
     (void)snprintf(ret, SL_KIT_PATH_BYTES, "%s", kits.items[choice].path);
+    return SL_OK;
+}
+
+sl_rc sl_cli_use_default_kit(struct sl_cli *c, struct sl_err *err)
+{
+    struct sl_err cause = { 0 };
+
+    _Static_assert(sizeof c->found_kit == SL_KIT_PATH_BYTES, "a kit's path fits");
+    if (c->home_given || c->home_from_environment || c->at.kit != NULL ||
+        c->at.production != NULL || c->at.home == NULL)
+        return SL_OK;
+    const sl_rc rc = sl_cli_choose_kit(c, NULL, c->found_kit, &cause);
+    /* Programs expect the error "no-home", which the command itself then reports. */
+    if (rc != SL_OK && c->out.json)
+        return SL_OK;
+    /* With this code, main() goes on to look for a key folder on the connected disks. */
+    if (rc == SL_E_MISSING)
+        (void)snprintf(cause.kind, sizeof cause.kind, "no-home");
+    if (rc != SL_OK)
+        return sl_fail_from(err, rc, &cause);
+    if (c->found_kit[0] == '\0')
+        return SL_OK;
+    c->at.kit = c->found_kit;
+    /* A USB stick may be a stranger's. */
+    const size_t len = strlen(c->home);
+    if (!c->out.json && c->out.progress != SL_CLI_PROGRESS_JSON &&
+        (c->out.verbose || strncmp(c->found_kit, c->home, len) != 0 || c->found_kit[len] != '/'))
+        sl_cli_print_wrapped_stderr(&c->out, _("using the kit '%s'\n"),
+                                    sl_cli_escape(c->found_kit).text);
     return SL_OK;
 }

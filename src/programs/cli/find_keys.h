@@ -18,3 +18,7 @@ sl_rc sl_cli_retry_with_plugged_home(struct sl_cli *c, const struct sl_cli_comma
  * are several. */
 sl_rc sl_cli_choose_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH_BYTES],
                         struct sl_err *err);
+
+/* Sets c->at.kit as sl_cli_choose_kit() would, unless the user named a key folder, a production or
+ * a kit, or the default key folder has a production. */
+sl_rc sl_cli_use_default_kit(struct sl_cli *c, struct sl_err *err);

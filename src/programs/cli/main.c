@@ -39,7 +39,8 @@ static void load_defaults_from_environment(struct sl_cli *c)
     int len = 0;
 
     /* The home is $SAFELIGHT_HOME, else $XDG_DATA_HOME/safelight, else ~/.local/share/safelight. */
-    if (safelight_home != NULL && safelight_home[0] != '\0')
+    c->home_from_environment = safelight_home != NULL && safelight_home[0] != '\0';
+    if (c->home_from_environment)
         len = snprintf(c->home, sizeof c->home, "%s", safelight_home);
     else if (xdg_data_home != NULL && xdg_data_home[0] == '/')
         /* The XDG specification says to ignore a relative path. */

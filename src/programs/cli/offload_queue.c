@@ -53,12 +53,20 @@ struct card_queue {
     struct sl_rotation rotation; /* after the most recent card */
 };
 
-static void print_offload_result(struct sl_cli_out *o, const struct sl_verdict *v)
+/* The last line already names what the user declared (P4), and the advice on the disks covers one
+ * that is away. A remark of any other kind is always printed. */
+static bool is_routine_remark(const struct card_queue *q, const struct sl_meaning *remark)
 {
-    sl_cli_print_wrapped(o, _("  files %llu, folders %llu, %s in %s\n"),
-                         (unsigned long long)v->files, (unsigned long long)v->folders,
-                         sl_amount_format_bytes(v->bytes).text,
-                         sl_cli_format_duration(v->elapsed_ms / 1000).text);
+    const char *kind = remark->kinds[0];
+
+    return strcmp(kind, "disks-declared") == 0 || strcmp(kind, "unplugging-claimed") == 0 ||
+           strcmp(kind, "mhl-agreed") == 0 ||
+           (strcmp(kind, "keeper-spooled") == 0 &&
+            sl_cli_rotation_is_about_absent_disk(&q->rotation, remark));
+}
+
+static void print_reused_data(struct sl_cli_out *o, const struct sl_verdict *v)
+{
     if (v->resumed_bytes > 0)
         sl_cli_print_wrapped(o, _("  of this, %s was encrypted by an earlier run\n"),
                              sl_amount_format_bytes(v->resumed_bytes).text);
@@ -66,10 +74,39 @@ static void print_offload_result(struct sl_cli_out *o, const struct sl_verdict *
         sl_cli_print_wrapped(
             o, _("  already in earlier rolls, so not sent again: files %llu, %s\n"),
             (unsigned long long)v->referred_files, sl_amount_format_bytes(v->referred_bytes).text);
+}
+
+static void print_good_result(const struct card_queue *q, const char *roll,
+                              const struct sl_verdict *v)
+{
+    struct sl_cli_out *o = &q->cli->out;
+
+    sl_cli_print_wrapped(o, _("%s: %s, verified at %u keepers (roll number %s)\n"),
+                         sl_cli_escape(roll).text, sl_amount_format_bytes(v->bytes).text, v->proved,
+                         v->number);
+    print_reused_data(o, v);
+    for (unsigned i = 0; i < v->remark_count; i++)
+        if (!is_routine_remark(q, &v->remark_meanings[i]))
+            sl_cli_print_wrapped(o, _("  note: %s\n"), v->remarks[i]);
+}
+
+static void print_offload_result(struct sl_cli_out *o, const struct sl_verdict *v)
+{
+    sl_cli_print_wrapped(o, _("  files %llu, folders %llu, %s in %s\n"),
+                         (unsigned long long)v->files, (unsigned long long)v->folders,
+                         sl_amount_format_bytes(v->bytes).text,
+                         sl_cli_format_duration(v->elapsed_ms / 1000).text);
+    print_reused_data(o, v);
     if (v->number[0] != '\0')
         sl_cli_print_wrapped(o, _("  roll number, for checking from another machine: %s\n"),
                              v->number);
     sl_cli_print_verdict_details(o, v);
+}
+
+static void print_disk_advice(const struct card_queue *q)
+{
+    sl_cli_print_rotation_headline(&q->cli->out, &q->rotation, "", "");
+    sl_cli_print_rotation(q->cli, &q->rotation);
 }
 
 /* A long path is shortened to its last component, which best identifies the card. */
@@ -227,10 +264,13 @@ static sl_rc on_card_done(void *ctx, const struct sl_queued *card, const struct 
     update_verdict_line(q);
     if (q->count > 1)
         print_card_verdict(q, index);
-    if (has_verdict)
+    /* Without a report on the disks, only the full result says what a raid would take. */
+    if (q->results[index].safe && v->reason_count == 0 && q->rotation.disk_count > 0 && !o->verbose)
+        print_good_result(q, card->roll, v);
+    else if (has_verdict)
         print_offload_result(o, v);
     if (!q->is_evening) /* No disk may leave the set while cards wait. */
-        sl_cli_print_rotation(q->cli, &q->rotation);
+        print_disk_advice(q);
     sl_cli_print_card_overwrite_result(o, &v->cleared);
     for (unsigned i = 0; i < v->reason_count; i++)
         withdraw_verdicts_if_counterfeit(q, v->reason_kinds[i]);
@@ -295,7 +335,7 @@ static sl_rc adopt_resumed_roll_name(void *ctx, size_t card_index, const char *r
 
 /* Shows a user at a terminal, once in each run, the command that restores the first safe roll. A
  * kit cannot read, so with a kit the command names no key folder: `restore` finds one on a USB
- * stick. */
+ * stick. After the first cards, it takes --verbose. */
 static void print_restore_hint(const struct card_queue *q, const struct sl_offload *job)
 {
     struct sl_cli *c = q->cli;
@@ -304,7 +344,8 @@ static void print_restore_hint(const struct card_queue *q, const struct sl_offlo
 
     while (first_safe < q->reported && !q->results[first_safe].safe)
         first_safe++;
-    if (first_safe == q->reported || c->out.quiet || !sl_cli_can_ask(&c->out))
+    if (first_safe == q->reported || c->out.quiet || !sl_cli_can_ask(&c->out) ||
+        (q->rotation.cards > q->reported && !c->out.verbose))
         return;
     const struct sl_shell_quoted roll = sl_shell_quoted(q->cards[first_safe].roll);
     if (job->at.kit == NULL)
@@ -368,7 +409,7 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
     for (size_t i = 0; i < q->reported; i++)
         sl_cli_offload_shrink_print(&q->cli->out, q->cards[i].roll, &q->shrunk[i]);
     if (q->is_evening)
-        sl_cli_print_rotation(q->cli, &q->rotation);
+        print_disk_advice(q);
     write_results_as_json(q, writer);
     sl_cli_json_rotation(writer, &q->rotation);
     if (!job->dry_run)
@@ -378,6 +419,12 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
     return rc == SL_OK ? fail_if_card_not_overwritten(q, err) : rc;
 }
 
+/* Many cameras' clips never give a picture. */
+static bool is_about_report_pictures(enum sl_level level, const struct sl_meaning *meaning)
+{
+    return level == SL_SAY_INFO && strcmp(meaning->kinds[0], "report-incomplete") == 0;
+}
+
 sl_rc sl_cli_offload_queue_run(struct sl_cli *c, const struct sl_offload *job,
                                const struct sl_cli_offload_queue *queue, struct sl_err *err)
 {
@@ -385,6 +432,8 @@ sl_rc sl_cli_offload_queue_run(struct sl_cli *c, const struct sl_offload *job,
     const size_t capacity = q.count + (queue->more_cards ? SL_UNPLUG_CARDS_MAX : 1);
     struct sl_offload full_job = *job;
 
+    if (job->report.dir == NULL && !job->report.pictures && !job->report.all_clips)
+        c->out.is_routine = is_about_report_pictures;
     full_job.unplugged = &q.unplugged;
     full_job.slow = &q.slow;
     full_job.rotation = &q.rotation;

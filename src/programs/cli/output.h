@@ -29,6 +29,8 @@ struct sl_cli_out {
     bool json;            /* --json: one JSON object, and no text for people */
     bool stdout_reserved; /* stdout carries a file; text goes to stderr */
     bool quiet, verbose;
+    /* Selects the messages that this command shows to people only with --verbose; may be NULL. */
+    bool (*is_routine)(enum sl_level level, const struct sl_meaning *meaning);
     bool colours;        /* colour codes may be sent to terminals */
     bool stderr_colours; /* stderr is a terminal that accepts colours */
     bool stderr_is_tty;

@@ -143,6 +143,9 @@ void sl_cli_report_message(struct sl_cli_out *o, enum sl_level level, const char
     }
     if ((level == SL_SAY_DETAIL && !o->verbose) || (level != SL_SAY_WARNING && o->quiet))
         return;
+    const bool is_for_people = !o->json && o->progress != SL_CLI_PROGRESS_JSON;
+    if (is_for_people && !o->verbose && o->is_routine != NULL && o->is_routine(level, meaning))
+        return;
     /* A command that writes several sessions would name an unplugged disk for each. */
     const bool is_note_for_people = !o->json && strcmp(meaning->kinds[0], "keeper-spooled") == 0;
     if ((level == SL_SAY_WARNING || is_note_for_people) && track_repeated_warning(o, text, meaning))

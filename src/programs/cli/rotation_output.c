@@ -9,7 +9,7 @@
 
 #include "base/message.h"
 
-#define MANY_CARDS 1000
+#define MANY_CARDS 999
 
 struct name_list {
     char text[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1];
@@ -46,14 +46,88 @@ static uint32_t disks_at(const struct sl_rotation *r, enum sl_disk_place place)
     return disks;
 }
 
+bool sl_cli_rotation_is_about_absent_disk(const struct sl_rotation *r,
+                                          const struct sl_meaning *meaning)
+{
+    struct sl_meaning_value value;
+
+    for (size_t offset = 0; sl_meaning_next_value(meaning, &offset, &value);)
+        for (unsigned i = 0; i < r->disk_count && strcmp(value.name, "keeper") == 0; i++)
+            if (strcmp(value.text, r->disks[i].name) == 0)
+                return r->disks[i].place == SL_DISK_ELSEWHERE;
+    return false;
+}
+
+void sl_cli_rotation_blame_absent_disks(const struct sl_rotation *r, struct sl_err *err)
+{
+    (void)snprintf(err->text, sizeof err->text,
+                   _("data waits until a disk is plugged in again (away: %s)"),
+                   sl_cli_escape(list_disks(r, disks_at(r, SL_DISK_ELSEWHERE)).text).text);
+}
+
+void sl_cli_print_rotation_headline(struct sl_cli_out *o, const struct sl_rotation *r,
+                                    const char *at_risk, const char *uncertain)
+{
+    const uint32_t away = disks_at(r, SL_DISK_ELSEWHERE) | disks_at(r, SL_DISK_STORED);
+    const unsigned lost = r->cards_at_risk.count, doubtful = r->cards_uncertain.count;
+    char cards[200];
+
+    if (r->disk_count == 0 || o->verbose)
+        return;
+    (void)snprintf(cards, sizeof cards,
+                   r->own_rolls_only
+                       ? N_("%u card from this key.", "%u cards from this key.", r->cards)
+                       : N_("%u card.", "%u cards.", r->cards),
+                   r->cards);
+    if (lost > 0)
+        sl_cli_print_wrapped(o, _("%s A raid here would destroy %u%s%s\n"), cards, lost,
+                             at_risk[0] != '\0' ? ": " : ".", at_risk);
+    if (doubtful > 0)
+        sl_cli_print_wrapped(o, _("%s A raid here might destroy %u%s%s\n"), lost > 0 ? " " : cards,
+                             doubtful, uncertain[0] != '\0' ? ": " : ".", uncertain);
+    if (lost + doubtful > 0)
+        return;
+    if (r->cards == 0 || r->incomplete)
+        sl_cli_print_wrapped(o, "%s\n", cards);
+    else if (away == 0)
+        sl_cli_print_wrapped(o, _("%s A raid here would destroy none.\n"), cards);
+    else /* Safelight cannot see where an unplugged disk is. */
+        sl_cli_print_wrapped(o,
+                             N_("%s A raid here would destroy none, if %s is away.\n",
+                                "%s A raid here would destroy none, if %s are away.\n",
+                                (unsigned)__builtin_popcount(away)),
+                             cards, list_disks(r, away).text);
+}
+
+void sl_cli_print_rotation_disks(struct sl_cli_out *o, const struct sl_rotation *r,
+                                 uint32_t candidates)
+{
+    const uint32_t away = disks_at(r, SL_DISK_ELSEWHERE);
+    uint32_t current = r->incomplete ? 0 : candidates & disks_at(r, SL_DISK_CONNECTED);
+    char first[sizeof(struct name_list) + 200] = "", second[sizeof first] = "";
+
+    for (unsigned i = 0; i < r->disk_count; i++)
+        current &= r->disks[i].lacks + r->disks[i].unknown > 0 ? ~(1u << i) : UINT32_MAX;
+    const unsigned count = (unsigned)__builtin_popcount(current);
+    /* The disk may still lack the cards of another kit. */
+    if (current != 0)
+        (void)snprintf(first, sizeof first,
+                       r->own_rolls_only ? N_("%s is up to date for this key.",
+                                              "%s are up to date for this key.", count)
+                                         : N_("%s is up to date.", "%s are up to date.", count),
+                       list_disks(r, current).text);
+    if (away != 0)
+        (void)snprintf(second, sizeof second,
+                       N_("%s is away.", "%s are away.", (unsigned)__builtin_popcount(away)),
+                       list_disks(r, away).text);
+    if ((current | away) != 0)
+        sl_cli_print_wrapped(o, "%s%s%s\n", first, current != 0 && away != 0 ? " " : "", second);
+}
+
 static void print_raid(struct sl_cli_out *o, const struct sl_rotation *r)
 {
     const uint32_t elsewhere = disks_at(r, SL_DISK_ELSEWHERE), stored = disks_at(r, SL_DISK_STORED);
 
-    if (r->incomplete)
-        sl_cli_print_wrapped(o, "%s",
-                             _("  some records of rolls cannot be read, so it is unknown which "
-                               "disks hold those rolls\n"));
     if (r->cards_at_risk.count > 0)
         sl_cli_print_wrapped(o, _("  rolls that a raid here would destroy (%u of %u): %s\n"),
                              r->cards_at_risk.count, r->cards, list_rolls(&r->cards_at_risk).text);
@@ -76,7 +150,7 @@ static void print_raid(struct sl_cli_out *o, const struct sl_rotation *r)
 
 static void print_room(struct sl_cli_out *o, const struct sl_rotation *r)
 {
-    if (r->cards_left < 0 || r->cards_left >= MANY_CARDS)
+    if (r->cards_left < 0 || r->cards_left > (o->verbose ? MANY_CARDS : SL_ROTATION_FEW_CARDS))
         return;
     if (r->cards_left == 0)
         sl_cli_print_wrapped(o, "%s", _("  the disks are full: no room for another such card\n"));
@@ -127,11 +201,10 @@ static void print_disk_that_is_behind(struct sl_cli_out *o, const struct sl_rota
 static void print_trip(struct sl_cli_out *o, const struct sl_rotation *r, const char *send)
 {
     if (r->take != 0 && r->bring != 0)
-        sl_cli_print_wrapped(o, _("  tonight take %s away from the set, and bring %s\n"),
+        sl_cli_print_wrapped(o, _("Tonight: take %s away, and bring %s\n"),
                              list_disks(r, r->take).text, list_disks(r, r->bring).text);
     else if (r->take != 0)
-        sl_cli_print_wrapped(o, _("  tonight take %s away from the set\n"),
-                             list_disks(r, r->take).text);
+        sl_cli_print_wrapped(o, _("Tonight: take %s away\n"), list_disks(r, r->take).text);
     else if (r->bring != 0)
         sl_cli_print_wrapped(o, _("  for the next card, bring %s\n"), list_disks(r, r->bring).text);
     if (r->update_there != 0)
@@ -174,7 +247,12 @@ void sl_cli_print_rotation(struct sl_cli *c, const struct sl_rotation *r)
     for (unsigned i = 0; i < r->disk_count; i++)
         if ((r->blank >> i & 1) != 0)
             warn_of_blank_disk(c, &r->disks[i]);
-    print_raid(&c->out, r);
+    if (r->incomplete)
+        sl_cli_print_wrapped(&c->out, "%s",
+                             _("  some records of rolls cannot be read, so it is unknown which "
+                               "disks hold those rolls\n"));
+    if (c->out.verbose)
+        print_raid(&c->out, r);
     print_room(&c->out, r);
     for (unsigned i = 0; i < r->disk_count; i++)
         print_disk_that_is_behind(&c->out, r, i, send);

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/find_keys.h"
 #include "cli/print_cut.h"
 #include "cli/status_parcels.h"
 
@@ -81,6 +82,18 @@ static bool has_early_roll(const struct sl_parcels_sent *sent)
     return false;
 }
 
+static bool lists_every_roll(const struct sl_cli *c, const struct sl_parcels_send *job)
+{
+    return c->out.verbose || job->dry_run;
+}
+
+/* Returns whether a roll stays here, and "left for later" does not explain why. */
+static bool is_left_behind(const struct sl_parcels_sent *sent, const struct sl_parcels_roll *roll)
+{
+    return roll->state == SL_PARCELS_ONLY_HERE &&
+           (!roll->is_finished || sent->left_bytes == 0 || sent->left_out > 0 || sent->full);
+}
+
 static void print_state_of_early_rolls(struct sl_cli *c, const struct sl_parcels_send *job,
                                        const struct sl_parcels_sent *sent)
 {
@@ -90,7 +103,7 @@ static void print_state_of_early_rolls(struct sl_cli *c, const struct sl_parcels
         sl_cli_print_wrapped(
             &c->out, _("rolls that go first (named, proxy clips or sound), but do NOT fit: %llu\n"),
             (unsigned long long)sent->early_rolls_left);
-    else if (has_early_roll(sent))
+    else if (has_early_roll(sent) && lists_every_roll(c, job))
         sl_cli_print_wrapped(
             &c->out, "%s",
             _("All proxy clips and sound listed above are in these or earlier parcels.\n"));
@@ -152,7 +165,8 @@ static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
                          const struct sl_parcels_sent *sent, sl_rc rc)
 {
     for (size_t i = 0; i < sent->roll_count && job->again == NULL; i++)
-        print_roll(c, &sent->rolls[i]);
+        if (lists_every_roll(c, job) || rc != SL_OK || is_left_behind(sent, &sent->rolls[i]))
+            print_roll(c, &sent->rolls[i]);
     if (sent->parcel_count > 0 && !job->dry_run) {
         sl_cli_print(&c->out, _("written: %s, series %s, numbers:"),
                      sl_amount_format_bytes(sent->bytes).text, sent->series);
@@ -163,9 +177,10 @@ static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
                 ? _("These parcels are not abroad yet: eject the disk, and give it to the "
                     "courier.\n")
                 : _("These parcels are not abroad yet: upload them, the lowest numbers first.\n"));
-        sl_cli_print_wrapped(&c->out, "%s",
-                             _("The receiver gets a code for each roll that arrives. Record it "
-                               "with --arrived CODE.\n"));
+        if (c->out.verbose)
+            sl_cli_print_wrapped(&c->out, "%s",
+                                 _("The receiver gets a code for each roll that arrives. Record it "
+                                   "with --arrived CODE.\n"));
     }
     if (sent->parcel_count > 0 && sent->needs_earlier)
         sl_cli_print_wrapped(&c->out, "%s",
@@ -306,6 +321,7 @@ sl_rc sl_cli_send_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *
     if (!options->arrived && options->folder == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("these options need a folder for the parcels: add --parcels DIR"));
+    SL_TRY(sl_cli_use_default_kit(c, err));
     const sl_rc rc = options->arrived ? mark_named_rolls_arrived(c, options->dry_run, &sent, err)
                                       : make_parcels(c, options, &sent, err);
     if (!sent.has_result)

@@ -1,8 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Writes each card against each keeper and the copy abroad.
+ * Writes each card against each keeper and the copy abroad, and sums that up in a headline.
  */
 #include "cli/status_copies.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/rotation_output.h"
+
+#define CARDS_NAMED_MAX 6u
 
 static const char *const REMAINS[] = {
     [SL_REMAINS_NOWHERE] = "nowhere",     [SL_REMAINS_UNKNOWN] = "unknown",
@@ -104,4 +111,38 @@ void sl_status_copies_json(struct sl_json_writer *writer, const struct sl_status
     sl_json_put_string(writer, "after_dead_disk", REMAINS[copies->after_dead_disk]);
     sl_json_put_bool(writer, "own_cards_only", disks->rotation.own_rolls_only);
     sl_json_put_bool(writer, "incomplete", disks->rotation.incomplete);
+}
+
+struct card_names {
+    char text[(CARDS_NAMED_MAX + 1) * (sizeof(struct sl_cli_safe_text) + 2)];
+};
+
+/* A kit knows only the numbers of its rolls (P1). */
+static struct card_names name_cards(const struct sl_status_rolls *rolls, enum sl_remains after_raid)
+{
+    const struct sl_copies *copies = &sl_status_get_disks(rolls)->copies;
+    struct card_names names = { "" };
+
+    for (size_t i = 0, count = 0; i < copies->row_count && count <= CARDS_NAMED_MAX; i++) {
+        const struct sl_copies_row *card = &copies->rows[i];
+        const size_t used = strlen(names.text);
+        struct sl_status_roll roll;
+        if (card->is_proxy || card->after_raid != after_raid)
+            continue;
+        const bool has_name = card->roll != SL_COPIES_NO_ROW &&
+                              sl_status_roll_at(rolls, card->roll, &roll, NULL) == SL_OK &&
+                              roll.readable;
+        (void)snprintf(names.text + used, sizeof names.text - used, "%s%s", used > 0 ? ", " : "",
+                       count++ == CARDS_NAMED_MAX
+                           ? "..."
+                           : sl_cli_escape(has_name ? roll.roll : card->number).text);
+    }
+    return names;
+}
+
+void sl_status_copies_print_headline(struct sl_cli_out *o, const struct sl_status_rolls *rolls)
+{
+    sl_cli_print_rotation_headline(o, &sl_status_get_disks(rolls)->rotation,
+                                   name_cards(rolls, SL_REMAINS_NOWHERE).text,
+                                   name_cards(rolls, SL_REMAINS_UNKNOWN).text);
 }

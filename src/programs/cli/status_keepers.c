@@ -89,12 +89,14 @@ void sl_status_keepers_explain_cancelled(struct sl_cli_out *o, const struct sl_k
               "    (after a no, add --rejected)\n"));
 }
 
-static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_line *l)
+/* `can_wait`: it is a disk that is away, and enough other keepers are here. */
+static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_line *l,
+                                 bool can_wait)
 {
     sl_status_keepers_explain_cancelled(o, l);
-    if (l->listed)
+    if (l->listed && o->verbose)
         sl_cli_print(o, _("    holds %s\n"), sl_amount_format_objects(l->shards, l->slips).text);
-    if (l->answered > 0)
+    if (l->answered > 0 && o->verbose)
         sl_cli_print_wrapped(o,
                              N_("    received but not verified: %llu object; also kept here until "
                                 "enough other copies are verified\n",
@@ -102,12 +104,12 @@ static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_li
                                 "enough other copies are verified\n",
                                 l->answered),
                              (unsigned long long)l->answered);
-    if (l->waiting > 0)
+    if (l->waiting > 0 && (o->verbose || !can_wait))
         sl_cli_print(o,
                      N_("    waiting to be sent to it: %llu object\n",
                         "    waiting to be sent to it: %llu objects\n", l->waiting),
                      (unsigned long long)l->waiting);
-    if (l->behind > 0 && !l->lost)
+    if (l->behind > 0 && !l->lost && (o->verbose || !can_wait))
         sl_cli_print(o,
                      N_("    not yet copied to it: %llu journal entry\n",
                         "    not yet copied to it: %llu journal entries\n", l->behind),
@@ -116,18 +118,42 @@ static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_li
         sl_cli_print(o, "    %s\n", l->note);
 }
 
+static void print_keeper_row(struct sl_cli_out *o, const struct sl_status *s,
+                             const struct sl_status_disks *disks, unsigned i)
+{
+    const struct sl_rotation_disk *d = &disks->rotation.disks[i];
+    const unsigned cards = d->cards.verified + d->cards.copied;
+    int width = 0;
+
+    for (unsigned k = 0; k < s->keeper_count; k++) {
+        const int len = (int)strlen(sl_cli_escape(s->keepers[k].alias).text);
+        width = len > width ? len : width;
+    }
+    sl_cli_print(o, "  %-*s  %s", width, sl_cli_escape(s->keepers[i].alias).text,
+                 describe_keeper(s, disks, i));
+    if (d->place != SL_DISK_LOST && d->place != SL_DISK_SPARE && disks->rotation.cards > 0)
+        sl_cli_print(o, N_(", %u card", ", %u cards", cards), cards);
+    sl_cli_print(o, "\n");
+}
+
 void sl_status_keepers_print(struct sl_cli_out *o, const struct sl_status *s,
                              const struct sl_status_rolls *rolls)
 {
     const struct sl_status_disks *disks = sl_status_get_disks(rolls);
     const struct sl_health *health = sl_status_health(rolls);
+    const bool are_enough_here = (unsigned)__builtin_popcount(s->here) > s->need;
 
-    sl_cli_print(o, "%s", _("keepers:\n"));
+    if (o->verbose)
+        sl_cli_print(o, "%s", _("keepers:\n"));
     for (unsigned i = 0; i < s->keeper_count; i++) {
-        sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(s->keepers[i].alias).text,
-                     describe_keeper(s, disks, i));
-        print_holdings(o, s, disks, i);
-        print_keeper_details(o, &s->lines[i]);
+        if (o->verbose) {
+            sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(s->keepers[i].alias).text,
+                         describe_keeper(s, disks, i));
+            print_holdings(o, s, disks, i);
+        } else {
+            print_keeper_row(o, s, disks, i);
+        }
+        print_keeper_details(o, &s->lines[i], are_enough_here && (disks->unplugged >> i & 1) != 0);
         if (health == NULL || s->keepers[i].lost)
             continue;
         if ((sl_status_health_detail(rolls)->blocked >> i & 1) != 0)

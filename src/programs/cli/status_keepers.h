@@ -11,6 +11,7 @@
 /* Warns about keepers that fail. A disk that is elsewhere or only behind is normal (SHOOT-4). */
 void sl_status_keepers_warn(struct sl_cli_out *o, const struct sl_status *s,
                             const struct sl_status_disks *disks);
+/* Without --verbose, a keeper that has no problem takes one line. */
 void sl_status_keepers_print(struct sl_cli_out *o, const struct sl_status *s,
                              const struct sl_status_rolls *rolls);
 /* Returns the quoted names of these keepers (bit i: keeper i). */

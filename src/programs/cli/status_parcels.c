@@ -34,17 +34,18 @@ sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o,
 {
     const size_t count = sl_status_parcels_count(rolls);
 
-    if (count > 0)
+    if (count > 0 && o->verbose)
         sl_cli_print(o, "%s",
                      _("parcels of the rolls that this key offloaded on this computer:\n"));
     for (size_t i = 0; i < count; i++) {
         struct sl_status_parcels roll;
         SL_TRY(sl_status_parcels_at(rolls, i, &roll, err));
-        sl_cli_print(o,
-                     !roll.is_finished ? _("  %s: %s (its offload is unfinished)\n")
-                     : roll.is_proxy   ? _("  %s: %s (proxy clips or sound)\n")
-                                       : "  %s: %s\n",
-                     roll.number, describe_delivery(&roll));
+        if (o->verbose || !roll.is_finished)
+            sl_cli_print(o,
+                         !roll.is_finished ? _("  %s: %s (its offload is unfinished)\n")
+                         : roll.is_proxy   ? _("  %s: %s (proxy clips or sound)\n")
+                                           : "  %s: %s\n",
+                         roll.number, describe_delivery(&roll));
     }
     return SL_OK;
 }

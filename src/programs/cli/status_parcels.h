@@ -12,7 +12,7 @@ const char *sl_status_parcels_describe(enum sl_parcels_state state, bool is_conf
 
 /* Prints the line below a roll of the journal. */
 void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status_parcels *roll);
-/* Prints the rolls that a write-only key knows. */
+/* Prints the rolls that a write-only key knows; without --verbose, only unfinished ones. */
 sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o,
                                              const struct sl_status_rolls *rolls,
                                              struct sl_err *err);

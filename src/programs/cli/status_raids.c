@@ -56,6 +56,7 @@ struct step_sink {
     const struct sl_cli *cli;
     step_callback *on_step;
     void *ctx;
+    bool omits_update; /* The advice on the disks has already named that command. */
 };
 
 void sl_cli_format_suggested_command(const struct sl_cli *c, const char *command_name,
@@ -130,7 +131,7 @@ static void suggest_next_steps(const struct step_sink *sink, const struct sl_sta
 
     for (unsigned i = 0; i < status->keeper_count; i++)
         has_spooled_data |= (status->here >> i & 1) != 0 && status->lines[i].waiting > 0;
-    if (has_spooled_data || disks->rotation.update != 0)
+    if (disks->rotation.update != 0 ? !sink->omits_update : has_spooled_data)
         suggest_command(sink, "send", "", NULL);
     if ((distrusted & ~blocked & status->here) != 0)
         suggest_command(sink, "repair", "", NULL);
@@ -184,14 +185,15 @@ static const char *describe_remaining_safety(const struct sl_status *status,
 
 /* A disk that is elsewhere is normal (SHOOT-4), but only the user knows if it is gone. */
 static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *status,
-                                      const struct sl_status_disks *disks)
+                                      const struct sl_status_disks *disks, bool with_unplugged)
 {
     struct sl_cli_out *o = &c->out;
+    const uint32_t omitted =
+        disks->copies.keepers.gone | disks->stored | (with_unplugged ? 0 : disks->unplugged);
     char command[SL_CLI_COMMAND_BYTES];
 
     for (unsigned i = 0; i < status->keeper_count; i++) {
-        if (!status->keepers[i].away ||
-            ((disks->copies.keepers.gone | disks->stored) >> i & 1) != 0)
+        if (!status->keepers[i].away || (omitted >> i & 1) != 0)
             continue;
         /* Nobody has taken a server that refuses, and its reason is already printed. */
         if (sl_meaning_is_refusal(&status->keepers[i].first_trouble_meaning))
@@ -220,25 +222,34 @@ static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *
 void sl_cli_print_raid_outlook(struct sl_cli *c, const struct sl_status *status,
                                const struct sl_status_rolls *rolls)
 {
-    const struct step_sink sink = { c, print_next_step, &c->out };
+    const struct step_sink sink = { c, print_next_step, &c->out, !c->out.verbose };
     const struct sl_status_disks *disks = sl_status_get_disks(rolls);
     const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status, disks);
+    /* No trip helps if keepers or copies are too few. */
+    const bool in_full =
+        c->out.verbose || disks->known_left <= status->need || needs_new_keeper(status, disks);
 
-    /* A raid is omitted if all of its keepers are already unreachable. */
-    for (unsigned i = 0; i < status->raid_count; i++)
-        if ((status->raids[i].keepers & status->here) != 0)
-            sl_cli_raid_print(&c->out, &status->raids[i], disks->is_uncertain[i], &keepers);
-    sl_cli_print_wrapped(&c->out,
-                         sl_status_health(rolls) != NULL || disks->rotation.rolls > 0
-                             ? _("left now: %u of %u keepers, %u needed: %s\n")
-                             : _("reachable now: %u of %u keepers, %u needed: %s\n"),
-                         status->left, sl_cli_count_keepers_not_lost(status), status->need,
-                         sl_status_has_received_copy(rolls) &&
-                                 !sl_status_health_detail(rolls)->parcels_exhausted &&
-                                 status->left < status->need
-                             ? _("a restore depends on the copy from parcels")
-                             : describe_remaining_safety(status, disks));
-    print_unreachable_keepers(c, status, disks);
+    for (unsigned i = 0; i < status->raid_count; i++) {
+        const struct sl_status_raid *raid = &status->raids[i];
+        /* The headline covers a raid here. */
+        const bool matters = (!raid->suffice || disks->is_uncertain[i]) &&
+                             (in_full || strcmp(raid->what, "machine") != 0);
+        /* A raid is omitted if all of its keepers are already unreachable. */
+        if ((raid->keepers & status->here) != 0 && (matters || c->out.verbose))
+            sl_cli_raid_print(&c->out, raid, disks->is_uncertain[i], &keepers);
+    }
+    if (in_full)
+        sl_cli_print_wrapped(&c->out,
+                             sl_status_health(rolls) != NULL || disks->rotation.rolls > 0
+                                 ? _("left now: %u of %u keepers, %u needed: %s\n")
+                                 : _("reachable now: %u of %u keepers, %u needed: %s\n"),
+                             status->left, sl_cli_count_keepers_not_lost(status), status->need,
+                             sl_status_has_received_copy(rolls) &&
+                                     !sl_status_health_detail(rolls)->parcels_exhausted &&
+                                     status->left < status->need
+                                 ? _("a restore depends on the copy from parcels")
+                                 : describe_remaining_safety(status, disks));
+    print_unreachable_keepers(c, status, disks, in_full);
     sl_cli_print_rotation(c, &disks->rotation);
     suggest_next_steps(&sink, status, rolls);
 }
@@ -254,7 +265,7 @@ static void write_next_step_json(void *ctx, const char *command, const char *act
 void sl_cli_raid_outlook_json(const struct sl_cli *c, struct sl_json_writer *writer,
                               const struct sl_status *status, const struct sl_status_rolls *rolls)
 {
-    const struct step_sink sink = { c, write_next_step_json, writer };
+    const struct step_sink sink = { c, write_next_step_json, writer, false };
     const struct sl_status_disks *disks = sl_status_get_disks(rolls);
     const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status, disks);
 
