@@ -57,7 +57,7 @@ def routine__leaves_both_days_on_the_disk_that_is_away(laptop):
     for roll in ("A001", "A002"):
         laptop.connect_only(*(disks[name] for name in sorted(disks) if name != away))
         if cards:
-            assert "updated disk 'green'" in laptop.terminal.run("safelight send --kit set.kit")
+            assert "'green' is up to date" in laptop.terminal.run("safelight send --kit set.kit")
         cards.append(Card(laptop, roll))
         result = laptop.terminal.attempt("safelight offload --kit set.kit",
                                          {r"name of the roll[^:]*:": roll, **LEAVE_THE_CARD})

@@ -31,8 +31,8 @@ nothing_left() { # of any panel: no stage, no bar
 }
 that "terminal__is_watched_while_it_shrinks" watched 24 80 12 44 card T1
 last() { is "$(tail -n 1 "$1")" "$2"; }
-that "terminal__says_the_margin" left "  the footage survives the loss of any 2"
-that "terminal__says_what_one_raid_takes" left "  all copies are on this machine or its"
+that "terminal__says_how_many_keepers_have_it" grep "^left: T1: .*, verified at 5" .watched
+that "terminal__says_what_one_raid_takes" left "1 card from this key. A raid here"
 that "terminal__ends_with_the_order" left "safe to format: T1, if 5 disks are what you"
 that "terminal__shows_stages_files_and_each_keeper" seen "  files " "  read  " "  checked  " \
     "  stored  " "  k1 " "  k2 " "  k3 " "  k4 " "  k5 "

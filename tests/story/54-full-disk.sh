@@ -40,6 +40,6 @@ filled_meanwhile() {
 }
 that "offload__outlives_a_disk_that_fills_up_in_the_middle" filled_meanwhile
 rm -f keepers/3/else
-that "offload__completes_when_there_is_room" says "any 1 of the 3 verified keepers" offload card
+that "offload__completes_when_there_is_room" says "verified at 3 keepers" offload card
 that "restore__brings_every_byte_back" comes_back card back
 the_end

@@ -41,13 +41,13 @@ that "status__of_the_director_says_that_it_is_not_safe_yet" \
 mv away-1 keepers/1 && mv away-2 keepers/2
 again() { as cap offload card --kit cam.kit --to camera --roll A001 >.again; }
 that "offload__again_is_safe" again
-that "offload__says_the_same_number_to_people" grep -F ": $spoken" .again
+that "offload__says_the_same_number_to_people" grep -F "(roll number $spoken)" .again
 as cap --json offload second --kit cam.kit --to camera --roll A002 >.second 2>/dev/null
 that "offload__of_another_card_has_another" test "$(value .second "said['number']")" != "$spoken"
 
 # --- at home: no locker is open there
 shown() { # what the director reads of the roll, and no name of it
-    director status >.heard 2>&1 || return 1
+    director status --verbose >.heard 2>&1 || return 1
     grep -E "^  $spoken: 20[0-9-]+ .*, up to [0-9.]+ MB, by cam: safe\$" .heard &&
         ! grep -E 'A001|camera/' .heard
 }
@@ -70,7 +70,7 @@ opened() {
 }
 that "open__opens" opened
 that "ls__has_the_same_number" says "camera/A001  (number $spoken, " as ed ls
-that "status__has_it_beside_the_name" says "  $spoken: " as ed status
+that "status__has_it_beside_the_name" says "  $spoken: " as ed status --verbose
 that "check__finds_its_name" fails 0 "safe to format: camera/A001" as ed check "$spoken"
 reported() {
     mkdir reports && as ed report camera/A001 --out reports || return 1

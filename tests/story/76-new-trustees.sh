@@ -86,7 +86,7 @@ that "old_share__of_who_only_looks_is_wiped" no_share cy
 that "new_share__stays" as mina trustee verify
 
 # --- opened
-that "status__names_the_new_ones" fails 0 "mina" as ed status
+that "status__names_the_new_ones" fails 0 "mina" as ed status --verbose
 that "what_was_asked_before__has_ended" fails 2 "ended when they were replaced" as ed open camera
 id=$(asks ed camera "the cut")
 that "old_trustee__answers_nothing_any_more" fails 3 "no request" as bo approve "$id" --yes

@@ -92,7 +92,7 @@ that "status__says_that_they_opened_the_test" says "together they have unlocked 
 that "trustee_accept__of_the_third_by_hand" as cy trustee accept cards/cy.invite --out cy.ack
 that "acks__takes_it" says "has accepted" as maker acks --in cy.ack
 that "acks__takes_it_twice" as maker acks cy.ack
-that "status__counts_all_three" says "3 of 3 have accepted" as maker status
+that "status__counts_all_three" says "3 of 3 have accepted" as maker status --verbose
 that "trustee_verify__holds_the_share_once_more" says "is valid" as cy trustee verify
 that "kit__is_made_then" as maker kit camera --out cam.kit --new-no-passphrase
 that "invite__invites_the_editor" as maker invite cards/ed.card

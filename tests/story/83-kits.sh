@@ -186,7 +186,7 @@ that "status__says_what_waits" waits
 exits 6 "send__says_that_it_still_waits" kit cap send
 mv away-1 keepers/1 && mv away-2 keepers/2
 that "send__brings_it" kit cap send
-that "status__says_that_nothing_waits" says "waiting to be sent: 0 objects" kit cap status
+that "status__says_that_nothing_waits" says "waiting to be sent: 0 objects" kit cap status -v
 that "offload__again_says_that_it_is_safe" kit cap offload tiny --to camera --roll G001
 that "offload__while_they_were_away_came" comes tiny G001
 

@@ -46,10 +46,10 @@ all_files >after
 that "check__writes_to_no_keeper" cmp before after
 that "check__of_what_is_not_there" leaves 3 abroad check A002
 that "check__by_who_only_writes_is_refused" leaves 5 on_set check A001
-that "status__says_that_it_spot_checked" says ", spot-checked now" abroad status
+that "status__says_that_it_spot_checked" says ", spot-checked now" abroad status --verbose
 that "status__lists_and_reads_everything" leaves 0 abroad status --all
 that "status__of_one_roll_lists_nothing_else" leaves 2 abroad status --all A001
-that "status__says_when_it_was_proved" says "verified on " abroad status
+that "status__says_when_it_was_proved" says "verified on " abroad status --verbose
 json() {
     abroad --json check A001 >.json 2>.err
     python3 -c 'import json

@@ -19,9 +19,9 @@ that "keeper_add__is_the_makers" leaves 5 on_set keeper add "k6=$work/keepers/6"
 that "keeper_add__copies" leaves 0 add
 that "keeper_list__shows_it" says "k6" abroad keeper list
 that "keeper_test__tries_it" says "k6: reachable" abroad keeper test k6
-that "status__counts_it" says "6 of 6 keepers list all of this" abroad status
+that "status__counts_it" says "6 of 6 keepers list all of this" abroad status --verbose
 that "status__names_what_a_raid_would_cost" \
-    says "a raid in country FR would take 1 of 6 keepers: 5 left, 3 needed" abroad status
+    says "a raid in country FR would take 1 of 6 keepers: 5 left, 3 needed" abroad status --verbose
 # --- cut off: half of it is gone, and the same words bring it back
 pick_files 2 keepers/6 -type f -path '*/f/*' | xargs rm -f
 pick_files 1 keepers/6 -type f -path '*/s/*' | xargs rm -f
@@ -32,7 +32,8 @@ that "check__has_six" heard "loss of any 3 of the 6 verified keepers"
 # --- a raid on three of the old ones
 rm -rf keepers/1 keepers/2 keepers/3
 counts() { # TEXT [--all]: what status says then; the command that it names into .next
-    says "$1" abroad status ${2:+"$2"} && sed -n 's/^  next step: safelight //p' .heard >.next
+    says "$1" abroad status --verbose ${2:+"$2"} &&
+        sed -n 's/^  next step: safelight //p' .heard >.next
 }
 does() { # WORDS: that command, as it stands there, with a place where it wants one
     grep -q " $1" .next || { cat .next; return 1; }

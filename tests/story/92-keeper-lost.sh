@@ -18,7 +18,7 @@ that "kit__names_the_keeper_that_is_away" \
     says "keeper 'k2'" abroad kit camera --out first.kit --new-no-passphrase
 that "kit__says_that_its_record_waits" heard "waiting in the spool"
 that "send__waits_for_it" leaves 6 abroad send
-that "status__names_the_command_too" says "abroad keeper lost k2" abroad status
+that "status__names_the_command_too" says "abroad keeper lost k2" abroad status --verbose
 
 that "keeper_lost__wants_one_that_there_is" leaves 3 abroad keeper lost k9
 that "keeper_lost__is_also_for_a_home_on_set" leaves 0 on_set keeper lost k2

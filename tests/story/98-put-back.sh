@@ -44,7 +44,7 @@ that "send__gives_it_what_waited" on_cart send
 sleep 1 # two rolls of the same second may get their suffixes in either order
 that "offload__misses_the_first_shards" leaves 0 on_cart offload card --to camera --roll A001
 that "  and_sends_the_card_afresh" heard "starts again from the beginning"
-that "  and_says_safe_only_then" heard "loss of any 1 of the 2 verified keepers"
+that "  and_says_safe_only_then" heard "verified at 2 keepers"
 
 # Another card: the far keeper has all of it and proved so; then its disk loses one old shard.
 clip next/CLIP/C0002.MP4 150

@@ -24,7 +24,8 @@ film() { # ALIAS: any one of the three daemons suffices
         --keeper "k3=@$work/srv/3/keeper.access,device=d3"
 }
 have_accepted() { # HOW MANY, and nobody is accused
-    as maker status >.status 2>&1 && grep -q "^trustees: $1 of 3 have accepted" .status &&
+    as maker status --verbose >.status 2>&1 &&
+        grep -q "^trustees: $1 of 3 have accepted" .status &&
         ! grep -E "lacks|('|data) is missing|lied" .status && return 0
     cat .status
     return 1

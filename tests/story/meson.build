@@ -11,6 +11,7 @@ foreach story, suites : {
   '13-the-command': ['main'],
   '14-completion': ['main'],
   '15-readme': ['main'],
+  '16-calm-terminal': ['root'],
   '16-table-of-copies': ['root'],
   '16-three-disks': ['long'],
   '30-rehearse': ['long'],

@@ -113,7 +113,7 @@ def disk_that_a_kit_updates__is_unknown_then_lacking_then_copied():
     connect_only("ac")
     report = status()
     assert holders(report) == ("ab", "", "c", "", "yes") and raid_here(report) == ("ac", True)
-    assert report["rotation"]["fill"] == ["c"] and ": safe\n" in run("status").stdout
+    assert report["rotation"]["fill"] == ["c"] and ": safe\n" in run("status -v").stdout
     # These older keys count only the keepers that answer.
     assert not report["rolls"][0]["safe_by_lists"]
     assert (report["raids"][0]["left"], report["raids"][0]["suffice"]) == (0, False)
