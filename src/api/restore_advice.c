@@ -8,7 +8,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "audit/given_up.h"
 #include "base/message.h"
 #include "context/received.h"
 #include "journal/answered.h"
@@ -140,7 +139,7 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
         return;
     }
     const struct sl_keeper_report *refusing = find_refusing_keeper(result, prod->vault->need);
-    if (refusing != NULL && roll->complete && !sl_given_up_has_roll(j, roll)) {
+    if (refusing != NULL && roll->complete && !sl_missing_parts_are_given_up(j, roll)) {
         (void)sl_advise(
             failure, SL_E_RETRY, SL_CAUSE(SL_MESSAGE_AS_ERROR(refusing->first_trouble)),
             _("%s\n"
@@ -152,7 +151,7 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
         (void)sl_advise(
             failure, failure->rc, SL_TAG("connect-keepers", .keepers = names),
             _("connect the keepers that may have the missing data, and restore again: %s"), names);
-    if (sl_given_up_has_roll(j, roll))
+    if (sl_missing_parts_are_given_up(j, roll))
         (void)sl_advise(
             failure, failure->rc, SL_TAG("roll-given-up"),
             _("roll '%s' was given up as lost: use a later roll of its card, or offload "

@@ -6,19 +6,14 @@
 #include "audit/given_up.h"
 
 #include "audit/health_survey.h"
-#include "transfer/findings.h"
-
-bool sl_given_up_has_roll(const struct sl_journal *j, const struct sl_roll *roll)
-{
-    return sl_findings_is_roll_given_up(j->findings, sl_survey_roll_item_id(j, roll));
-}
+#include "journal/missing_parts.h"
 
 static sl_rc collect_packs_by_given_up_state(const struct sl_journal *j, bool given_up,
                                              struct sl_pack_runs *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (sl_given_up_has_roll(j, &roll) != given_up)
+        if (sl_missing_parts_are_given_up(j, &roll) != given_up)
             continue;
         for (size_t n = 0; n < roll.part_count; n++) {
             const struct sl_journal_entry part = sl_journal_roll_part(j, &roll, n);

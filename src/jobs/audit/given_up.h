@@ -6,9 +6,6 @@
 
 #include "journal/load.h"
 
-/* Returns whether this key folder has given the trusted roll up. */
-bool sl_given_up_has_roll(const struct sl_journal *j, const struct sl_roll *roll);
-
 /* Finds the packs that belong only to rolls that were given up. ret->lost is not 0 if only such
  * rolls refer to lost parts. The caller clears *ret, even after a failure. */
 sl_rc sl_given_up_list_packs(const struct sl_journal *j, struct sl_pack_runs *ret,

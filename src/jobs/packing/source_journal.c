@@ -9,11 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "audit/given_up.h"
 #include "base/message.h"
 #include "context/production_state.h"
 #include "journal/decisions.h"
 #include "journal/disk_sets.h"
+#include "journal/missing_parts.h"
 #include "journal/newer_entries.h"
 #include "journal/roll_name.h"
 #include "journal/untrusted_work.h"
@@ -90,7 +90,7 @@ static bool is_misread_with_good_successor(const struct sl_journal *j, const str
 
     return roll->misread && sl_journal_find_rolls_by_number(j, roll->successor, next) == 1 &&
            next[0].complete && !next[0].misread && !next[0].revoked &&
-           !sl_given_up_has_roll(j, &next[0]);
+           !sl_missing_parts_are_given_up(j, &next[0]);
 }
 
 static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *roll,
@@ -105,7 +105,7 @@ static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *rol
     ret->is_proxy = !roll->revoked && sl_source_holds_proxy_clips(roll);
     ret->is_finished = roll->complete;
     ret->only_on_request = decision.rejected || is_misread_with_good_successor(j, roll) ||
-                           (!roll->revoked && sl_given_up_has_roll(j, roll));
+                           (!roll->revoked && sl_missing_parts_are_given_up(j, roll));
     for (size_t i = 0; i < roll->part_count; i++)
         ret->keepers |= sl_journal_roll_part(j, roll, i).held_by;
     /* The disks of other sets have only its entries. */

@@ -8,13 +8,13 @@
 #include <string.h>
 
 #include "audit/check_journal.h"
-#include "audit/given_up.h"
 #include "base/message.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"
 #include "context/quorum.h"
 #include "home/state.h"
 #include "journal/disk_sets.h"
+#include "journal/missing_parts.h"
 #include "journal/roll_name.h"
 #include "keeper/keeper.h"
 #include "members/home_copies.h"
@@ -170,7 +170,7 @@ static sl_rc assess_roll(struct check_run *run, const struct sl_roll *roll, stru
         return sl_fail_from(err, rc, &cause);
     if (!run->use_known_results)
         record_which_keepers_hold_roll(run, roll);
-    if (rc == SL_E_BROKEN && sl_given_up_has_roll(run->args->journal, roll)) {
+    if (rc == SL_E_BROKEN && sl_missing_parts_are_given_up(run->args->journal, roll)) {
         (void)sl_fail_as(&cause, rc, SL_TAG("roll-given-up"),
                          _("this roll was given up as lost; unless a later roll of the card is "
                            "safe, offload the card again"));

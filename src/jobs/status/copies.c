@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "audit/given_up.h"
+#include "journal/missing_parts.h"
 #include "keeper/room.h"
 #include "keepers/raids.h"
 #include "packing/roll_state.h"
@@ -166,7 +166,7 @@ static sl_rc list_rolls_not_given_up(const struct sl_holdings *h, const struct s
     for (size_t i = 0; i < h->rolls.count; i++) {
         const struct sl_roll roll = sl_journal_roll_at(survey->journal, i);
         struct sl_roll_health health = { 0 };
-        if (sl_given_up_has_roll(survey->journal, &roll))
+        if (sl_missing_parts_are_given_up(survey->journal, &roll))
             SL_TRY(sl_survey_roll_health(survey, &roll, &health, err));
         if (health.given_up)
             continue;
