@@ -46,7 +46,8 @@ async function* listHandle(folder: FileSystemDirectoryHandle) {
         yield one.kind === "directory" ? one : one.getFile();
 }
 
-export async function parcelsInFolder(handle?: FileOrFolderHandle | null) {
+export async function parcelsInFolder(handle?: FileOrFolderHandle | null):
+    Promise<DroppedParcels | undefined> {
     return handle?.kind === "directory" && await holdsParcels(handle, listHandle)
         ? { handle, folder: handle.name } : undefined;
 }

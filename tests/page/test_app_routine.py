@@ -164,7 +164,7 @@ def a_good_evening(page, top):
 def a_forgotten_swap(page, top):
     days = Days(top)
     page.open_kit(days, days.disks())
-    page.reads("A raid here would destroy one card", "#banner.amber")
+    page.reads("A raid here would destroy 1 card", "#banner.amber")
     look(page, "forgotten-morning")
     back_up(page, days, days.camera_card("A002"))
     page.reads("overdue: a raid here would destroy 2 cards", "[data-task=trip]")
@@ -197,7 +197,7 @@ def an_unfinished_card(page, top):
     for roll, is_safe in ("A002", False), ("A003", True):
         checked = subprocess.run([SAFELIGHT, "--json", "--home=KEY/safelight", "check", roll],
                                  cwd=days.top, capture_output=True, check=False)
-        assert json.loads(checked.stdout).get("safe", False) == is_safe, checked
+        assert json.loads(checked.stdout)["rolls"][0]["safe"] == is_safe, checked
 
 
 def a_disk_fails(page, top, name, fail):
@@ -226,6 +226,24 @@ def a_dead_disk(page, top):
     a_disk_fails(page, top, "dead", shutil.rmtree)
 
 
+def home_folds_the_old_days_of_150_cards(page, top):
+    """One real card is multiplied. A row that needs attention is never folded."""
+    (days := Days(top)).swap()
+    page.open_kit(days, days.disks())
+    page.updated_disks()
+    page.run("""{ const { readKitStatus } = host; host.readKitStatus = async (key) => {
+        const status = await readKitStatus(key), [card] = status.copies.cards;
+        status.copies.cards = Array.from({ length: 150 }, (_, i) => ({ ...card, number: "n" + i,
+            time: card.time - Math.floor(i / 5) * 86400, ...i === 149 && { after_raid: "nowhere",
+                copies: ["verified", "missing", "verified"] } }));
+        return status; }; }""")
+    assert "destroy 1 card" in home(page, "overdue") and cards_at_risk(page) == 1
+    assert page.count("#card-table tbody tr") == 8
+    look(page, "many-cards")
+    page.click("all-days")
+    page.has("#card-table tbody tr", 31)
+
+
 def main():
     if why := app.missing():
         print(f"1..0 # SKIP {why}")
@@ -233,6 +251,7 @@ def main():
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top, Assistant() as page:
         return run_cases("app_routine", [
             a_good_evening, a_forgotten_swap, an_unfinished_card, a_wiped_disk, a_dead_disk,
+            home_folds_the_old_days_of_150_cards,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
         ], page, pathlib.Path(top), short=[a_good_evening, a_forgotten_swap, a_dead_disk])
 

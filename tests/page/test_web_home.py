@@ -39,7 +39,7 @@ def follow_the_advice(laptop: Laptop, need: int) -> None:
     taken = re.findall("|".join(DISKS), window.text("[data-task=trip]").partition("Bring")[0])
     assert len(taken) == need, window.text()
     for name in taken:
-        window.reads("a raid here would destroy one card", "#banner")
+        window.reads("a raid here would destroy 1 card", "#banner")
         laptop.pull(name)
         window.reads("away", f"[data-keeper={name}]")
         window.gone("#looking")

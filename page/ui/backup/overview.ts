@@ -10,13 +10,11 @@ import { host } from "../core/host";
 import { begin, progressOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { problemOf } from "../core/messages";
-import { goTo } from "../core/navigation";
 import { type Verdict } from "../core/offload";
 import { big, listPanel, pill, progressBar, row, small, tile } from "../core/parts";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
 import { type RotationDisk } from "../core/rotation";
-import { go } from "../core/screen";
 import { session } from "../core/session";
 import { sharedStatus } from "../core/shared_status";
 import { type Keeper } from "../core/status";
@@ -29,7 +27,7 @@ import {
 } from "../shoot/cards";
 import { placePill, roomText, shortfallText } from "../shoot/disk_facts";
 import { keeperBars } from "../shoot/keeper_rows";
-import { routineOf, unfinishedBanner } from "../shoot/routine";
+import { chooseDiskButton, routineOf, unfinishedBanner } from "../shoot/routine";
 import { taskPanel } from "../shoot/task_list";
 import { keysInUse, tasksOfKeys } from "../shoot/tasks_of_kits";
 import { startDueUpdate } from "../shoot/update";
@@ -37,11 +35,6 @@ import { adviceFor } from "./advice";
 import { showCard } from "./backup";
 import { shareDone } from "./copying";
 import { proxyPill } from "./proxies";
-
-async function chooseDisks() {
-    await host.chooseKeepers(true);
-    goTo("backup");
-}
 
 function shelfDisk(keeper: Keeper, disk?: RotationDisk) {
     const state = !keeper.away ? pill(_("Connected"), "check")
@@ -65,8 +58,7 @@ export function keeperShelf(key: Key) {
         make("b", { id: "too-few" }, say(_("A safe card needs %s disks."), status.need + 1)),
     rotation && !rotation.few_cards_left && roomText(rotation) &&
         make("span soft", { id: "room" }, roomText(rotation)),
-    world.choosesDisks &&
-        button("more-disks", _("Choose another disk"), () => go(chooseDisks), "link")),
+    chooseDiskButton("more-disks", "link")),
     warningNotes(status, "keeper-unreachable", "no-keeper-reachable")];
 }
 

@@ -25,7 +25,7 @@ export function shortfallText({ cards }: RotationDisk): Content {
 
 /** For the place of a name in a sentence. */
 export function cardCount(count: number) {
-    return count === 1 ? _("one card") : _("%s cards").replace("%s", digits(count));
+    return count === 1 ? _("1 card") : _("%s cards").replace("%s", digits(count));
 }
 
 export function roomText({ cards_left: cards }: Rotation): Content {

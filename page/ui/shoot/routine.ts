@@ -6,9 +6,12 @@ import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { banner, type Banner, type Colour } from "../core/banner";
 import { button } from "../core/controls";
-import { goTo } from "../core/navigation";
+import { host } from "../core/host";
+import { goTo, navigation } from "../core/navigation";
 import { disksAt } from "../core/rotation";
+import { go } from "../core/screen";
 import { clockTime, listed, say } from "../core/text";
+import { world } from "../core/world";
 import {
     type CardRow, cardRows, dayName, isTripOverdue, rowsAtRisk, shootingDaysAgo,
 } from "./card_rows";
@@ -28,6 +31,12 @@ type Finding = Omit<Routine, "tasks" | "colour"> & { colour?: Colour, showsTrip?
 
 function keepersButton() {
     return button("see-keepers", _("See the keepers"), () => goTo("keepers"));
+}
+
+/** The window notices a disk by itself. */
+export function chooseDiskButton(does: string, kind = "") {
+    const choose = () => host.chooseKeepers(true).then(() => goTo(navigation().place ?? "backup"));
+    return world.choosesDisks && button(does, _("Choose another disk"), () => go(choose), kind);
 }
 
 function namesOf(keepers: { name: string }[]) {
@@ -56,16 +65,21 @@ function missingDisks({ key, status }: KeyStatus): Finding | false {
     const replace = key.kit ? _("Ask the administrator today for a new disk and a new kit.")
         : _("Replace it today, under Keepers.");
     if (blank.length > 0)
-        return { state: "erased", tools, title: say(_("%s seems to be erased"), namesOf(blank)),
+        return { state: "erased", tools,
+            title: say(_("The disk %s seems to be erased"), namesOf(blank)),
             lines: [[replace, " ", _("If this is another disk with the same name, unplug it.")]] };
     if (silent.length > 0)
-        return { state: "silent", tools, title: say(_("%s does not answer"), namesOf(silent)),
+        return { state: "silent", tools,
+            title: say(_("The disk %s does not answer"), namesOf(silent)),
             lines: [_("Check the disk's cable, or use another disk.")] };
     if (at("gone").length > 0 && (rotation?.disks_short || (isShort && at("away").length <= need)))
         return { state: "lost", tools, showsTrip: true,
-            title: say(_("%s is lost"), namesOf(at("gone"))), lines: [replace] };
+            title: say(_("The disk %s is lost"), namesOf(at("gone"))), lines: [replace,
+                isShort && at("away").length > 0 &&
+                    say(_("For the next card, bring %s"), namesOf(at("away")))] };
     // The film's key is also used far from the set, and after the shoot.
-    return isShort && at("away").length > need && { state: "unplugged", tools,
+    return isShort && at("away").length > need && { state: "unplugged",
+        tools: make("div col", {}, chooseDiskButton("choose-disk"), tools),
         colour: key.kit ? "amber" : "plain", sign: "disk",
         title: say(_("Not plugged in: %s"), namesOf(at("away"))),
         lines: [say(_("A backup needs %s disks. Plug in those that are here."), need + 1),
@@ -85,7 +99,7 @@ function cardsAtRisk(rows: CardRow[], isTripPlanned: boolean): Finding | false {
         title: say(isCertain ? _("A raid here would destroy %s")
             : _("A raid here could destroy %s"), count),
         lines: [Boolean(atRisk[0].daysAgo) &&
-            say(_("The oldest is from %s."), dayName(atRisk[0].daysAgo)),
+            say(_("The oldest of these cards is from %s."), dayName(atRisk[0].daysAgo)),
         !isCertain && _("Some copies are not verified. Update and verify each disk before it leaves."),
         !isTripPlanned && isCertain && _("Update a disk, and keep it in another place.")] };
 }
