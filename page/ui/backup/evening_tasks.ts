@@ -34,6 +34,8 @@ import { declaredCards, type Finished, isConfirmed, namesOf, type Tonight } from
 /** The run of the newest backup when parcels were last packed. */
 const upload = sessionState(() => ({ packedAfter: 0 }));
 
+const TRIP_KINDS = ["trip", "trip-waits", "store"];
+
 function showButton(one: Run) {
     return button("show-" + rollOf(one), _("Show"), () => showCard(one));
 }
@@ -46,8 +48,9 @@ function unsafeCardTasks({ shown, red, running, keys }: Tonight, key?: Key) {
                 title: say(_("Do not format %s"), rollOf(one)),
                 text: maskedIfLocked(one, () => adviceFor(one, answer)[0]),
                 tool: isCurrent(one) && !isSameCard(one, shown.one) && showButton(one) })),
-        unfinished && !unfinished.isTonights &&
-            step("unfinished", unfinished.title, unfinished.text),
+        unfinished && step("unfinished", // Tonight's is named in the banner.
+            unfinished.isTonights ? _("Finish what was interrupted") : unfinished.title,
+            unfinished.text),
         ...running.map((one) => ({ tool: showButton(one),
             ...step("running", say(_("Backing up %s"), rollOf(one)),
                 _("Do not format this card yet."), progressBar(shareDone(one), 1)) }))];
@@ -109,7 +112,7 @@ function uploadTask(tonight: Tonight): Task | false {
         tool: button("pack-tonight", _("Pack"), pack, tonight.red.length > 0 ? "" : "main") };
 }
 
-function tripText({ safe, keys }: Tonight, { cards: { at_risk: atRisk } }: Rotation) {
+function raidText({ safe, keys }: Tonight, { cards: { at_risk: atRisk } }: Rotation) {
     const rows = cardRows(keys), all = Math.max(atRisk.count, rowsAtRisk(rows).length);
     if (isTripOverdue(rows))
         return warning(say(_("This is overdue: a raid here would destroy %s, not only tonight's."),
@@ -138,15 +141,13 @@ function diskAndUploadTasks(tonight: Tonight, key?: Key) {
     const tasks = diskTasks(key, rotation,
         keysInUse(key).filter((other) => other.key.id !== key.id), true)
         .filter(({ kind }) => kind !== "room" || !areDisksFull(one));
-    const trip = tasks.find(({ kind }) => ["trip", "trip-waits", "store"].includes(kind));
-    const at = trip ? tasks.indexOf(trip) : tasks.length;
-    const leaves = trip?.kind === "store" || (trip?.kind === "trip" && rotation.take.length > 0);
-    const text = trip?.kind === "trip-waits" ? [isTripOverdue(cardRows(tonight.keys))
-        ? tripText(tonight, rotation) : trip.text]
-        : [eject, " ", leaves && trip?.kind === "trip" ? tripText(tonight, rotation) : trip?.text];
-    return [...tasks.slice(0, at), uploadTask(tonight),
-        trip ? { ...trip, text } : eject && !isUpdating() && step("eject", eject),
-        ...tasks.slice(at + 1)];
+    const at = tasks.findIndex(({ kind }) => TRIP_KINDS.includes(kind));
+    if (at < 0)
+        return [...tasks, uploadTask(tonight), eject && !isUpdating() && step("eject", eject)];
+    const trip = tasks[at], isOverdue = isTripOverdue(cardRows(tonight.keys));
+    const text = trip.kind === "trip-waits" ? isOverdue ? raidText(tonight, rotation) : trip.text
+        : [(trip.kind === "trip" && raidText(tonight, rotation)) || trip.text, " ", eject];
+    return [...tasks.slice(0, at), uploadTask(tonight), { ...trip, text }, ...tasks.slice(at + 1)];
 }
 
 export function eveningTasks(tonight: Tonight, key?: Key) {

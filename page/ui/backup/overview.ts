@@ -4,7 +4,6 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { banner } from "../core/banner";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { begin, progressOf } from "../core/jobs";
@@ -27,7 +26,7 @@ import {
 } from "../shoot/cards";
 import { placePill, roomText, shortfallText } from "../shoot/disk_facts";
 import { keeperBars } from "../shoot/keeper_rows";
-import { chooseDiskButton, routineOf, unfinishedBanner } from "../shoot/routine";
+import { chooseDiskButton, routineBanner, routineOf, unfinishedBanner } from "../shoot/routine";
 import { taskPanel } from "../shoot/task_list";
 import { keysInUse, tasksOfKeys } from "../shoot/tasks_of_kits";
 import { startDueUpdate } from "../shoot/update";
@@ -70,9 +69,8 @@ export function beforeTheFirstCard(key: Key) {
     const due = routine && routine.colour === "amber" && routine;
     if (fresh)
         startDueUpdate(all);
-    return [unfinished, due && banner({ ...due, colour: unfinished || redCards().length > 0
-        ? "plain" : "amber" }, { id: "banner", "data-state": due.state }),
-    taskPanel(due ? due.tasks : tasks)];
+    return [unfinished, due && routineBanner(due, Boolean(unfinished) || redCards().length > 0),
+        taskPanel(due ? due.tasks : tasks)];
 }
 
 export function waitingData(key: Key) {

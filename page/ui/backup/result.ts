@@ -86,7 +86,7 @@ function resultBanner(tonight: Tonight) {
     const unsafe = [
         red.length > 0 && [say(_("Do not format %s"), namesOf(red)),
             red.length === 1 && isShownRed && adviceFor(shown.one, shown.answer)[0]],
-        unfinished && unfinished.isTonights && [unfinished.title, unfinished.text],
+        unfinished && unfinished.isTonights && [unfinished.title, false],
     ].flatMap((group) => group ? [group] : []);
     const [[title, text], ...others] = [...unsafe, ...safeGroups(tonight)];
     const colour = unsafe.length > 0 ? "red" : declaredCards(tonight).length > 0 ? "amber"

@@ -28,7 +28,7 @@ import { cardCount, roomText } from "../shoot/disk_facts";
 import { unmountedDisks } from "../shoot/disk_trouble";
 import { keysOfFilm, type KeyStatus } from "../shoot/other_kits";
 import { oneKeeperWarning, raidLines } from "../shoot/raid_lines";
-import { routineOf, unfinishedBanner } from "../shoot/routine";
+import { routineBanner, routineOf, unfinishedBanner } from "../shoot/routine";
 import { taskPanel } from "../shoot/task_list";
 import { startDueUpdate } from "../shoot/update";
 import { abroadView, isAbroad } from "./abroad";
@@ -99,20 +99,20 @@ function homeView(key: Key, { status, fresh }: SharedStatus) {
     const mayBackUp = host.canWrite && !guidedRun() && canBackUp(key);
     const card = mayBackUp && host.backup.firstCard(key, true);
     const tasks = known ? tasksOfFilm(key, known, fresh) : [];
+    const unfinished = unfinishedBanner(all), hasRed = Boolean(unfinished) || redCards().length > 0;
     const routine = known && fresh && !urgent && routineOf(all, tasks);
-    const unfinished = unfinishedBanner(all);
-    // A card that must not be formatted has the screen's only colour.
-    const colourFor = (own: Colour) => unfinished || redCards().length > 0 ? "plain" : own;
-    if (fresh && !urgent)
+    // A card that must not be formatted has the screen's only colour, and nothing is good news.
+    const shown = routine && (!hasRed || routine.colour === "amber") && routine;
+    if (routine)
         startDueUpdate(all);
     // A kit's file is often named after the film (P1).
     return [pageHead(key.kit ? _("Home") : named(key.name), known && filmFacts(all),
         known && !fresh && lookingForRolls(), mayBackUp && !card && backUpButton(!urgent)),
-    unfinished, urgent ? stepBanner(urgent, colourFor("amber"), !card)
-        : routine ? banner({ ...routine, colour: colourFor(routine.colour) },
-            { id: "banner", "data-state": routine.state })
-            : known && banner({ colour: "plain", title: _("Not checked yet") }, { id: "banner" }),
-    card, taskPanel(routine ? routine.tasks : tasks),
+    unfinished, urgent && stepBanner(urgent, hasRed ? "plain" : "amber", !card),
+    shown && routineBanner(shown, hasRed),
+    known && !fresh && !urgent &&
+        banner({ colour: "plain", title: _("Not checked yet") }, { id: "banner" }),
+    card, taskPanel(shown ? shown.tasks : tasks),
     known ? filmState(all, known, fresh) : missingStatus(key, status)];
 }
 

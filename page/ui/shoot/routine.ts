@@ -93,7 +93,7 @@ function cardsAtRisk(rows: CardRow[], isTripPlanned: boolean): Finding | false {
         return false;
     if (isTripPlanned && !isTripOverdue(rows))
         return { state: "tonight", colour: "green", showsTrip: true,
-            title: _("Only tonight's trip is left"),
+            title: _("Tonight, take a disk away"),
             lines: [say(_("Until then, a raid here would destroy %s."), count)] };
     return { state: "overdue", showsTrip: true,
         title: say(isCertain ? _("A raid here would destroy %s")
@@ -147,6 +147,12 @@ export function routineOf(all: KeyStatus[], tasks: Task[]): Routine {
         tools: [found.tools, shown?.tool] };
 }
 
+/** @param isBelowRed another banner has the screen's colour */
+export function routineBanner(routine: Routine, isBelowRed: boolean) {
+    return banner(isBelowRed ? { ...routine, colour: "plain", sign: "alert" } : routine,
+        { id: "banner", "data-state": routine.state });
+}
+
 /**
  * The cards whose backup was begun and not finished, apart from those that have a name on the
  * screen. A kit has kept no name (P1), but the date of a file tells which card it was.
@@ -158,7 +164,8 @@ export function unfinishedCards(all: KeyStatus[]) {
         daysAgo !== undefined;
     return count > 0 && { isTonights: !daysAgo,
         title: isDated
-            ? say(_("Do not format the card from %s, %s"), dayName(daysAgo), clockTime(time * 1000))
+            ? say(_("Do not format the card whose backup stopped %s at %s"), dayName(daysAgo),
+                clockTime(time * 1000))
             : say(_("Do not format %s whose backup is not finished"), cardCount(count)),
         text: _("To finish a backup, put its card in, and back it up under the same name.") };
 }
