@@ -46,7 +46,7 @@ NO_PICTURES = """{
         route === "/exchange" && input.startsWith("read ") ? "read 0 0 0\\n" : input);
 }; true"""
 
-IS_FRESH = "document.querySelector('#banner') && !document.querySelector('#looking')"
+IS_FRESH = "document.querySelector('.banner') && !document.querySelector('#looking')"
 PATIENCE_S = 3600
 
 
@@ -130,12 +130,12 @@ class Clicks:
                   f"part('roll').value = '{roll}'; document.querySelector('[type=submit]').click()")
 
     def first_opening(self) -> None:
-        self.open_film("first opening: Home is usable", "stick", "#banner")
+        self.open_film("first opening: Home is usable", "stick", ".banner")
         self.note("first opening: then every entry is read", IS_FRESH)
 
     def everyday_use(self) -> None:
         for _ in range(ROUNDS):
-            self.open_film("Home is usable", "stick", "#banner")
+            self.open_film("Home is usable", "stick", ".banner")
         self.note("then the entries are listed", IS_FRESH)
         for visit in range(ROUNDS):
             self.click("Keepers is usable", "place-keepers", "#keeper-tasks")

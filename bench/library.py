@@ -88,7 +88,7 @@ def measure(page: AppUser, top: pathlib.Path, stops: int) -> None:
     page.size(1366, 768)
     print("| step | clock | tab's memory | its peak |\n|---|---|---|---|")
     page.open_film(top / "stick", [top / name for name in KEEPERS], PASSPHRASE)
-    page.has("#banner")
+    page.has(".banner")
     sample_memory(page, samples)
     began = time.monotonic()
     page.place("footage")

@@ -130,6 +130,7 @@ struct sl_send {
     bool dry_run;                 /* only report what waits, and what an update would copy */
     struct sl_updated *updated;   /* filled even after a failure; may be NULL */
     struct sl_rotation *rotation; /* the state afterwards (safelight/rotation.h); may be NULL */
+    bool disks_only;              /* what waits for a server keeps waiting */
 };
 sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, struct sl_err *err);
 /* A production in a home on a connected disk, either in the disk's top folder or one level below.

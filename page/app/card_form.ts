@@ -66,7 +66,7 @@ export function cardForm(card: Folder, key: Key | undefined, locker: string | un
         // Files that only the handle has shown were not in the list that the user has answered for.
         const stands = reply === "unsure" || card.unlisted?.unreadable.length === 0;
         return result !== "same" ? draw() : done({ ...to, traits: traitsOf(card, shown),
-            answer: stands ? { reply, clips: shown.clips ?? 0,
+            answer: stands ? { reply, roll: to.roll, clips: shown.clips ?? 0,
                 sawNotices: hasNotices(shown.notice_messages) } : undefined });
     };
     const filled = (shown: Description) => {

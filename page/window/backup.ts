@@ -108,7 +108,7 @@ function cardForm(card: Disk, key: Key | undefined, isMain: boolean) {
         world.disks.some((disk) => disk.needs_unplugging && !disk.built_in);
     const start = async (given: CardAnswer["reply"]) => {
         const typed = typedRoll(id, key), to = { ...typed, answer: !isGuided ? undefined
-            : { reply: given, clips: card.clips ?? 0,
+            : { reply: given, roll: typed.roll, clips: card.clips ?? 0,
                 sawNotices: hasNotices(card.notice_messages) } };
         if (card.card && to.roll !== "")
             forms().choices.set(likeness, typed);

@@ -170,6 +170,15 @@ static sl_rc count_spool(const struct sl_production *prod, struct sl_sent *ret, 
     return SL_OK;
 }
 
+static uint32_t find_servers(const struct sl_vault *v)
+{
+    uint32_t servers = 0;
+
+    for (size_t i = 0; i < v->keeper_count; i++)
+        servers |= sl_keeper_is_server_url(v->keepers[i].url) ? 1u << i : 0;
+    return servers;
+}
+
 static sl_rc upload_spool(struct sl *sl, const struct sl_send *job, struct sl_production *prod,
                           struct sl_sent *ret, struct sl_err *err)
 {
@@ -179,9 +188,15 @@ static sl_rc upload_spool(struct sl *sl, const struct sl_send *job, struct sl_pr
                                            .vault = prod->vault,
                                            .one_thread = job->at.one_thread,
                                            .low_memory = job->at.low_memory,
+                                           .skipped =
+                                               job->disks_only ? find_servers(prod->vault) : 0,
                                            .wait_for_all = job->stay };
 
     SL_TRY(sl_upload_spooled_objects(&args, ret, err));
+    if (job->disks_only) { /* The upload has not counted what waits for the servers. */
+        ret->waiting = 0;
+        SL_TRY(count_spool(prod, ret, err));
+    }
     advise_new_credentials(sl, prod);
     ret->objects += prod->sent;
     ret->bytes += prod->sent * SL_STORED_ENTRY_BYTES;

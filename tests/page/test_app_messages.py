@@ -83,7 +83,7 @@ def a_job_without_a_result_screen_shows_its_warning(world, page):
     page.again()
     page.speak("en")
     page.open_film(world.top / "home", [world.top / name for name in KEEPERS])
-    page.has("#banner")
+    page.has(".banner")
     page.give(world.top / "home")
     page.run(f"""host.post("/run", {{errand: "lose-keeper", session: world.session,
         home: btoa(world.keys[0].paths.home), keeper: btoa("{KEEPERS[0]}")}})""")

@@ -200,6 +200,29 @@ def an_unfinished_card(page, top):
         assert json.loads(checked.stdout)["rolls"][0]["safe"] == is_safe, checked
 
 
+def a_failed_card_stays_on_home_after_it_was_put_aside(page, top):
+    (days := Days(top)).swap()
+    page.open_kit(days, days.disks())
+    copy_card(page, days.camera_card("A002"), "", "yes")
+    answer_step(page, "pull-disk", "give-up")
+    page.click("next-card")
+    page.place("home")
+    page.has("#card-table")
+    page.gone("#looking")
+    assert page.text("#red-cards") == "Do not format A002" and "green" not in page.filled()
+
+
+def a_kit_does_not_vouch_for_a_locked_kit_beside_it(page, top):
+    (days := Days(top)).swap()
+    (days.top / "other").write_text("another long passphrase for the second kit")
+    days.native("kit", "camera", "--out=KIT/second.kit", "--new-passphrase-file=other",
+                "--low-memory")
+    page.open_kit(days, days.disks())
+    assert "of this kit" in home(page, "kept")
+    page.has("#at-home [data-task=other-kit]")
+    assert not page.filled()
+
+
 def a_disk_fails(page, top, name, fail):
     """It is the one that has just come back. Nothing may be called overdue or lost before."""
     (days := Days(top)).swap()
@@ -213,7 +236,7 @@ def a_disk_fails(page, top, name, fail):
     for button in "keeper-green", "lose", "yes":
         page.click(button)
     page.reads("No longer counted", "[data-keeper=green]")
-    assert "green is lost" in home(page, "lost") and page.filled() == {"amber"}
+    assert "The disk green is lost" in home(page, "lost") and page.filled() == {"amber"}
     assert days.lost_in_a_raid() == [] and cards_at_risk(page) == 0
     look(page, name + "-declared")
 
@@ -251,7 +274,8 @@ def main():
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top, Assistant() as page:
         return run_cases("app_routine", [
             a_good_evening, a_forgotten_swap, an_unfinished_card, a_wiped_disk, a_dead_disk,
-            home_folds_the_old_days_of_150_cards,
+            a_failed_card_stays_on_home_after_it_was_put_aside,
+            a_kit_does_not_vouch_for_a_locked_kit_beside_it, home_folds_the_old_days_of_150_cards,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
         ], page, pathlib.Path(top), short=[a_good_evening, a_forgotten_swap, a_dead_disk])
 

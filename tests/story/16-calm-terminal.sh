@@ -86,6 +86,7 @@ that "status__says_what_the_good_news_rests_on" \
 
 # --- an unfinished card
 pull green
+that "status__doubts_a_second_disk_that_is_away" says "If one is dead" crew status
 that "offload__gives_the_reason" says "reason: the copies are verified on only 1 disk" shoot A004
 that "  and_the_verdict" has "do not format: A004"
 that "status__warns_of_the_unfinished_card" says "Do not format their cards" crew status

@@ -168,7 +168,8 @@ export function backupBanner(): Content {
         goTo("backup");
     };
     return !["backup", "start"].includes(stage.name) && [
-        red && redCardsStripe(undefined, session.key && button("open-card", _("Show"), open)),
+        (red || stage.name === "home") && // Home also names a card that was put aside.
+            redCardsStripe(undefined, red && session.key && button("open-card", _("Show"), open)),
         !session.key && offloads().filter((one) => isCurrent(one) && colourOf(one) !== "red")
             .map((one) => make("p box", {}, safeLine(one), " ", small(confirmedSteps([one])))),
         cardsInUseNote()];

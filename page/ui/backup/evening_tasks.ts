@@ -43,11 +43,11 @@ function showButton(one: Run) {
 function unsafeCardTasks({ shown, red, running, keys }: Tonight, key?: Key) {
     const unfinished = unfinishedCards(keys);
     return [...colourOf(shown.one) === "red" ? failureTasks(shown, key) : [],
-        ...red.filter(({ one }) => red.length > 1 || !isSameCard(one, shown.one))
+        ...red.filter(({ one }) => !isSameCard(one, shown.one))
             .map(({ one, answer }): Task => ({ kind: "red", sign: ["x", "bad"],
                 title: say(_("Do not format %s"), rollOf(one)),
                 text: maskedIfLocked(one, () => adviceFor(one, answer)[0]),
-                tool: isCurrent(one) && !isSameCard(one, shown.one) && showButton(one) })),
+                tool: isCurrent(one) && showButton(one) })),
         unfinished && step("unfinished", // Tonight's is named in the banner.
             unfinished.isTonights ? _("Finish what was interrupted") : unfinished.title,
             unfinished.text),
@@ -133,17 +133,18 @@ function moveTask({ move_disks: count }: Verdict) {
 /** The advice depends on the film's other kits, so the lock screen cannot give it. */
 function diskAndUploadTasks(tonight: Tonight, key?: Key) {
     const { one, answer } = tonight.shown, rotation = key && rotationAfter(one, key);
-    const eject = isGuided(one) && _("Eject each disk before you unplug it.");
+    const eject = isGuided(one) && !isUpdating() && _("Eject each disk before you unplug it.");
     if (!key || !rotation)
         return [key ? colourOf(one) !== "red" && moveTask(answer)
             : step("unlock", _("Unlock Safelight to see which disk to take away tonight")),
-        eject && step("eject", eject)];
+        isUpdating() ? step("wait", _("Leave all disks plugged in"))
+            : eject && step("eject", eject)];
     const tasks = diskTasks(key, rotation,
         keysInUse(key).filter((other) => other.key.id !== key.id), true)
         .filter(({ kind }) => kind !== "room" || !areDisksFull(one));
     const at = tasks.findIndex(({ kind }) => TRIP_KINDS.includes(kind));
     if (at < 0)
-        return [...tasks, uploadTask(tonight), eject && !isUpdating() && step("eject", eject)];
+        return [...tasks, uploadTask(tonight), eject && step("eject", eject)];
     const trip = tasks[at], isOverdue = isTripOverdue(cardRows(tonight.keys));
     const text = trip.kind === "trip-waits" ? isOverdue ? raidText(tonight, rotation) : trip.text
         : [(trip.kind === "trip" && raidText(tonight, rotation)) || trip.text, " ", eject];

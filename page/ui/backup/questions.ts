@@ -18,7 +18,7 @@ import { cardNotices, runningHead, runWarnings } from "./card_parts";
 import { cardQuestion, questionForm } from "./card_question";
 import { copyingView, pauseButton } from "./copying";
 import { afterVerdictView, nextCardView } from "./evening_steps";
-import { replyToStep } from "./replies";
+import { answerAt, replyToStep } from "./replies";
 import { unpluggingView } from "./unplugging";
 
 export function replyButton(one: Run, does: string, text: Content, reply: StepReply, kind = "") {
@@ -64,7 +64,7 @@ function missingDisks(one: Run, step: Step) {
 
 function wholeQuestion(one: Run, step: Step) {
     const answer = (reply: CardAnswer["reply"]) => {
-        notesOf(one).answer = { reply, clips: step.clips, sawNotices: true };
+        notesOf(one).answer = answerAt(step, reply);
         return poll();
     };
     return make("section card", {}, questionForm("question", () => answer("yes"),

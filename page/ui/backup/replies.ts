@@ -9,7 +9,7 @@ import { type Step, type StepReply } from "../core/offload";
 import { poll } from "../core/poll";
 import { warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
-import { hasReason, isGuided, notesOf, offloads, stepOf } from "../shoot/cards";
+import { type CardAnswer, hasReason, isGuided, notesOf, offloads, stepOf } from "../shoot/cards";
 import { cardsOf, wholeRun } from "../shoot/evening";
 import { hasNotices } from "./card_parts";
 import { chimeAfterWork } from "./chime";
@@ -28,6 +28,11 @@ export async function replyToStep(one: Run, given: StepReply) {
     await poll();
 }
 
+/** For a question that is asked with the command's own numbers. */
+export function answerAt({ roll = "", clips }: Step, reply: CardAnswer["reply"]): CardAnswer {
+    return { reply, roll, clips, sawNotices: true };
+}
+
 function noteNewStep(one: Run, step: Step) {
     const notes = notesOf(one), { unplugging } = notes;
     Object.assign(notes, { stepNumber: one.step_number, progressAtStep: one.progress,
@@ -39,7 +44,7 @@ function noteNewStep(one: Run, step: Step) {
     if (step.step === "next-card") // Each card has its own questions (PAGE-8).
         notes.answer = undefined;
     if (step.step === "source" && step.again)
-        notes.answer = { reply: "unsure", clips: step.clips, sawNotices: true };
+        notes.answer = answerAt(step, "unsure");
     if (step.step === "begin")
         notes.keepers = step.keepers.map((name) => (
             { name, done_bytes: 0, all_bytes: 0, waiting_bytes: 0, away: false, unproved: true }));
@@ -55,7 +60,8 @@ function noteNewStep(one: Run, step: Step) {
 }
 
 function routineReply(one: Run, step: Step): StepReply | false {
-    const { answer, queued, plugs } = notesOf(one);
+    const { answer: given, queued, plugs } = notesOf(one);
+    const answer = given?.roll === (step.roll ?? "") ? given : undefined; // Two windows may answer.
     switch (step.step) {
     case "connect":
         return !world.choosesDisks && plugs !== world.plugs && "yes";

@@ -85,7 +85,8 @@ function resultBanner(tonight: Tonight) {
     const isShownRed = colourOf(shown.one) === "red";
     const unsafe = [
         red.length > 0 && [say(_("Do not format %s"), namesOf(red)),
-            red.length === 1 && isShownRed && adviceFor(shown.one, shown.answer)[0]],
+            isShownRed && [red.length > 1 && [named(rollOf(shown.one)), APART],
+                adviceFor(shown.one, shown.answer)[0]]],
         unfinished && unfinished.isTonights && [unfinished.title, false],
     ].flatMap((group) => group ? [group] : []);
     const [[title, text], ...others] = [...unsafe, ...safeGroups(tonight)];

@@ -102,7 +102,6 @@ function keepersOfTable(all: KeyStatus[], set: number) {
 interface Columns {
     keepers: TableKeeper[];
     hasAbroad: boolean;
-    /** Until the status is fresh, no row says what a raid would leave. */
     hasFates: boolean;
 }
 
@@ -114,17 +113,18 @@ function groupRow(key: Key, group: CardRow[], { keepers, hasAbroad, hasFates }: 
         make("span soft", {}, dayName(first.daysAgo))),
         keepers.map(({ name }) => cell(first.copies.get(name))),
         hasAbroad && cell(abroadState(first)),
-        make("td", {}, hasFates && pill(fate, undefined, tone)));
+        make("td", {}, (hasFates || tone !== "good") && pill(fate, undefined, tone)));
 }
 
-export function cardTable(all: KeyStatus[], isFresh: boolean): Content {
+/** @param hasFates the status is fresh, and the disks that are away are not in doubt */
+export function cardTable(all: KeyStatus[], hasFates: boolean): Content {
     const rows = cardRows(all), groups = groupsOf(rows), [{ key, status }] = all;
     const shown = groups.filter(([first], i) =>
         table().showsAll || i < NEWEST_ROWS || fateOf(first)[1] !== "good");
     const sets = [...new Set(shown.map(([first]) => first.card.set))].sort((a, b) => b - a);
     const hasAbroad = rows.some((one) => abroadState(one) !== "missing");
     const setTable = (set: number) => {
-        const columns = { keepers: keepersOfTable(all, set), hasAbroad, hasFates: isFresh };
+        const columns = { keepers: keepersOfTable(all, set), hasAbroad, hasFates };
         return make("table", {},
             sets.length > 1 && make("caption set-title", {}, setTitle(status, set)),
             make("thead", {}, make("tr", {}, make("th", { scope: "col" }, _("Cards")),

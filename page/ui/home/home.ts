@@ -28,7 +28,7 @@ import { cardCount, roomText } from "../shoot/disk_facts";
 import { unmountedDisks } from "../shoot/disk_trouble";
 import { keysOfFilm, type KeyStatus } from "../shoot/other_kits";
 import { oneKeeperWarning, raidLines } from "../shoot/raid_lines";
-import { routineBanner, routineOf, unfinishedBanner } from "../shoot/routine";
+import { type Routine, routineBanner, routineOf, unfinishedBanner } from "../shoot/routine";
 import { taskPanel } from "../shoot/task_list";
 import { startDueUpdate } from "../shoot/update";
 import { abroadView, isAbroad } from "./abroad";
@@ -54,7 +54,7 @@ function stepBanner({ name, sign, title, text, label, act, other, does, isCalm }
     colour: Colour, isMain: boolean) {
     return banner({ colour: isCalm ? "plain" : colour, sign, title, lines: [text],
         tools: [other, button(does ?? "next-step", label, act, isMain ? "main" : "")] },
-    { id: "banner", "data-step": name });
+    { id: "next-step", "data-step": name });
 }
 
 /** The table describes a raid here, card by card. Other raids take other disks. */
@@ -72,13 +72,14 @@ function homeDetails(all: KeyStatus[]) {
         oneKeeperWarning(status.need));
 }
 
-function filmState(all: KeyStatus[], status: Status, fresh: boolean) {
-    return [unsentRevocationCard(status), raidReminder(status), cardTable(all, fresh),
+function filmState(all: KeyStatus[], status: Status, routine: Routine | false) {
+    return [unsentRevocationCard(status), raidReminder(status),
+        cardTable(all, routine && routine.state !== "unplugged"),
         warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked",
             "block-not-spread", ...explainedByLoss(status)),
         status.copies.keepers.some((one) => one.place === "away" && !one.server) &&
             [unmountedDisks(), small(_("“Away” only means that a disk is not plugged in."))],
-        fresh && homeDetails(all)];
+        routine && homeDetails(all)];
 }
 
 /** The next step says what to do without disks. An editor abroad never has any. */
@@ -100,20 +101,21 @@ function homeView(key: Key, { status, fresh }: SharedStatus) {
     const card = mayBackUp && host.backup.firstCard(key, true);
     const tasks = known ? tasksOfFilm(key, known, fresh) : [];
     const unfinished = unfinishedBanner(all), hasRed = Boolean(unfinished) || redCards().length > 0;
-    const routine = known && fresh && !urgent && routineOf(all, tasks);
-    // A card that must not be formatted has the screen's only colour, and nothing is good news.
-    const shown = routine && (!hasRed || routine.colour === "amber") && routine;
-    if (routine)
+    const routine = known && fresh && routineOf(all, tasks);
+    // Beside a red card or an urgent step, good news is left out, and the rest has no colour.
+    const shown = routine && (urgent ? routine.state === "overdue"
+        : !hasRed || routine.colour === "amber") && routine;
+    if (routine && !urgent)
         startDueUpdate(all);
     // A kit's file is often named after the film (P1).
     return [pageHead(key.kit ? _("Home") : named(key.name), known && filmFacts(all),
         known && !fresh && lookingForRolls(), mayBackUp && !card && backUpButton(!urgent)),
     unfinished, urgent && stepBanner(urgent, hasRed ? "plain" : "amber", !card),
-    shown && routineBanner(shown, hasRed),
+    shown && routineBanner(shown, hasRed || (urgent && !urgent.isCalm)),
     known && !fresh && !urgent &&
         banner({ colour: "plain", title: _("Not checked yet") }, { id: "banner" }),
     card, taskPanel(shown ? shown.tasks : tasks),
-    known ? filmState(all, known, fresh) : missingStatus(key, status)];
+    known ? filmState(all, known, routine) : missingStatus(key, status)];
 }
 
 export function showHome(key: Key) {

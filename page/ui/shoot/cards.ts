@@ -144,6 +144,7 @@ export function confirmedSteps(cards: Run[]) {
 /** The answer to the question before a card's copy (PAGE-8), and what the user saw with it. */
 export interface CardAnswer {
     reply: "yes" | "folder" | "unsure";
+    roll: string;
     clips: number;
     sawNotices: boolean;
 }

@@ -7,15 +7,16 @@ import { _ } from "../../common/language";
 import { banner, type Banner, type Colour } from "../core/banner";
 import { button } from "../core/controls";
 import { host } from "../core/host";
+import { progressOf } from "../core/jobs";
 import { goTo, navigation } from "../core/navigation";
 import { disksAt } from "../core/rotation";
 import { go } from "../core/screen";
 import { clockTime, listed, say } from "../core/text";
-import { world } from "../core/world";
+import { type Run, world } from "../core/world";
 import {
     type CardRow, cardRows, dayName, isTripOverdue, rowsAtRisk, shootingDaysAgo,
 } from "./card_rows";
-import { isBackingUp, redCards } from "./cards";
+import { isBackingUp, redCards, verdictOf } from "./cards";
 import { cardCount } from "./disk_facts";
 import { type KeyStatus } from "./other_kits";
 import { type Task } from "./task_list";
@@ -53,7 +54,7 @@ function lostCards(rows: CardRow[]): Finding | false {
 }
 
 /** A dead disk looks like one that is away, so only its missing place on set gives it away. */
-function missingDisks({ key, status }: KeyStatus): Finding | false {
+function missingDisks({ key, status }: KeyStatus, rows: CardRow[]): Finding | false {
     const { need, rotation } = status, tools = keepersButton();
     const keepers = status.copies.keepers.filter(({ set }) => set === 0 || set === rotation?.set);
     const at = (place: string) => keepers.filter((one) => !one.server && one.place === place);
@@ -77,11 +78,11 @@ function missingDisks({ key, status }: KeyStatus): Finding | false {
             title: say(_("The disk %s is lost"), namesOf(at("gone"))), lines: [replace,
                 isShort && at("away").length > 0 &&
                     say(_("For the next card, bring %s"), namesOf(at("away")))] };
-    // The film's key is also used far from the set, and after the shoot.
+    // That is normal during tonight's trip. The film's key is also used far from the set.
     return isShort && at("away").length > need && { state: "unplugged",
         tools: make("div col", {}, chooseDiskButton("choose-disk"), tools),
-        colour: key.kit ? "amber" : "plain", sign: "disk",
-        title: say(_("Not plugged in: %s"), namesOf(at("away"))),
+        colour: key.kit && rows.every((one) => one.daysAgo !== 0) ? "amber" : "plain",
+        sign: "disk", title: say(_("Not plugged in: %s"), namesOf(at("away"))),
         lines: [say(_("A backup needs %s disks. Plug in those that are here."), need + 1),
             _("If one is dead, erased or gone, choose it under Keepers, and stop counting it.")] };
 }
@@ -120,12 +121,17 @@ function unknownCards(all: KeyStatus[]): Finding | false {
         colour: "plain", sign: "disk", title: _("Only a disk of the newest set lists all rolls") };
 }
 
-function keptRoutine(rows: CardRow[], { status }: KeyStatus): Finding {
+/** A kit knows nothing of another kit's cards. */
+function keptRoutine(rows: CardRow[], { status }: KeyStatus, tasks: Task[]): Finding {
     if (rows.length === 0)
         return { state: "empty", colour: "plain", sign: "card", title: status.copies.own_cards_only
             ? _("No card was backed up with this key yet") : _("No card was found") };
     const away = status.rotation ? disksAt(status.rotation, "elsewhere") : [];
-    return { state: "kept", colour: "green", title: _("Every card would survive a raid here"),
+    return { state: "kept", sign: "check",
+        colour: tasks.some(({ kind }) => kind === "other-kit") ? "plain" : "green",
+        title: status.copies.own_cards_only
+            ? _("Every card of this kit would survive a raid here")
+            : _("Every card would survive a raid here"),
         lines: [away.length > 0 && say(_("Keep %s in another place."), listed(away)),
             rows.some(({ card }) => card.after_raid === "abroad") &&
                 _("Some would remain only abroad, so a key must be there too.")] };
@@ -137,9 +143,10 @@ export function routineOf(all: KeyStatus[], tasks: Task[]): Routine {
     const risk = cardsAtRisk(rows, tasks.some(({ kind }) =>
         ["trip", "trip-waits", "store", "behind"].includes(kind)));
     const isDue = (one: Finding | false) => one && one.colour === undefined && one;
-    const disks = rows.length > 0 && missingDisks(all[0]);
+    const disks = rows.length > 0 && missingDisks(all[0], rows);
     const found = lostCards(rows) || (disks && disks.colour !== "plain" && disks) || isDue(risk) ||
-        weakCards(rows) || unknownCards(all) || disks || risk || keptRoutine(rows, all[0]);
+        weakCards(rows) || unknownCards(all) || disks || risk ||
+        keptRoutine(rows, all[0], tasks);
     const shown = found.showsTrip ? trip : undefined;
     return { colour: "amber", ...found, tasks: tasks.filter((task) => task !== shown),
         lines: [shown && make("span", { "data-task": "trip" }, make("b", {}, shown.title)),
@@ -147,10 +154,16 @@ export function routineOf(all: KeyStatus[], tasks: Task[]): Routine {
         tools: [found.tools, shown?.tool] };
 }
 
-/** @param isBelowRed another banner has the screen's colour */
-export function routineBanner(routine: Routine, isBelowRed: boolean) {
-    return banner(isBelowRed ? { ...routine, colour: "plain", sign: "alert" } : routine,
+/** @param isSecond another banner has the screen's colour */
+export function routineBanner(routine: Routine, isSecond: boolean) {
+    return banner(isSecond ? { ...routine, colour: "plain", sign: "alert" } : routine,
         { id: "banner", "data-state": routine.state });
+}
+
+/** A card that was refused before its copy is not among the unfinished ones. */
+function hasBegunRoll(one: Run) {
+    return Boolean(verdictOf(one)?.number || progressOf(one).all_bytes) ||
+        one.card?.step?.step === "pull-card";
 }
 
 /**
@@ -158,10 +171,11 @@ export function routineBanner(routine: Routine, isBelowRed: boolean) {
  * screen. A kit has kept no name (P1), but the date of a file tells which card it was.
  */
 export function unfinishedCards(all: KeyStatus[]) {
-    const count = all.reduce((sum, { status }) => sum + status.unfinished, 0) - redCards().length;
+    const named = redCards().filter(hasBegunRoll).length;
+    const count = all.reduce((sum, { status }) => sum + status.unfinished, 0) - named;
     const time = Math.max(0, ...all.map(({ status }) => status.unfinished_at));
-    const daysAgo = shootingDaysAgo(time), isDated = count === 1 && redCards().length === 0 &&
-        daysAgo !== undefined;
+    const daysAgo = shootingDaysAgo(time);
+    const isDated = count === 1 && named === 0 && daysAgo !== undefined;
     return count > 0 && { isTonights: !daysAgo,
         title: isDated
             ? say(_("Do not format the card whose backup stopped %s at %s"), dayName(daysAgo),

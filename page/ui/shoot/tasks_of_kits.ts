@@ -89,8 +89,10 @@ function allUpdateTasks(key: Key, rotation: Rotation, others: KeyStatus[]) {
 export function diskTasks(key: Key, rotation: Rotation, others: KeyStatus[], isCurrent: boolean) {
     const all = [rotation, ...others.flatMap(({ status }) => status.rotation ?? [])];
     const isBehind = all.some((one) => one.update.length > 0);
-    const trip = isCurrent ? tripTasks(others.reduce(withOtherKit, rotation)) : [];
-    const waits = isUpdating() || (isBehind && !hasUpdateFailed());
+    const plan = others.reduce(withOtherKit, rotation), trip = isCurrent ? tripTasks(plan) : [];
+    const takesDiskBehind = all.some((one) => one.update.some((name) => plan.take.includes(name)));
+    const waits = isUpdating() || (isBehind && !hasUpdateFailed()) ||
+        (takesDiskBehind && lastUpdate()?.stopped);
     const atRisk = all.some((one) => one.cards.at_risk.count > 0);
     return [...updateState(rotation), ...isUpdating() ? [] : allUpdateTasks(key, rotation, others),
         ...lockedKitTasks(key), ...roomTasks(key, rotation),

@@ -44,7 +44,7 @@ export function isUpdating() {
 /** Also if the user has stopped it. It then waits for a click, or for the end of a backup. */
 export function hasUpdateFailed() {
     const one = lastUpdate(), answer = one && resultOf<"update-disks">(one);
-    // `send` also fails if a server is out of reach, which does not matter to the disks.
+    // `send` also fails if data waits for a server, which does not matter to the disks.
     return answer !== undefined && !((answer.exit === 0 || failedWith(answer, "data-waiting")) &&
         answer.rotation?.update.length === 0);
 }

@@ -100,7 +100,25 @@ struct card_scan {
     struct sl_card_totals totals;
     /* latest modification time of any file, except system files and checksum manifests */
     int64_t newest_s;
+    char common_reel[5]; /* of the files that are named like A003C001 */
+    bool has_several_reels;
 };
+
+/* Many cameras begin a clip's name with its reel, also those whose cards are not recognised. */
+static void note_reel_in_name(struct card_scan *scan, const char *path)
+{
+    const char *slash = strrchr(path, '/'), *name = slash != NULL ? slash + 1 : path;
+    const size_t reel_bytes = sizeof scan->common_reel - 1;
+
+    if (name[0] < 'A' || name[0] > 'Z' || strspn(name + 1, "0123456789") != reel_bytes - 1)
+        return;
+    const char *clip = name + reel_bytes + (name[reel_bytes] == '_' ? 1 : 0);
+    if (clip[0] != 'C' || strspn(clip + 1, "0123456789") < 3)
+        return;
+    scan->has_several_reels |=
+        scan->common_reel[0] != '\0' && memcmp(scan->common_reel, name, reel_bytes) != 0;
+    memcpy(scan->common_reel, name, reel_bytes);
+}
 
 static sl_rc detect_camera_from_file_names(struct sl *sl, struct sl_card *card,
                                            struct card_scan *scan, struct sl_err *err)
@@ -119,6 +137,8 @@ static sl_rc detect_camera_from_file_names(struct sl *sl, struct sl_card *card,
         if (item.type == SL_CARD_FILE && !item.is_os_file && !item.is_mhl &&
             item.stamp.mtime_s > scan->newest_s)
             scan->newest_s = item.stamp.mtime_s;
+        if (item.type == SL_CARD_FILE && !item.is_os_file)
+            note_reel_in_name(scan, item.path);
         if (++items == CLIP_SEARCH_ITEMS_MAX) {
             sl_camera_make_report(scan->camera_scan, &scan->report);
             sl_card_walk_get_summary(walk, NULL, &scan->totals);
@@ -142,6 +162,8 @@ static void propose_roll_name(const struct card_scan *scan, char ret[SL_PLUGGED_
 
     if (scan->report.reel[0] != '\0')
         (void)snprintf(ret, SL_PLUGGED_ROLL, "%s", scan->report.reel);
+    else if (scan->common_reel[0] != '\0' && !scan->has_several_reels)
+        (void)snprintf(ret, SL_PLUGGED_ROLL, "%s", scan->common_reel);
     else if (scan->totals.files > 0 && localtime_r(&t, &tm) != NULL)
         (void)strftime(ret, SL_PLUGGED_ROLL, "%Y-%m-%d-%H%M", &tm);
 }

@@ -39,6 +39,7 @@ const char *sl_cmd_send_help(void)
              "      --kit FILE      send the data waiting for this kit (see safelight-kit)\n"
              "      --stay          keep trying until everything is sent, however often the\n"
              "                      connection fails; Ctrl-C stops it and loses nothing\n"
+             "      --disks-only    update the disks, and upload no footage to a server\n"
              "      --disk NAME=DIR copy the data waiting for keeper NAME to the disk DIR, for\n"
              "                      someone to carry to the keeper's owner\n"
              "      --new-kit FILE  use the keepers' addresses in this newer kit, which the\n"
@@ -249,6 +250,7 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
         { "kit", .text = &c->at.kit },
         { "new-kit", .text = &job.newer },
         { "stay", .flag = &job.stay },
+        { "disks-only", .flag = &job.disks_only },
         { "disk", .text = &disk },
         { "parcels", .text = &parcels.folder },
         { "budget", .text = &parcels.budget },
@@ -267,6 +269,8 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
     /* Parcels are made after the verdict, and must not seem to contradict it. */
     if (sl_cli_has_parcel_option(&parcels) || (job.dry_run && disk != NULL)) {
         SL_TRY(parsed);
+        SL_TRY(
+            sl_cli_check_option_allowed(job.disks_only, false, "--disks-only", "--parcels", err));
         if (disk != NULL || job.stay || job.newer != NULL)
             return sl_fail(
                 err, SL_E_USAGE,
@@ -280,6 +284,7 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
         return sl_fail(
             err, SL_E_USAGE,
             _("--disk only writes to a disk: it cannot be used with --stay or --new-kit"));
+    SL_TRY(sl_cli_check_option_allowed(job.disks_only, !disk, "--disks-only", "--disk", err));
     SL_TRY(sl_cli_use_default_kit(c, err));
     if (disk != NULL)
         return copy_spool_to_disk(c, disk, err);

@@ -219,6 +219,28 @@ static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *
                                "offloaded again\n"));
 }
 
+/* A dead disk looks like one that is away, so only its missing place on set gives it away. */
+static void print_if_too_many_are_away(struct sl_cli *c, const struct sl_status *status,
+                                       const struct sl_rotation *r)
+{
+    unsigned here = 0, away = 0;
+    char command[SL_CLI_COMMAND_BYTES];
+
+    for (unsigned i = 0; i < r->disk_count; i++) {
+        const enum sl_disk_place place = r->disks[i].place;
+        const bool is_in_use = r->disks[i].set == 0 || r->disks[i].set == r->set;
+        here += is_in_use && (place == SL_DISK_CONNECTED || place == SL_DISK_SERVER) ? 1 : 0;
+        away += place == SL_DISK_ELSEWHERE ? 1 : 0;
+    }
+    if (r->cards == 0 || here > status->need || away <= status->need)
+        return;
+    sl_cli_format_suggested_command(c, "keeper lost ", "NAME", command);
+    sl_cli_print_wrapped(&c->out,
+                         _("Too few disks are plugged in for a backup. If one is dead, erased or "
+                           "gone, this report counts it wrongly: %s\n"),
+                         command);
+}
+
 void sl_cli_print_raid_outlook(struct sl_cli *c, const struct sl_status *status,
                                const struct sl_status_rolls *rolls)
 {
@@ -250,6 +272,7 @@ void sl_cli_print_raid_outlook(struct sl_cli *c, const struct sl_status *status,
                                  ? _("a restore depends on the copy from parcels")
                                  : describe_remaining_safety(status, disks));
     print_unreachable_keepers(c, status, disks, in_full);
+    print_if_too_many_are_away(c, status, &disks->rotation);
     sl_cli_print_rotation(c, &disks->rotation);
     suggest_next_steps(&sink, status, rolls);
 }

@@ -38,7 +38,7 @@ static const struct web_job JOBS[] = {
       { "offload", "--unplug", "--more-cards", "--shrink{shrink?}", "--to={locker}",
         "--roll={roll}", "{disk}" } },
     { "send", WEB_SHARED | WEB_WIPES, { "send" } },
-    { "update-disks", WEB_SHARED | WEB_WIPES, { "send" } },
+    { "update-disks", WEB_SHARED | WEB_WIPES, { "send", "--disks-only" } },
     /* Jobs that create a production and back up its key. */
     { "test-disk", WEB_KEYLESS, { "cards", "--test={disk}" } },
     { "prepare-disk", WEB_KEYLESS, { "init", "--prepare-disk={disk}" } },
