@@ -192,6 +192,7 @@ def an_unfinished_card(page, top):
     look(page, "unfinished-result")
     page.place("home")
     page.has("#at-home #unfinished")
+    page.reads("not verified", "#card-table")
     look(page, "unfinished-home")
     assert not page.filled()
     for roll, is_safe in ("A002", False), ("A003", True):

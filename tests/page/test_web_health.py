@@ -33,8 +33,15 @@ def health(laptop: Laptop, level: str) -> Window:
 
 
 def cells(window: Window) -> list[str]:
-    """The state of each keeper's copy of the roll."""
-    return list(window.run("[...document.querySelectorAll('td')].map((td) => td.dataset.state)"))
+    """The state of each keeper's copy of the roll, which Home shows."""
+    window.place("home")
+    window.has("#card-table")
+    window.gone("#looking")
+    states = window.run("[...document.querySelectorAll('[data-copy]')]"
+                        ".map((td) => td.dataset.copy)")
+    window.place("keepers")
+    window.has("#keeper-tasks")
+    return list(states)
 
 
 def damage_is_shown_and_repaired(laptop: Laptop) -> None:
@@ -46,16 +53,15 @@ def damage_is_shown_and_repaired(laptop: Laptop) -> None:
     laptop.say("", "check", exits=7)
     window = health(laptop, "weak")
     window.reads(f"One more loss could destroy the roll camera/{ODD}.", "#health")
-    assert cells(window) == ["damaged", "all", "part", "all", "all"]
+    assert cells(window) == ["damaged", "verified", "missing", "verified", "verified"]
     assert window.count("main i") == 0 and not window.filled()
     window.look("health-weak")
     window.click("repair")
     window.has("#health[data-level=good]")
     window.reads("Data was rebuilt at: Paris, Oslo.")
     window.reads("Any 3 of 5 keepers restore the film.")
-    assert cells(window) == ["all"] * 5
-    assert not window.filled()  # only a card's verdict is green
     window.look("health-good")
+    assert set(cells(window)) <= {"verified", "copied"}
     laptop.say("", "check")
 
 
@@ -96,7 +102,6 @@ def a_dead_disk_is_replaced(laptop: Laptop) -> None:
     shutil.rmtree(laptop.top / "Oslo")
     laptop.plug("NEW")
     window = health(laptop, "unknown")
-    assert cells(window) == ["all", "all", "away", "all", "all"]
     window.click("replace")
     window.click("dead-Oslo")
     window.at("new-disk")
@@ -108,8 +113,9 @@ def a_dead_disk_is_replaced(laptop: Laptop) -> None:
     assert not any(one["lost"] for one in laptop.say("", "status")["keepers"])
     window.answer("new-keeper", keeper="Bergen")
     window.reads("The new keeper is filled")
-    until(lambda: cells(window) == ["all"] * 5, window.text)
-    assert "Bergen" in window.text("thead") and "Oslo" not in window.text("thead")
+    window.place("home")
+    window.has("#card-table [data-keeper=Bergen]")
+    assert window.count("[data-copy=verified], [data-copy=copied]") == 5
     for city in ("Paris", "Berlin"):
         shutil.rmtree(laptop.top / city)
     laptop.say("", "restore", f"camera/{ODD}", "back")

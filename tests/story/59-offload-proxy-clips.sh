@@ -73,6 +73,8 @@ first() {
 }
 that "small_copies__wait_before_all_others" first
 sh "$SL_SOURCE/tests/servers/keep.sh" start "$work/far"
+that "send__for_the_disks_only_uploads_nothing" yields 6 "j.objects == 0 < j.waiting" \
+    on_set send --disks-only
 that "send__brings_all_of_it" on_set send
 
 # Killed while one is made: the verdict was spoken, and the same line goes on.

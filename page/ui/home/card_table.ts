@@ -30,15 +30,18 @@ const table = sessionState(() => ({ showsAll: false }));
 type TableKeeper = CopyTable["keepers"][number];
 
 /** Its text, and whether it needs attention. */
-function fateOf({ card, roll }: CardRow): [string, Tone] {
+function fateOf({ card, roll, isFinished }: CardRow): [string, Tone] {
     if (roll?.misread)
         return [_("The card was misread"), "bad"];
-    if (roll?.whole === false)
+    if (!isFinished)
         return [_("Backup not finished"), "warn"];
     if (roll?.health.level === "disputed")
         return [_("disputed"), "bad"];
     if (card.now === "nowhere" || roll?.health.level === "damaged")
         return [_("damaged"), "bad"];
+    if (card.copies.includes("copied") && !card.copies.includes("verified") &&
+        card.abroad !== "verified")
+        return [_("not verified"), "warn"];
     const fates: Record<Remains, [string, Tone]> = {
         nowhere: [_("Not away yet"), "warn"], unknown: [_("Not verified away"), "warn"],
         away: [_("Also away"), "good"], reachable: [_("Also away"), "good"],

@@ -18,6 +18,8 @@ export interface CardRow {
     /** By the keeper's name. */
     copies: Map<string, Copy | "damaged" | "other-set">;
     isPacked: boolean;
+    /** All of the card was copied. */
+    isFinished: boolean;
 }
 
 /** @param seconds since 1970 */
@@ -35,11 +37,13 @@ export function dayName(daysAgo?: number) {
 function rowsOfStatus({ copies: table, keepers, rolls, parcel_rolls: parcels }: Status) {
     const byNumber = new Map(rolls.map((roll) => [roll.number, roll]));
     const packed = new Set(parcels.map((roll) => roll.parcels === "packed" && roll.number));
+    const unfinished = new Set(parcels.map((roll) => !roll.finished && roll.number));
     return table.cards.map((card): CardRow => {
         const roll = byNumber.get(card.number);
         const isDamagedAt = (name: string) =>
             roll?.health.damaged[keepers.findIndex((one) => one.name === name)];
         return { card, roll, daysAgo: shootingDaysAgo(card.time), isPacked: packed.has(card.number),
+            isFinished: roll?.whole ?? !unfinished.has(card.number),
             copies: new Map(table.keepers.map(({ name }, i) =>
                 [name, isDamagedAt(name) ? "damaged" : card.copies[i] ?? "unknown"])) };
     });

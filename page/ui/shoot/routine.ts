@@ -99,8 +99,9 @@ function cardsAtRisk(rows: CardRow[], isTripPlanned: boolean): Finding | false {
     return { state: "overdue", showsTrip: true,
         title: say(isCertain ? _("A raid here would destroy %s")
             : _("A raid here could destroy %s"), count),
-        lines: [Boolean(atRisk[0].daysAgo) &&
-            say(_("The oldest of these cards is from %s."), dayName(atRisk[0].daysAgo)),
+        lines: [Boolean(atRisk[0].daysAgo) && say(atRisk.length === 1
+            ? _("This card is from %s.") : _("The oldest of these cards is from %s."),
+        dayName(atRisk[0].daysAgo)),
         !isCertain && _("Some copies are not verified. Update and verify each disk before it leaves."),
         !isTripPlanned && isCertain && _("Update a disk, and keep it in another place.")] };
 }
