@@ -192,7 +192,7 @@ def home_works_online_and_without_disks(page, world):
     give(page, "parcels-store", folder(world, "beside"))
     page.reads("Every known roll has arrived")
     page.place("home")
-    page.has("#card-table [data-copy=verified]", 3)  # The received copies have not replaced the disks.
+    page.has("#card-table [data-copy=verified]", 3)  # the disks, and not the received copies
 
 
 def nothing_is_named_or_requested(page, world):
