@@ -53,7 +53,7 @@ def alone_from_nothing_to_the_first_verdict(film):
     steps.click("copy", "paper")
     write_phrase(user)
     steps.at("founded")
-    assert user.text("#places").split("\n") == ["Back up", "Keepers"]
+    assert user.text("#places").split("\n") == ["Home", "Back up", "Keepers"]
     with unplugged(key):
         user.click("on")
         back_up(user, film.top / "card", "A001", disks)
