@@ -51,6 +51,7 @@ struct sl_cut_report { /* empty if the cuts could not be read; names are not esc
     struct sl_used_media *media;
     struct sl_used_clip *clips;
     size_t file_count, media_count, clip_count;
+    bool is_awaited; /* sl_parcels_receive() now asks the sender for what is missing */
 };
 void sl_cut_report_clear(struct sl_cut_report *report);
 

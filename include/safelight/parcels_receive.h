@@ -9,11 +9,11 @@
 #include <safelight.h>
 
 struct sl_parcels_receive {
-    struct sl_home_at at;  /* a key folder that reads the journal; it needs no locker */
-    const char *from;      /* a folder with parcels, or one parcel; it is never changed */
-    const char *to;        /* the same folder for every batch; it is created if necessary */
-    bool dry_run;          /* store nothing; the rolls are reported as they are in `to` now */
-    bool read_all;         /* also read the files in `to` that seem unchanged since the last run */
+    struct sl_home_at at; /* a key folder that reads the journal; it needs no locker */
+    const char *from; /* a folder with parcels, or one; never changed. NULL: only report on `to` */
+    const char *to;   /* the same folder for every batch; it is created if necessary */
+    bool dry_run;     /* store nothing; the rolls are reported as they are in `to` now */
+    bool read_all;    /* also read the files in `to` that seem unchanged since the last run */
     bool from_may_be_gone; /* if `from` does not exist, warn, and report what is in `to` */
 };
 
@@ -59,6 +59,12 @@ struct sl_received_series { /* the parcels of one sender */
     size_t again_count;
 };
 
+struct sl_awaited_originals {      /* of the cut that sl_restore_cut() last failed to restore */
+    uint64_t bytes, missing_bytes; /* in whole packs; both are 0 if no cut is awaited */
+    bool has_unknown_clips;        /* restoring the cut again may find that it needs more */
+    char *request;                 /* lines for the message to the sender; or NULL */
+};
+
 struct sl_parcels_received {
     bool ran; /* the run reached its end, so the rolls and series are filled in */
     struct sl_received_roll *rolls;
@@ -75,6 +81,7 @@ struct sl_parcels_received {
     uint64_t not_downloaded; /* placeholders and unfinished downloads that may be needed */
     bool has_unread_files;   /* a needed parcel must still be downloaded or extracted */
     struct sl_arrival_report *reports; /* one for each of `rolls` */
+    struct sl_awaited_originals cut;
 };
 
 /* Stores what verifies, and makes the key folder read from `to`. Returns SL_E_RETRY if an announced
@@ -83,5 +90,9 @@ struct sl_parcels_received {
 sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
                          struct sl_parcels_received *ret, struct sl_err *err);
 void sl_parcels_received_clear(struct sl_parcels_received *received);
+
+/* Writes a message for the sender to a new file. SL_E_USAGE: the file exists. */
+sl_rc sl_parcels_write_message(struct sl *sl, const char *path, const char *message,
+                               struct sl_err *err);
 
 #endif

@@ -28,6 +28,16 @@ struct sl_parcels_roll {
     bool is_confirmed;                  /* it has arrived, and its code was verified */
 };
 
+struct sl_parcels_request { /* the originals that the editor has asked for */
+    bool exists;
+    uint64_t bytes;      /* the size of their parcels, as far as this key can pack them */
+    uint64_t left_bytes; /* the part of that which is in no parcel yet */
+    char
+        earlier_parcels[48]; /* earlier runs packed some of them into these, such as "4-7"; or "" */
+    char (*other_rolls)[12]; /* the rolls of which this key cannot pack all that is asked for */
+    size_t other_roll_count;
+};
+
 struct sl_parcels_sent {
     char series[9];    /* in hex; "" before the first parcel */
     uint32_t *numbers; /* of the parcels that were written, in the order in which to send them */
@@ -47,7 +57,8 @@ struct sl_parcels_sent {
     char last_batch[24];     /* the numbers of this route's previous run, such as "4-7"; or "" */
     char (*other_codes)[12]; /* reported codes that belong to no roll of this sender */
     size_t other_code_count;
-    struct sl_cut_report cut; /* with `used_in`; it may be filled without `has_result` */
+    struct sl_cut_report cut;          /* with `used_in`; it may be filled without `has_result` */
+    struct sl_parcels_request request; /* a run that names rolls or clips ignores it */
 };
 void sl_parcels_sent_clear(struct sl_parcels_sent *sent);
 
@@ -78,7 +89,9 @@ sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct s
                       struct sl_err *err);
 
 /* Records that the receiver reported these rolls as arrived: all of them or, on failure, none.
- * Each string is a roll, an arrival code, or the receiver's message, of which only codes count.
+ * Each string is a roll, an arrival code, the receiver's message, or a file with that message. Of a
+ * message, only the codes count, and the editor's request, which replaces the previous one. If that
+ * request is unusable, the codes are recorded, `has_result` is set, and the result is SL_E_USAGE.
  * *ret lists only these rolls, and the caller clears it. */
 sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const char *const *rolls,
                               size_t count, bool dry_run, struct sl_parcels_sent *ret,

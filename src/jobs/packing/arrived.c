@@ -1,16 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight send --arrived`: records what the receiver has reported. Later runs skip these rolls.
+ * `safelight send --arrived`: records what the receiver has reported. Later runs skip these rolls,
+ * and put first what the editor has asked for.
  */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "context/files.h"
 #include "format/arrival_code.h"
 #include "packing/requests.h"
 #include "packing/run.h"
+#include "text/text.h"
 
-#define REPORT_BYTES_MAX (1u << 20)
+#define REPORT_BYTES_MAX (8u << 20)
 
 struct sl_arrival_report {
     struct sl_number_list told; /* the arguments that name a roll, as indexes of the source */
@@ -19,6 +22,8 @@ struct sl_arrival_report {
     bool has_unknown_number;
     char (*expected)[SL_ARRIVAL_CODE_TEXT]; /* for each roll; never to be shown (ARRIVAL-2) */
     size_t other_capacity;
+    struct sl_cut_request request;
+    struct sl_err request_error; /* why the message's request cannot be used */
 };
 
 static void sl_arrival_report_clear(struct sl_arrival_report *report)
@@ -26,6 +31,7 @@ static void sl_arrival_report_clear(struct sl_arrival_report *report)
     sl_number_list_clear(&report->told);
     sl_buf_clear(&report->text);
     free(report->expected);
+    sl_cut_request_clear(&report->request);
 }
 
 static void set_roll_as_arrived(struct sl_packing *run, size_t roll, bool by_code)
@@ -59,6 +65,23 @@ static sl_rc accept_told_roll(struct sl_packing *run, size_t roll, struct sl_err
     return SL_OK;
 }
 
+static bool is_file(const struct sl_packing *run, const char *path)
+{
+    struct stat st;
+
+    return run->os->fstatat(run->os->self, SL_OS_CWD, path, &st) == 0 && !S_ISDIR(st.st_mode);
+}
+
+static sl_rc add_file(struct sl_packing *run, struct sl_arrival_report *report, const char *path,
+                      struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(REPORT_BYTES_MAX / 2);
+
+    SL_TRY(sl_file_read(run->sl, path, _("message"), &file, err));
+    SL_TRY(sl_text_normalise(sl_buf_view(&file), &report->text, err));
+    return sl_buf_put(&report->text, sl_view_of("\n"), err);
+}
+
 static sl_rc add_argument(struct sl_packing *run, struct sl_arrival_report *report,
                           const char *typed, struct sl_err *err)
 {
@@ -69,6 +92,8 @@ static sl_rc add_argument(struct sl_packing *run, struct sl_arrival_report *repo
 
     if (!is_pasted && sl_source_find_roll(run->source, typed, &roll, &cause) == SL_OK)
         return sl_number_list_add(&report->told, (uint32_t)roll, err);
+    if (!is_pasted && is_file(run, typed))
+        return add_file(run, report, typed, err);
     if (!report->has_unknown_number) {
         report->no_roll = cause;
         report->has_unknown_number = sl_session_parse_roll_number(typed, number);
@@ -109,6 +134,19 @@ static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *repor
     return SL_OK;
 }
 
+/* A request that cannot be used does not hold up the codes beside it. */
+static sl_rc find_request(struct sl_packing *run, struct sl_arrival_report *report,
+                          struct sl_err *err)
+{
+    struct sl_err cause = { 0 };
+    const sl_rc rc =
+        sl_packing_find_request(run, sl_buf_view(&report->text), &report->request, &cause);
+
+    if (rc == SL_E_USAGE)
+        report->request_error = cause;
+    return rc == SL_OK || rc == SL_E_USAGE ? SL_OK : sl_fail_from(err, rc, &cause);
+}
+
 static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *report,
                           struct sl_err *err)
 {
@@ -121,11 +159,13 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
     for (size_t i = 0; i < run->source->roll_count; i++)
         sl_arrival_code_compute(run->prod.vault->production, &run->source->rolls[i].id,
                                 report->expected[i]);
-    const char *text = (const char *)report->text.at;
+    char *text = (char *)report->text.at;
+    sl_cut_request_hide_digits(text);
     const bool is_from_receiver = sl_requests_explain(run, text);
     for (size_t offset = 0; sl_arrival_code_find_next(text, &offset, &code);)
         SL_TRY(accept_code(run, report, &code, err));
-    if (run->result->roll_count == 0 && run->result->other_code_count > 0)
+    const bool has_request = report->request.count > 0 || report->request_error.rc != SL_OK;
+    if (run->result->roll_count == 0 && run->result->other_code_count > 0 && !has_request)
         return sl_fail_as(err, SL_E_MISSING,
                           SL_TAG("arrival-code-unknown", .name = run->result->other_codes[0]),
                           _("the code '%s' belongs to no roll that this key knows, so nothing was "
@@ -136,7 +176,7 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
     const bool is_message = sl_arrival_code_is_message(text);
     if (is_message)
         report->told.count = 0;
-    if (run->result->roll_count > 0 && (is_message || !report->has_unknown_number))
+    if (has_request || (run->result->roll_count > 0 && (is_message || !report->has_unknown_number)))
         return SL_OK;
     if (is_from_receiver) /* No roll has arrived yet, so the receiver has no code to give. */
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("nothing-arrived"),
@@ -163,11 +203,15 @@ sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const 
     sl_packing_map_packs_to_parcels(&run);
     for (size_t i = 0; i < count; i++)
         SL_TRY(add_argument(&run, &report, rolls[i], err));
-    if (report.text.len > 0)
+    if (report.text.len > 0) {
+        SL_TRY(find_request(&run, &report, err));
         SL_TRY(accept_codes(&run, &report, err));
+    }
     for (size_t i = 0; i < report.told.count; i++)
         SL_TRY(accept_told_roll(&run, report.told.at[i], err));
     SL_TRY(sl_packing_save_parcel_record(&run, err));
     ret->has_result = true;
-    return SL_OK;
+    if (report.request_error.rc != SL_OK)
+        return sl_fail_from(err, SL_E_USAGE, &report.request_error);
+    return report.request.count > 0 ? sl_packing_adopt_request(&run, &report.request, err) : SL_OK;
 }

@@ -8,11 +8,12 @@
 
 struct extent_walk {
     const struct sl_journal *journal;
-    struct sl_pack_runs *runs;
+    sl_clip_pack_fn *each;
+    void *ctx;
 };
 
 /* A part that no keeper returns makes the roll one with gaps, which the plan reports. */
-static sl_rc add_packs_of_line(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
+static sl_rc visit_packs_of_line(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
 {
     const struct extent_walk *walk = ctx;
 
@@ -22,26 +23,39 @@ static sl_rc add_packs_of_line(void *ctx, const struct sl_manifest_line *line, s
         bool found = false;
         SL_TRY(sl_journal_find_part_by_hash(walk->journal, extent->entry, &part, &found, err));
         if (found)
-            SL_TRY(sl_pack_runs_append(walk->runs,
-                                       (struct sl_pack_run){ part.session, extent->pack, 1 }, err));
+            SL_TRY(walk->each(walk->ctx, &part, extent->pack, false, err));
+    }
+    return SL_OK;
+}
+
+sl_rc sl_journal_clips_each_manifest_pack(struct sl_journal *j, const struct sl_roll *roll,
+                                          sl_clip_pack_fn *each, void *ctx, struct sl_err *err)
+{
+    for (size_t i = 0; i < roll->part_count; i++) {
+        const struct sl_journal_entry part = sl_journal_roll_part(j, roll, i);
+        struct sl_part_fields fields;
+        if (part.pack_count == 0 || !sl_journal_packs_hold_manifest(j, &part))
+            continue;
+        SL_TRY(sl_journal_part_fields(j, &part, &fields, err));
+        SL_TRY(each(ctx, &part, fields.first_pack + part.pack_count - 1, true, err));
     }
     return SL_OK;
 }
 
 /* A restore searches every part of the roll, so it needs all the manifests. */
-static sl_rc add_packs_of_manifests(const struct sl_restore_args *args, struct sl_pack_runs *runs,
-                                    struct sl_err *err)
+sl_rc sl_journal_clips_each_pack(const struct sl_restore_args *args, sl_clip_pack_fn *each,
+                                 void *ctx, struct sl_err *err)
 {
-    for (size_t i = 0; i < args->roll->part_count; i++) {
-        const struct sl_journal_entry part = sl_journal_roll_part(args->journal, args->roll, i);
-        struct sl_part_fields fields;
-        if (part.pack_count == 0 || !sl_journal_packs_hold_manifest(args->journal, &part))
-            continue;
-        SL_TRY(sl_journal_part_fields(args->journal, &part, &fields, err));
-        const uint64_t last = fields.first_pack + part.pack_count - 1;
-        SL_TRY(sl_pack_runs_append(runs, (struct sl_pack_run){ part.session, last, 1 }, err));
-    }
-    return SL_OK;
+    struct extent_walk walk = { args->journal, each, ctx };
+
+    SL_TRY(sl_journal_clips_each_manifest_pack(args->journal, args->roll, each, ctx, err));
+    return sl_restore_list_lines_with_extents(args, visit_packs_of_line, &walk, err);
+}
+
+static sl_rc append_pack(void *runs, const struct sl_journal_entry *part, uint64_t pack, bool,
+                         struct sl_err *err)
+{
+    return sl_pack_runs_append(runs, (struct sl_pack_run){ part->session, pack, 1 }, err);
 }
 
 /* Runs that overlap compare as equal. */
@@ -70,11 +84,9 @@ sl_rc sl_journal_clips_mark_packs(const struct sl_restore_args *args, bool *want
 {
     SL_AUTO_CLEAR(pack_runs) runs = sl_pack_runs_new(args->journal);
     SL_AUTO_CLEAR(table) packs = { 0 };
-    struct extent_walk walk = { args->journal, &runs };
 
     SL_TRY(sl_journal_packs_list(args->journal, args->roll, &packs, err));
-    SL_TRY(add_packs_of_manifests(args, &runs, err));
-    const sl_rc listed = sl_restore_list_lines_with_extents(args, add_packs_of_line, &walk, err);
+    const sl_rc listed = sl_journal_clips_each_pack(args, append_pack, &runs, err);
     SL_TRY(sl_pack_runs_normalise(&runs, err));
     for (size_t i = 0; i < packs.count; i++) {
         struct sl_journal_pack pack;

@@ -186,3 +186,23 @@ sl_rc sl_journal_packs_count(const struct sl_journal *j, const struct sl_roll *r
     }
     return sl_journal_io_status(j, err);
 }
+
+/* A missing part moves the later ones forward, so the search goes back from the part's number. */
+sl_rc sl_journal_packs_find_part(const struct sl_journal *j, const struct sl_roll *roll,
+                                 size_t number, struct sl_journal_part_place *ret,
+                                 struct sl_err *err)
+{
+    *ret = (struct sl_journal_part_place){ 0 };
+    for (size_t i = number < roll->part_count ? number + 1 : roll->part_count; i-- > 0;) {
+        const struct sl_journal_entry part = sl_journal_roll_part(j, roll, i);
+        struct sl_part_fields fields;
+        SL_TRY(sl_journal_part_fields(j, &part, &fields, err));
+        if (part.readable && fields.body.number > number)
+            continue;
+        if (part.readable ? fields.body.number == number : i == number && !roll->lacks_parts)
+            *ret = (struct sl_journal_part_place){ i, part.session, fields.first_pack,
+                                                   part.pack_count };
+        break;
+    }
+    return SL_OK;
+}

@@ -27,3 +27,14 @@ sl_rc sl_journal_packs_count(const struct sl_journal *j, const struct sl_roll *r
 /* Reads a part's entry, and returns whether the manifest is in the part's last pack. If the entry
  * cannot be read, it returns true, which delays the part's clips by at most one pack. */
 bool sl_journal_packs_hold_manifest(struct sl_journal *j, const struct sl_journal_entry *part);
+
+struct sl_journal_part_place { /* all zeros if the part is not known */
+    size_t position;           /* among the roll's known parts */
+    size_t session;
+    uint64_t first_pack, pack_count; /* the packs that it stores itself */
+};
+
+/* Finds a part by its number. In a locked locker that needs all earlier parts. */
+sl_rc sl_journal_packs_find_part(const struct sl_journal *j, const struct sl_roll *roll,
+                                 size_t number, struct sl_journal_part_place *ret,
+                                 struct sl_err *err);

@@ -2,6 +2,7 @@
 sources = files(
   'again.c',
   'arrived.c',
+  'cut_request.c',
   'entry_listing.c',
   'folder.c',
   'journal_clips.c',

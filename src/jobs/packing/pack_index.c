@@ -141,6 +141,7 @@ static void set_parcel_number_of_its_packs(struct sl_packing *run, uint32_t numb
         } else if (!is_omitted && parcel->state != SL_RECORDED_CANCELLED) {
             pack->written = is_on_route || !pack->is_sent ? number : pack->written;
             pack->is_sent |= is_on_route;
+            pack->is_carried |= parcel->state == SL_RECORDED_CARRIED;
         }
     }
 }
@@ -151,8 +152,9 @@ void sl_packing_map_packs_to_parcels(struct sl_packing *run)
 
     for (size_t roll = 0; roll < run->source->roll_count; roll++)
         for (uint64_t i = 0; i < run->source->rolls[roll].packs; i++, pack++)
-            *pack =
-                (struct sl_packing_pack){ .same_as = pack->same_as, .recorded = pack->recorded };
+            *pack = (struct sl_packing_pack){ .same_as = pack->same_as,
+                                              .recorded = pack->recorded,
+                                              .urgency = pack->urgency };
     for (uint32_t number = 1; number <= run->record.parcel_count; number++)
         set_parcel_number_of_its_packs(run, number);
 }

@@ -67,7 +67,7 @@ static void warn_of_omitted_rolls(struct sl_packing *run)
     if (run->source->lacks_entries) {
         (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("journal-incomplete"),
                          _("the connected disks lack part of the journal, so rolls may be missing\n"
-                           "  plug in the other disks, and run the command again"));
+                           "  plug in another disk, and run the command again"));
         sl_packing_report_omission(run, &cause);
     }
     if (run->source->unreadable_rolls > 0) {
@@ -86,7 +86,11 @@ sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *er
     if (run->job->courier)
         sl_packing_choose_courier_trip(run);
     sl_packing_map_entries_to_parcels(run);
+    if (run->named.count == 0)
+        SL_TRY(sl_packing_apply_stored_request(run, err));
     SL_TRY(sl_packing_list_unsent(run, err));
+    if (run->job->courier)
+        sl_packing_warn_of_earlier_couriers(run);
     if (!run->listing.has_source)
         return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable", .code = "no-keeper"),
                           _("no keeper's disk is connected: parcels are made from the disks\n"

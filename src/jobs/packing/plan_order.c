@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Spends a run's budget on what matters most (docs/format/parcel-record.md). A run has up to three
- * sections, each with entries and then packs: the named rolls, the early rolls, and the originals.
+ * Spends a run's budget on what matters most (docs/format/parcel-record.md). A run has sections,
+ * each with entries and then packs: the named rolls, the early rolls, what the editor has asked for,
+ * and the other originals.
  */
 #include "packing/run.h"
 
@@ -74,9 +75,9 @@ static sl_rc choose_footage(struct sl_packing *run, size_t position, struct sl_e
 {
     const size_t index = run->order.at[position];
     const struct sl_packing_roll *roll = &run->rolls[index];
+    const uint32_t next = roll->waiting.at[roll->chosen_packs];
     const uint32_t planned =
-        run->is_resuming ? sl_packing_get_pack_of_roll(run, index, roll->waiting.at[0])->planned
-                         : 0;
+        run->is_resuming ? sl_packing_get_pack_of_roll(run, index, next)->planned : 0;
 
     if (planned != 0 && !run->job->courier)
         return sl_packing_choose_packs(run, index, err);
@@ -106,16 +107,28 @@ static sl_rc choose_rolls(struct sl_packing *run, size_t from, size_t to, struct
 {
     for (size_t i = from; i < to && run->refused_bytes == 0; i++) {
         const struct sl_packing_roll *roll = &run->rolls[run->order.at[i]];
+        if (run->min_urgency != SL_PACK_ORDINARY &&
+            !sl_packing_has_packs_to_choose(run, run->order.at[i]))
+            continue;
         if (needs_other_entries(run, run->order.at[i]))
             SL_TRY(choose_unsent(run, &run->other_entries, err));
         SL_TRY(choose_unsent(run, &roll->entries, err));
-        if (roll->waiting.count > 0 && run->refused_bytes == 0)
+        if (sl_packing_has_packs_to_choose(run, run->order.at[i]))
             SL_TRY(choose_footage(run, i, err));
     }
     if (run->section.packs.count == 0)
         return SL_OK; /* The entries join those of the next section. */
     SL_TRY(sl_packing_assign_entries_to_parcels(run, err));
     return sl_packing_assign_packs_to_parcels(run, err);
+}
+
+static sl_rc choose_requested(struct sl_packing *run, struct sl_err *err)
+{
+    for (run->min_urgency = SL_PACK_OF_MANIFEST; run->min_urgency != SL_PACK_ORDINARY;
+         run->min_urgency--)
+        SL_TRY(choose_rolls(run, run->early_end, run->order.count, err));
+    run->is_request_cut_short = run->refused_bytes > 0;
+    return SL_OK;
 }
 
 /* A few such entries all go before the early rolls. A backlog gets only what these leave, unless
@@ -239,6 +252,7 @@ sl_rc sl_packing_choose_by_urgency(struct sl_packing *run, struct sl_err *err)
     SL_TRY(choose_remaining_other_entries(run, err));
     if (run->named_end == 0)
         SL_TRY(announce_rolls(run, err));
+    SL_TRY(choose_requested(run, err));
     SL_TRY(choose_rolls(run, run->early_end, run->order.count, err));
     SL_TRY(sl_packing_assign_entries_to_parcels(run, err));
     sl_packing_report_rolls_on_absent_disks(run);

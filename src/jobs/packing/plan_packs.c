@@ -106,6 +106,47 @@ static bool probe_pack(struct sl_packing *run, size_t roll, uint32_t pack)
     return rc == SL_OK;
 }
 
+/* A courier normally repeats all that has no code, in case an earlier one was caught. A cut takes
+ * many couriers, and only whole rolls get codes (PSEND-6). */
+static bool is_covered_for_cut(const struct sl_packing *run, size_t roll,
+                               const struct sl_packing_pack *pack)
+{
+    const struct sl_packing_roll *state = &run->rolls[roll];
+
+    if (!state->is_named)
+        return pack->is_carried && run->result->request.exists &&
+               !run->source->rolls[roll].goes_early;
+    return state->wanted_packs != NULL && run->job->used_in_count > 0 &&
+           (pack->is_carried ||
+            sl_packing_is_confirmed(&run->record, run->source->rolls[roll].number));
+}
+
+static void rely_on_earlier_courier(struct sl_packing *run, size_t roll,
+                                    const struct sl_packing_pack *pack)
+{
+    if (!pack->is_carried || run->record.rolls[run->rolls[roll].recorded].has_arrived)
+        return;
+    const struct sl_recorded_parcel *parcel = &run->record.parcels[pack->written - 1];
+    if (!sl_parcel_record_is_for_courier(parcel))
+        return;
+    if (run->carried_from == 0 || parcel->label < run->carried_from)
+        run->carried_from = parcel->label;
+    if (parcel->label > run->carried_to)
+        run->carried_to = parcel->label;
+}
+
+static void note_unreachable_packs(struct sl_packing *run, size_t roll, uint32_t first)
+{
+    struct sl_packing_roll *state = &run->rolls[roll];
+
+    state->unreachable_packs = (uint32_t)run->source->rolls[roll].packs - first;
+    for (uint32_t i = first; i < run->source->rolls[roll].packs; i++) {
+        const struct sl_packing_pack *pack = sl_packing_get_pack_of_roll(run, roll, i);
+        state->is_unreachable_requested |=
+            pack->urgency != SL_PACK_ORDINARY && !pack->is_sent && !pack->is_carried;
+    }
+}
+
 /* A doubtful pack is read before it is planned. Otherwise it would use up the budget of every run,
  * and the receiver would ask for numbers that cannot be made. */
 static sl_rc find_waiting_packs(struct sl_packing *run, size_t roll, struct sl_err *err)
@@ -118,11 +159,15 @@ static sl_rc find_waiting_packs(struct sl_packing *run, size_t roll, struct sl_e
         SL_TRY(sl_check_cancelled(run->sl, err));
         if (pack->is_waiting || pack->is_sent || (wanted != NULL && !wanted[i]))
             continue;
+        if (is_covered_for_cut(run, roll, pack)) {
+            rely_on_earlier_courier(run, roll, pack);
+            continue;
+        }
         if (!is_reachable &&
             sl_source_read_shards_of_pack(run->source, roll, i, discard_shard, NULL,
                                           &run->rolls[roll].read_error) != SL_OK) {
             SL_TRY(sl_check_cancelled(run->sl, err));
-            run->rolls[roll].unreachable_packs = (uint32_t)run->source->rolls[roll].packs - i;
+            note_unreachable_packs(run, roll, i);
             break;
         }
         is_reachable = true;
@@ -131,6 +176,19 @@ static sl_rc find_waiting_packs(struct sl_packing *run, size_t roll, struct sl_e
         pack->is_waiting = true;
         SL_TRY(sl_number_list_add(&run->rolls[roll].waiting, i, err));
     }
+    return SL_OK;
+}
+
+static sl_rc move_requested_packs_forward(struct sl_packing *run, size_t roll, struct sl_err *err)
+{
+    struct sl_number_list *waiting = &run->rolls[roll].waiting;
+    SL_AUTO_CLEAR(number_list) by_card = *waiting;
+
+    *waiting = (struct sl_number_list){ 0 };
+    for (int urgency = SL_PACK_OF_MANIFEST; urgency >= SL_PACK_ORDINARY; urgency--)
+        for (size_t i = 0; i < by_card.count; i++)
+            if (sl_packing_get_pack_of_roll(run, roll, by_card.at[i])->urgency == urgency)
+                SL_TRY(sl_number_list_add(waiting, by_card.at[i], err));
     return SL_OK;
 }
 
@@ -144,7 +202,7 @@ static void report_incomplete_roll(struct sl_packing *run, size_t index)
     if (roll->has_gaps) {
         (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("no-packing-list"),
                          _("this computer does not know all of roll %s\n"
-                           "  send it with a member's key folder, with all its disks plugged in"),
+                           "  send it with a member's key folder"),
                          roll->number);
         sl_packing_report_roll_omission_once(run, index, &cause);
     } else if (!roll->is_finished) {
@@ -167,6 +225,7 @@ sl_rc sl_packing_list_unsent(struct sl_packing *run, struct sl_err *err)
     for (size_t i = 0; i < run->order.count; i++) {
         const size_t roll = run->order.at[i];
         SL_TRY(find_waiting_packs(run, roll, err));
+        SL_TRY(move_requested_packs_forward(run, roll, err));
         report_incomplete_roll(run, roll);
         /* Naming a roll is the way to correct a mistaken report of its arrival. */
         struct sl_recorded_roll *recorded = &run->record.rolls[run->rolls[roll].recorded];
@@ -202,7 +261,10 @@ void sl_packing_report_rolls_on_absent_disks(struct sl_packing *run)
         const size_t index = run->order.at[i];
         const uint32_t packs = run->rolls[index].unreachable_packs;
         /* Disks are rotated every night, and the budget had no place for this original anyway. */
-        const bool can_wait = i >= run->early_end && !run->job->courier && run->refused_bytes > 0 &&
+        const bool had_no_place = run->rolls[index].is_unreachable_requested
+                                      ? run->is_request_cut_short
+                                      : run->refused_bytes > 0;
+        const bool can_wait = i >= run->early_end && !run->job->courier && had_no_place &&
                               run->rolls[index].chosen_packs == 0;
         if (can_wait) {
             run->result->left_bytes += packs * sl_packing_parcel_bytes_for_packs(run, 1);
@@ -224,6 +286,9 @@ static sl_rc move_manifest_pack_forward(struct sl_packing *run, size_t roll, siz
     uint64_t manifest = 0;
     size_t at = next;
 
+    /* A request has the manifests that the editor lacks. */
+    if (sl_packing_get_pack_of_roll(run, roll, waiting->at[next])->urgency != SL_PACK_ORDINARY)
+        return SL_OK;
     SL_TRY(sl_source_find_manifest_pack(run->source, roll, waiting->at[next], &manifest, err));
     if (manifest == *previous)
         return SL_OK;
@@ -243,13 +308,22 @@ static size_t packs_per_parcel(const struct sl_packing *run)
     return (size_t)(run->parcel_bytes / SL_SHARD_BYTES / run->prod.vault->need);
 }
 
+bool sl_packing_has_packs_to_choose(const struct sl_packing *run, size_t roll)
+{
+    const struct sl_packing_roll *state = &run->rolls[roll];
+
+    return run->refused_bytes == 0 && state->chosen_packs < state->waiting.count &&
+           sl_packing_get_pack_of_roll(run, roll, state->waiting.at[state->chosen_packs])
+                   ->urgency >= run->min_urgency;
+}
+
 sl_rc sl_packing_choose_packs(struct sl_packing *run, size_t roll, struct sl_err *err)
 {
     struct sl_packing_roll *state = &run->rolls[roll];
     size_t used = 0; /* packs in the parcel that is being filled */
     uint64_t manifest = UINT64_MAX;
 
-    while (state->chosen_packs < state->waiting.count && run->refused_bytes == 0) {
+    while (sl_packing_has_packs_to_choose(run, roll)) {
         SL_TRY(move_manifest_pack_forward(run, roll, state->chosen_packs, &manifest, err));
         const uint32_t pack = state->waiting.at[state->chosen_packs];
         const uint32_t planned = sl_packing_get_pack_of_roll(run, roll, pack)->planned;

@@ -33,15 +33,21 @@ static bool is_last_courier_disk(const struct sl_packing *run)
  * and when more is added to its last disk. Otherwise a new trip packs everything again. */
 void sl_packing_choose_courier_trip(struct sl_packing *run)
 {
-    uint32_t lowest = 0, highest = 0;
-
     run->trip_first =
         run->record.trip_is_open || is_last_courier_disk(run) ? run->record.trip_first : run->first;
+}
+
+void sl_packing_warn_of_earlier_couriers(struct sl_packing *run)
+{
+    uint32_t lowest = 0, highest = 0;
+
     for (uint32_t number = 1; number < run->first; number++) {
-        if (number < run->trip_first || !was_parcel_written_for_courier(run, number) ||
-            run->earlier[number].is_in_folder)
+        const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
+        const bool has_cut = parcel->first <= run->carried_to && parcel->count >= run->carried_from;
+        if ((number < run->trip_first && !(has_cut && sl_parcel_record_is_for_courier(parcel))) ||
+            !was_parcel_written_for_courier(run, number) || run->earlier[number].is_in_folder)
             continue;
-        highest = run->record.parcels[number - 1].label;
+        highest = parcel->label;
         lowest = lowest != 0 ? lowest : highest;
     }
     if (highest != 0)

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "base/amount.h"
+#include "format/cut_request.h"
 #include "packing/entry_listing.h"
 #include "packing/roll_state.h"
 #include "packing/source.h"
@@ -28,8 +29,15 @@ struct sl_packing_roll {           /* what the run knows about one roll of the s
     struct sl_number_list waiting; /* its packs that need a parcel */
     size_t chosen_packs;           /* how many of these the run takes */
     uint32_t unreachable_packs;    /* about so many more are on disks that are not connected */
+    bool is_unreachable_requested; /* the editor has asked for some of those */
     struct sl_err read_error;      /* says which disks */
     struct sl_number_list entries; /* its own entries, as indexes in the listing */
+};
+
+enum sl_pack_urgency { /* what the editor has asked for; the highest goes first */
+                       SL_PACK_ORDINARY,
+                       SL_PACK_OF_CUT,
+                       SL_PACK_OF_MANIFEST,
 };
 
 struct sl_packing_pack {
@@ -38,8 +46,10 @@ struct sl_packing_pack {
     uint32_t written;  /* the latest written parcel with it, by this route if possible; or 0 */
     uint32_t planned;  /* the latest unwritten parcel that will hold it, or 0 */
     bool is_sent;      /* an upload holds it; for a courier, one of the current trip's disks */
+    bool is_carried;   /* any courier was given it */
     bool has_failed;   /* an earlier run could not read it */
     bool is_waiting;   /* it is in some roll's `waiting` */
+    uint8_t urgency;   /* enum sl_pack_urgency */
 };
 
 struct sl_packing_earlier { /* what the run knows about a parcel that an earlier run planned */
@@ -74,7 +84,8 @@ struct sl_packing {
     struct sl_entry_listing listing;
     struct sl_number_list urgent_entries, other_entries; /* indexes in the listing */
     uint32_t first;                                      /* the first new number */
-    uint32_t trip_first; /* the first number of this courier's disks, or 0 */
+    uint32_t carried_from, carried_to; /* the labels of other couriers that this run relies on */
+    uint32_t trip_first;               /* the first number of this courier's disks, or 0 */
 
     uint64_t parcel_bytes;       /* the most content in a new parcel */
     uint64_t available;          /* the bytes that the plan may still use */
@@ -83,6 +94,8 @@ struct sl_packing {
     struct sl_number_list queue; /* the parcels to write, in order */
     size_t early_parcels;        /* so many of them come before the originals */
     struct sl_packing_section section;
+    enum sl_pack_urgency min_urgency; /* of the packs that the current section takes */
+    bool is_request_cut_short;        /* the budget ended before the ordinary originals */
     bool is_resuming;          /* the unwritten parcels of an interrupted run may still be used */
     bool has_footage;          /* the plan has a pack */
     uint64_t cancelling_bytes; /* the empty parcels that must precede the first new one */
@@ -132,6 +145,20 @@ void sl_packing_report_roll_omission_once(struct sl_packing *run, size_t roll,
  * fails rather than leave `named` empty. */
 sl_rc sl_packing_resolve_names(struct sl_packing *run, struct sl_err *err);
 
+/* ---- cut_request.c ---- */
+
+/* Finds the editor's request in a message; *ret has no rows if there is none. SL_E_USAGE says why
+ * it cannot be used. The caller clears *ret, even after a failure. */
+sl_rc sl_packing_find_request(struct sl_packing *run, struct sl_view message,
+                              struct sl_cut_request *ret, struct sl_err *err);
+/* Replaces the stored request, and describes the new one in the result. */
+sl_rc sl_packing_adopt_request(struct sl_packing *run, const struct sl_cut_request *request,
+                               struct sl_err *err);
+/* Sets each pack's `urgency`. */
+sl_rc sl_packing_apply_stored_request(struct sl_packing *run, struct sl_err *err);
+/* Notes in the result how much of the request is in parcels. */
+void sl_packing_measure_request(struct sl_packing *run);
+
 /* ---- folder.c ---- */
 
 /* Opens the folder for the parcels, or its parent, and refuses an unsuitable place. */
@@ -174,6 +201,8 @@ sl_rc sl_packing_queue_parcels_to_remake(struct sl_packing *run, struct sl_err *
 sl_rc sl_packing_choose_by_urgency(struct sl_packing *run, struct sl_err *err);
 /* Sets `trip_first`. */
 void sl_packing_choose_courier_trip(struct sl_packing *run);
+/* Tells how to replace the parcels of the other couriers' disks, if this one needs any. */
+void sl_packing_warn_of_earlier_couriers(struct sl_packing *run);
 /* Sets `is_resuming` and `cancelling_bytes`. */
 void sl_packing_find_interrupted_run(struct sl_packing *run);
 /* Labels the new parcels, and queues those that tell the receiver what is no longer needed. */
@@ -185,7 +214,9 @@ sl_rc sl_packing_finish_route(struct sl_packing *run, struct sl_err *err);
 sl_rc sl_packing_list_unsent(struct sl_packing *run, struct sl_err *err);
 /* Call this after the budget was spent. */
 void sl_packing_report_rolls_on_absent_disks(struct sl_packing *run);
-/* Chooses as many of a roll's waiting packs as fit. */
+/* Returns whether the roll's next waiting pack belongs into the current section. */
+bool sl_packing_has_packs_to_choose(const struct sl_packing *run, size_t roll);
+/* Chooses as many of those as fit. */
 sl_rc sl_packing_choose_packs(struct sl_packing *run, size_t roll, struct sl_err *err);
 sl_rc sl_packing_assign_packs_to_parcels(struct sl_packing *run, struct sl_err *err);
 

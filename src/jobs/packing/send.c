@@ -14,6 +14,7 @@ void sl_parcels_sent_clear(struct sl_parcels_sent *sent)
     free(sent->numbers);
     free(sent->rolls);
     free(sent->other_codes);
+    free(sent->request.other_rolls);
     sl_cut_report_clear(&sent->cut);
     *sent = (struct sl_parcels_sent){ 0 };
 }
@@ -85,6 +86,7 @@ static void fill_result(struct sl_packing *run)
                                                    !roll->is_left_out;
     }
     describe_last_batch(run);
+    sl_packing_measure_request(run);
     run->result->has_result = true;
 }
 

@@ -81,6 +81,16 @@ sl_rc sl_source_find_manifest_pack(struct sl_source *s, size_t roll, uint64_t pa
     return s->kind->find_manifest_pack(s, roll, pack, ret, err);
 }
 
+sl_rc sl_source_find_part(struct sl_source *s, size_t roll, size_t number,
+                          struct sl_source_part *ret, struct sl_err *err)
+{
+    *ret = (struct sl_source_part){ 0 };
+    SL_TRY(s->kind->find_part(s, roll, number, ret, err));
+    if (ret->first_pack + ret->pack_count > s->rolls[roll].packs)
+        ret->pack_count = 0;
+    return SL_OK;
+}
+
 sl_rc sl_source_read_shards_of_pack(struct sl_source *s, size_t roll, uint64_t pack,
                                     sl_source_shard_fn *each, void *ctx, struct sl_err *err)
 {

@@ -56,6 +56,10 @@ struct sl_source_entry { /* one keeper's copy of an entry; it need not exist */
 typedef sl_rc sl_source_entry_fn(void *ctx, const struct sl_source_entry *entry,
                                  struct sl_err *err);
 
+struct sl_source_part { /* the packs that a part stores itself, as a range of its roll's packs */
+    uint64_t first_pack, pack_count;
+};
+
 struct sl_source;
 
 /* One implementation. The contracts are on the functions below. */
@@ -69,6 +73,8 @@ struct sl_source_kind {
                          struct sl_err *err);
     sl_rc (*find_manifest_pack)(struct sl_source *s, size_t roll, uint64_t pack, uint64_t *ret,
                                 struct sl_err *err);
+    sl_rc (*find_part)(struct sl_source *s, size_t roll, size_t number, struct sl_source_part *ret,
+                       struct sl_err *err);
     sl_rc (*read_pack)(struct sl_source *s, size_t roll, uint64_t pack, sl_source_shard_fn *each,
                        void *ctx, struct sl_err *err);
     /* May also warn of rolls that are `only_on_request`, or out of sight. NULL: there are none. */
@@ -112,6 +118,10 @@ sl_rc sl_source_get_pack_id(struct sl_source *s, size_t roll, uint64_t pack, str
  * manifest, *ret is `pack` itself. */
 sl_rc sl_source_find_manifest_pack(struct sl_source *s, size_t roll, uint64_t pack, uint64_t *ret,
                                    struct sl_err *err);
+
+/* Finds a part by its number in the roll. *ret has no packs if this source cannot send them. */
+sl_rc sl_source_find_part(struct sl_source *s, size_t roll, size_t number,
+                          struct sl_source_part *ret, struct sl_err *err);
 
 /* Calls `each` for exactly k verified shards of a pack. A damaged shard is replaced by another
  * keeper's, with one warning for each such keeper. After a failure, `each` may have had fewer.

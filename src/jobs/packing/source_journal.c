@@ -396,6 +396,23 @@ static sl_rc find_manifest_pack(struct sl_source *base, size_t roll, uint64_t in
     return sl_journal_io_status(s->journal, err);
 }
 
+/* A part's own packs follow those that it reuses. */
+static sl_rc find_part(struct sl_source *base, size_t roll, size_t number,
+                       struct sl_source_part *ret, struct sl_err *err)
+{
+    struct journal_source *s = (struct journal_source *)base;
+    const struct sl_roll wanted = get_journal_roll(s, roll);
+    struct sl_journal_part_place place;
+
+    SL_TRY(sl_journal_packs_find_part(s->journal, &wanted, number, &place, err));
+    SL_TRY(cache_pack_list_of_roll(s, roll, err));
+    const struct sl_journal_pack next = { .part = place.position + 1 };
+    const size_t end = sl_table_lower_bound(&s->packs, &next, compare_parts, NULL);
+    if (end >= place.pack_count)
+        *ret = (struct sl_source_part){ end - place.pack_count, place.pack_count };
+    return sl_journal_io_status(s->journal, err);
+}
+
 static sl_rc read_pack(struct sl_source *base, size_t roll, uint64_t index,
                        sl_source_shard_fn *each, void *ctx, struct sl_err *err)
 {
@@ -423,6 +440,7 @@ static const struct sl_source_kind JOURNAL_KIND = { .find_roll = find_roll,
                                                     .describe_entries = describe_entries,
                                                     .get_pack_id = get_pack_id,
                                                     .find_manifest_pack = find_manifest_pack,
+                                                    .find_part = find_part,
                                                     .read_pack = read_pack,
                                                     .count_unknown_packs = report_skipped_rolls,
                                                     .free = free_source };

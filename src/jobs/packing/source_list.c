@@ -163,6 +163,21 @@ static sl_rc find_manifest_pack(struct sl_source *base, size_t roll, uint64_t pa
     return SL_OK;
 }
 
+/* If a resumed offload wrote a part again, the later list describes the stored one. */
+static sl_rc find_part(struct sl_source *base, size_t roll, size_t number,
+                       struct sl_source_part *ret, struct sl_err *err)
+{
+    struct list_source *s = (struct list_source *)base;
+
+    SL_TRY(select_roll(s, s->indexed[roll], err));
+    for (size_t i = 0; i < s->parts.count; i++) {
+        const struct sl_listed_part *part = &s->parts.at[i];
+        if (part->number == number && part->first_pack + part->pack_count <= s->parts.packs)
+            *ret = (struct sl_source_part){ part->first_pack, part->pack_count };
+    }
+    return SL_OK;
+}
+
 static sl_rc compare_checksum(struct sl_view bytes, const struct sl_listed_shard *listed,
                               bool *matches, struct sl_err *err)
 {
@@ -275,6 +290,7 @@ static void free_list_source(struct sl_source *base)
 static const struct sl_source_kind LIST_SOURCE = { .describe_entries = describe_entries,
                                                    .get_pack_id = get_pack_id,
                                                    .find_manifest_pack = find_manifest_pack,
+                                                   .find_part = find_part,
                                                    .read_pack = read_pack,
                                                    .count_unknown_packs = count_unknown_packs,
                                                    .free = free_list_source };

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "journal/decisions.h"
+#include "receive/awaited_cut.h"
 #include "receive/internal.h"
 
 struct sl_arrival_index { /* the identified objects, sorted by kind, session, number and shard */
@@ -108,6 +109,11 @@ static bool is_item_recoverable(const struct sl_arrival_index *index, enum sl_ob
         find_first_object_from_number(index, kind, session, number);
 
     return o != NULL && o->number == number && o->covered;
+}
+
+static bool is_pack_recoverable(const void *index, size_t session, uint64_t pack)
+{
+    return is_item_recoverable(index, SL_OBJECT_SHARD, session, pack);
 }
 
 /* ---- Deciding whether a roll has arrived ---- */
@@ -292,5 +298,6 @@ sl_rc sl_receive_find_which_rolls_arrived(struct sl_receive_run *run, struct sl_
         check.result->state = classify_roll_arrival(j, &roll, &check);
     }
     SL_TRY(count_missing_rolls(run, err));
+    sl_awaited_cut_report(run, is_pack_recoverable, &index);
     return sl_journal_io_status(j, err);
 }

@@ -92,7 +92,8 @@ sl_rc sl_receive_unpack_objects(struct sl_receive_run *run, enum sl_object_kind 
 
 /* ---- arrival.c ---- */
 
-/* Decides for each roll whether it has arrived, and marks the objects that are covered. */
+/* Decides for each roll whether it has arrived, and how much of the awaited cut. It marks the
+ * objects that are covered. */
 sl_rc sl_receive_find_which_rolls_arrived(struct sl_receive_run *run, struct sl_err *err);
 
 /* ---- keys_abroad.c ---- */

@@ -2,6 +2,7 @@
 sources = files(
   'again.c',
   'arrival.c',
+  'awaited_cut.c',
   'catalogue.c',
   'destination.c',
   'find_parcels.c',

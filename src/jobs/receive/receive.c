@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #include "base/message.h"
+#include "context/files.h"
 #include "context/follow_keepers.h"
 #include "context/received.h"
 #include "crypto/aead.h"
@@ -56,7 +57,9 @@ static sl_rc look_for_source(struct sl_receive_run *run, struct sl_err *err)
     struct sl_err cause = { 0 };
     struct stat st;
 
-    if (run->os->fstatat(run->os->self, SL_OS_CWD, run->job->from, &st) == 0 || errno != ENOENT)
+    run->is_source_gone = run->job->from == NULL;
+    if (run->is_source_gone ||
+        run->os->fstatat(run->os->self, SL_OS_CWD, run->job->from, &st) == 0 || errno != ENOENT)
         return SL_OK;
     (void)sl_fail_errno(&cause, _("cannot open folder '%s'"), sl_printable(run->job->from).text);
     run->is_source_gone = true;
@@ -206,16 +209,17 @@ static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct s
             err, SL_E_RETRY, SL_TAG("parcels-unverified"),
             _("some parcels cannot be verified, because their journal entries have not "
               "come\n"
-              "  keep them, and ask the sender to send again with all disks plugged in"));
+              "  keep them, and ask the sender to send again from another disk"));
     if (result->newer > 0 || run->has_unread_parcels)
         return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-unreadable"),
                           _("some parcels could not be read"));
     const bool only_skipped_files =
         result->parcels == 0 && result->archives + result->foreign + result->not_downloaded > 0;
     if (only_skipped_files || (result->series_count == 0 && run->journal == NULL))
-        return sl_fail_as(err, SL_E_MISSING, SL_TAG("no-parcels"),
-                          _("'%s' contains no parcels of this production"),
-                          sl_printable(run->job->from).text);
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("no-parcels"),
+            _("'%s' contains no parcels of this production"),
+            sl_printable(run->job->from != NULL ? run->job->from : run->job->to).text);
     /* Only the labels show that an absent roll was not sent. */
     const bool labels_unknown = result->series_count == 0;
     const bool expects_more = run->missing_rolls > 0 || (run->absent_rolls > 0 && labels_unknown);
@@ -258,6 +262,12 @@ sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
     return fail_if_anything_missing(&run, err);
 }
 
+sl_rc sl_parcels_write_message(struct sl *sl, const char *path, const char *message,
+                               struct sl_err *err)
+{
+    return sl_file_write_new(sl, path, sl_view_of(message), err);
+}
+
 void sl_parcels_received_clear(struct sl_parcels_received *received)
 {
     for (size_t i = 0; i < received->series_count; i++)
@@ -265,5 +275,6 @@ void sl_parcels_received_clear(struct sl_parcels_received *received)
     free(received->series);
     free(received->rolls);
     free(received->reports);
+    free(received->cut.request);
     *received = (struct sl_parcels_received){ 0 };
 }

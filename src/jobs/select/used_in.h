@@ -18,6 +18,8 @@ sl_rc sl_used_in_keep_clips_of_cuts(struct sl *sl, const struct sl_production *p
 
 /* Returns whether cuts were read, and any or all of their media was not found. */
 bool sl_used_in_misses_media(const struct sl_cut_report *report);
+/* Returns whether video was not found, or any original is not uploaded yet. */
+bool sl_used_in_misses_video(const struct sl_cut_report *report);
 
 /* The `file_done` of a restore of that selection: counts a file in its clip. */
 struct sl_used_in_progress {

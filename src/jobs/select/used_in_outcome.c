@@ -58,6 +58,17 @@ bool sl_used_in_misses_media(const struct sl_cut_report *report)
     return report->file_count > 0 && report->media_count == 0;
 }
 
+bool sl_used_in_misses_video(const struct sl_cut_report *report)
+{
+    for (size_t i = 0; i < report->media_count; i++) {
+        const struct sl_used_media *m = &report->media[i];
+        if (m->reason == SL_USED_NOT_UPLOADED ||
+            (m->result == SL_USED_MISSING && m->kind == SL_USED_VIDEO))
+            return true;
+    }
+    return false;
+}
+
 struct tally {
     size_t count;
     const char *first;

@@ -37,18 +37,23 @@ const char *sl_cmd_receive_help(void)
              "\n"
              "example: safelight receive parcels received\n"
              "\n"
-             "usage: safelight receive FROM TO [--all] [--read-all] [--dry-run]\n"
+             "usage: safelight receive FROM TO [--all] [--out FILE] [--read-all] [--dry-run]\n"
+             "       safelight receive --report TO [--all] [--out FILE]\n"
              "\n"
              "Use the same TO for every batch, and keep it outside any shared folder. FROM is\n"
              "never changed, and the names and the order of its files do not matter.\n"
              "\n"
              "  --all       list every roll, and show all codes again; FROM may be gone\n"
+             "  --report    read no parcels: only report on TO, and give the message again\n"
+             "  --out FILE  write the message for the sender into a new file\n"
              "  --read-all  also verify again everything that TO already holds\n"
              "  --dry-run   check the parcels, and store nothing\n"
              "\n"
              "The last lines are a message for the sender, with a code for each roll that has\n"
-             "newly arrived. Exit 0: every announced parcel has come, and no roll is\n"
-             "only partly here; 6: more must come; 3: there are no parcels of this production.\n");
+             "newly arrived. After 'safelight restore --used-in CUT', it also asks for the\n"
+             "originals that the cut lacks. Exit 0: every announced parcel has come, and no\n"
+             "roll is only partly here; 6: more must come; 3: there are no parcels of this\n"
+             "production.\n");
 }
 
 /* Writes "3,4,6-9" and a NUL, as `send --again` accepts it. */
@@ -147,16 +152,27 @@ static sl_rc compose_message(const struct sl_parcels_received *r, bool all, stru
             SL_TRY(add_line(message, err, _("last parcel: %u (series %s)\n"),
                             (unsigned)r->series[i].count, r->series[i].name));
     }
+    if (r->cut.request != NULL) {
+        SL_TRY(add_line(message, err, "%s", _("the cut needs these originals:\n")));
+        SL_TRY(sl_buf_put(message, sl_view_of(r->cut.request), err));
+    }
     return sl_buf_put(message, (struct sl_view){ (const uint8_t *)"", 1 }, err);
 }
 
-static sl_rc print_message(struct sl_cli_out *o, const struct sl_parcels_received *r, bool all,
-                           struct sl_err *err)
+/* `file` is NULL for the screen. */
+static sl_rc deliver_message(struct sl_cli *c, const struct sl_parcels_received *r, bool all,
+                             const char *file, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) message = sl_buf_upto(SIZE_MAX);
+    struct sl_cli_out *o = &c->out;
 
     SL_TRY(compose_message(r, all, &message, err));
     struct sl_view rest = sl_view_of((const char *)message.at);
+    if (file != NULL) {
+        SL_TRY(sl_parcels_write_message(c->sl, file, (const char *)message.at, err));
+        sl_cli_print(o, _("\nsend this file to the sender: %s\n"), sl_cli_escape(file).text);
+        return SL_OK;
+    }
     if (rest.len > 0)
         sl_cli_print(o, "\n%s", _("send this message to the sender:\n"));
     while (rest.len > 0) {
@@ -244,10 +260,11 @@ static void print_advice_for_missing_entries(struct sl_cli_out *o,
     for (size_t i = 0; i < r->series_count; i++)
         is_stuck &= knows_last_parcel(r, i);
     if (is_stuck)
-        sl_cli_print(o, "%s",
-                     _("if the next parcels lack the entries too, the sender plugs in every disk, "
-                       "and runs:\n"
-                       "  safelight send --parcels FOLDER --again ROLL\n"));
+        sl_cli_print(
+            o, "%s",
+            _("if the next parcels lack the entries too, the sender plugs in another disk, "
+              "and runs:\n"
+              "  safelight send --parcels FOLDER --again ROLL\n"));
 }
 
 /* No other key can make a seized kit's parcels, so they are asked for in every run. */
@@ -261,13 +278,29 @@ static void print_advice_for_lost_kit(struct sl_cli_out *o, const struct sl_parc
                                  r->series[i].name);
 }
 
+static void print_awaited_cut(struct sl_cli_out *o, const struct sl_awaited_originals *cut)
+{
+    if (cut->missing_bytes > 0)
+        sl_cli_print_wrapped(o, _("the cut's originals: %s of %s have come\n"),
+                             sl_amount_format_bytes(cut->bytes - cut->missing_bytes).text,
+                             sl_amount_format_bytes(cut->bytes).text);
+    if (cut->has_unknown_clips)
+        sl_cli_print_wrapped(o, "%s",
+                             _("some clips of the cut are not located yet: restore the cut again "
+                               "after each batch\n"));
+    else if (cut->bytes > 0 && cut->missing_bytes == 0)
+        sl_cli_print_wrapped(o, "%s",
+                             _("all originals that the cut asked for have come: restore it\n"));
+}
+
 static sl_rc print_result(struct sl_cli_out *o, const struct sl_parcels_receive *job,
                           const struct sl_parcels_received *r, bool all, struct sl_err *err)
 {
-    sl_cli_print_wrapped(o,
-                         job->dry_run ? _("parcels found: %ju; would be stored: %s\n")
-                                      : _("parcels found: %ju; verified and stored: %s\n"),
-                         (uintmax_t)r->parcels, sl_amount_format_bytes(r->stored_bytes).text);
+    if (job->from != NULL)
+        sl_cli_print_wrapped(o,
+                             job->dry_run ? _("parcels found: %ju; would be stored: %s\n")
+                                          : _("parcels found: %ju; verified and stored: %s\n"),
+                             (uintmax_t)r->parcels, sl_amount_format_bytes(r->stored_bytes).text);
     if (r->waiting > 0)
         sl_cli_print_wrapped(
             o, _("parcels that wait for their journal entries: %ju; do not delete any yet\n"),
@@ -279,7 +312,8 @@ static sl_rc print_result(struct sl_cli_out *o, const struct sl_parcels_receive 
     print_advice_for_lost_batch(o, r);
     print_advice_for_missing_entries(o, r);
     print_advice_for_lost_kit(o, r);
-    return print_message(o, r, all, err);
+    print_awaited_cut(o, &r->cut);
+    return SL_OK;
 }
 
 static sl_rc write_rolls_json(struct sl_cli_out *o, struct sl_json_writer *writer,
@@ -335,6 +369,12 @@ static sl_rc write_result_json(struct sl_cli_out *o, const struct sl_parcels_rec
     sl_json_put_string(writer, "message", (const char *)message.at);
     SL_TRY(compose_message(r, true, &message, err));
     sl_json_put_string(writer, "message_all", (const char *)message.at);
+    sl_json_begin_object(writer, "cut");
+    sl_json_put_u64(writer, "bytes", r->cut.bytes);
+    sl_json_put_u64(writer, "missing_bytes", r->cut.missing_bytes);
+    sl_json_put_bool(writer, "unknown_clips", r->cut.has_unknown_clips);
+    sl_json_put_string(writer, "request", r->cut.request != NULL ? r->cut.request : "");
+    sl_json_end(writer);
     SL_TRY(write_rolls_json(o, writer, r, err));
     sl_json_begin_array(writer, "series");
     for (size_t i = 0; i < r->series_count; i++) {
@@ -356,17 +396,20 @@ sl_rc sl_cmd_receive(struct sl_cli *c, struct sl_err *err)
 {
     SL_AUTO_CLEAR(parcels_received) result = { 0 };
     struct sl_parcels_receive job = { 0 };
-    const char *folders[2] = { NULL };
-    bool all = false;
+    const char *folders[2] = { NULL }, *file = NULL;
+    bool all = false, report = false;
     const struct sl_cli_option options[] = {
         { "all", .flag = &all },
+        { "report", .flag = &report },
+        { "out", .text = &file },
         { "read-all", .flag = &job.read_all },
         { "dry-run", .flag = &job.dry_run },
         { 0 },
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
-    SL_TRY(sl_cli_get_args(c, 2, 2, "FROM TO", folders, err));
+    SL_TRY(report ? sl_cli_get_args(c, 1, 1, "TO", folders + 1, err)
+                  : sl_cli_get_args(c, 2, 2, "FROM TO", folders, err));
     job.at = c->at;
     job.from = folders[0];
     job.to = folders[1];
@@ -375,8 +418,10 @@ sl_rc sl_cmd_receive(struct sl_cli *c, struct sl_err *err)
     if (!result.ran)
         return rc;
     sl_cli_erase_progress(&c->out);
-    if (rc != SL_E_MISSING)
+    if (rc != SL_E_MISSING) {
         SL_TRY(print_result(&c->out, &job, &result, all, err));
+        SL_TRY(deliver_message(c, &result, all, job.dry_run ? NULL : file, err));
+    }
     SL_TRY(write_result_json(&c->out, &job, &result, all, err));
     return rc;
 }

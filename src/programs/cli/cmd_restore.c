@@ -123,6 +123,15 @@ static sl_rc ask_which_roll_to_restore(void *ctx, const char *requested, const c
     return SL_OK;
 }
 
+static void show_awaited_originals(struct sl_cli *c, const struct sl_cut_report *report)
+{
+    sl_json_put_bool(sl_cli_json_begin(&c->out, "restore"), "awaited", report->is_awaited);
+    if (report->is_awaited)
+        sl_cli_print(&c->out, "%s",
+                     _("to ask for the missing originals, send the message of this command:\n"
+                       "  safelight receive --report RECEIVED-FOLDER --out message.txt\n"));
+}
+
 sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
 {
     SL_AUTO_CLEAR(cut_report) report = { 0 };
@@ -170,5 +179,7 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
                                       !job.dry_run);
     if (rc == SL_OK || rc == SL_E_BROKEN || report.file_count > 0 || restored.keeper_count > 0)
         show_restore_result(c, &job, &restored);
+    if (report.file_count > 0 && rc != SL_E_CANCELLED)
+        show_awaited_originals(c, &report);
     return rc;
 }

@@ -30,7 +30,7 @@ const char *sl_cmd_send_help(void)
              "       safelight send --disk NAME=DIR [--kit FILE]\n"
              "       safelight send --parcels DIR [ROLL...] [--kit FILE] [--courier]\n"
              "       safelight send --parcels DIR [LOCKER/ROLL/CLIP...] [--used-in CUT]\n"
-             "       safelight send --arrived CODE... [--kit FILE]\n"
+             "       safelight send --arrived CODE|MESSAGE|FILE... [--kit FILE]\n"
              "\n"
              "Exit 6: data is still waiting; run it again when the keeper is reachable. Exit 0\n"
              "means that nothing is waiting, NOT that a card is safe to format. For that\n"
@@ -49,8 +49,9 @@ const char *sl_cmd_send_help(void)
              "\n"
              "Parcels are numbered, encrypted files that you upload or give to a courier.\n"
              "They are made from the keepers' disks: first the rolls that you name, then\n"
-             "proxy clips and sound, and the originals last. Each run continues\n"
-             "where the last one stopped. Abroad, 'safelight receive' reads them.\n"
+             "proxy clips and sound, then the originals that the editor has asked for, and\n"
+             "the other originals last. Each run continues where the last one stopped.\n"
+             "Abroad, 'safelight receive' reads them.\n"
              "\n"
              "      --parcels DIR   write the next parcels into the folder DIR\n"
              "      --used-in CUT   send the clips that this edit uses; needs their locker\n"
@@ -61,8 +62,9 @@ const char *sl_cmd_send_help(void)
              "                      on, or a roll's number\n"
              "      --courier       fill the disk with everything that has not arrived\n"
              "      --dry-run       show the size and the upload time, and write nothing\n"
-             "      --arrived       verify and record the receiver's codes, or whole message;\n"
-             "                      a roll's number is accepted too, but cannot be checked\n");
+             "      --arrived       record the receiver's codes, or the whole message with the\n"
+             "                      editor's request; a roll's number is accepted too, but\n"
+             "                      cannot be checked\n");
 }
 
 /* Prints the one command with which the keeper's owner copies the files from the disk. The owner

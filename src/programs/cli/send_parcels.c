@@ -161,6 +161,26 @@ static void print_footage_not_yet_packed(struct sl_cli *c, const struct sl_parce
               "kit, or with a member's key folder.\n"));
 }
 
+static void print_request(struct sl_cli *c, const struct sl_parcels_request *request)
+{
+    if (request->left_bytes > 0)
+        sl_cli_print_wrapped(&c->out,
+                             _("originals that the editor has asked for: %s; still to pack: %s\n"),
+                             sl_amount_format_bytes(request->bytes).text,
+                             sl_amount_format_bytes(request->left_bytes).text);
+    else if (request->bytes > 0)
+        sl_cli_print_wrapped(&c->out,
+                             _("originals that the editor has asked for: %s, all in parcels\n"),
+                             sl_amount_format_bytes(request->bytes).text);
+    if (request->other_roll_count > 0)
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            _("The editor also asks for these rolls. Give the message to the kit "
+              "that backed them up, or to a member who has one of their disks:\n"));
+    for (size_t i = 0; i < request->other_roll_count; i++)
+        sl_cli_print(&c->out, "  %s\n", request->other_rolls[i]);
+}
+
 static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
                          const struct sl_parcels_sent *sent, sl_rc rc)
 {
@@ -187,6 +207,7 @@ static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
                              _("The receiver may need the earlier parcels to use these.\n"));
     if (rc == SL_OK)
         print_how_to_replace_lost_parcels(c, sent);
+    print_request(c, &sent->request);
     print_footage_not_yet_packed(c, job, sent, rc);
 }
 
@@ -209,6 +230,22 @@ static void write_rolls_json(struct sl_json_writer *writer, const struct sl_parc
         sl_json_put_u64(writer, "last_parcel", roll->last_parcel);
         sl_json_end(writer);
     }
+    sl_json_end(writer);
+}
+
+static void write_request_json(struct sl_json_writer *writer,
+                               const struct sl_parcels_request *request)
+{
+    if (!request->exists)
+        return;
+    sl_json_begin_object(writer, "request");
+    sl_json_put_u64(writer, "bytes", request->bytes);
+    sl_json_put_u64(writer, "left_bytes", request->left_bytes);
+    sl_json_put_string(writer, "earlier_parcels", request->earlier_parcels);
+    sl_json_begin_array(writer, "other_rolls");
+    for (size_t i = 0; i < request->other_roll_count; i++)
+        sl_json_put_string(writer, NULL, request->other_rolls[i]);
+    sl_json_end(writer);
     sl_json_end(writer);
 }
 
@@ -276,6 +313,19 @@ static void print_unconfirmed_rolls(struct sl_cli *c, const struct sl_parcels_se
                          sent->rolls[i].number, sent->rolls[i].number);
 }
 
+static void print_new_request(struct sl_cli *c, const struct sl_parcels_request *request)
+{
+    print_request(c, request);
+    if (request->left_bytes > 0)
+        sl_cli_print_wrapped(&c->out, "%s",
+                             _("The next parcels bring them, after the proxy clips.\n"));
+    if (request->earlier_parcels[0] != '\0')
+        sl_cli_print(&c->out,
+                     _("The editor still waits for parcels that were made earlier.\n"
+                       "  if they are lost, make them again with: --parcels DIR --again %s\n"),
+                     request->earlier_parcels);
+}
+
 static sl_rc mark_named_rolls_arrived(struct sl_cli *c, bool dry_run, struct sl_parcels_sent *sent,
                                       struct sl_err *err)
 {
@@ -283,7 +333,9 @@ static sl_rc mark_named_rolls_arrived(struct sl_cli *c, bool dry_run, struct sl_
     size_t count = 0;
 
     SL_TRY(sl_cli_get_one_or_more_args(c, "CODE", &rolls, &count, err));
-    SL_TRY(sl_parcels_mark_arrived(c->sl, &c->at, rolls, count, dry_run, sent, err));
+    const sl_rc rc = sl_parcels_mark_arrived(c->sl, &c->at, rolls, count, dry_run, sent, err);
+    if (!sent->has_result)
+        return rc;
     sl_cli_erase_progress(&c->out);
     for (size_t i = 0; i < sent->roll_count; i++)
         print_roll(c, &sent->rolls[i]);
@@ -291,12 +343,13 @@ static sl_rc mark_named_rolls_arrived(struct sl_cli *c, bool dry_run, struct sl_
     for (size_t i = 0; i < sent->other_code_count; i++)
         sl_cli_print(&c->out, _("%s  not recorded: give this code to the key that sent its roll\n"),
                      sent->other_codes[i]);
+    print_new_request(c, &sent->request);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
     sl_json_begin_array(writer, "other_codes");
     for (size_t i = 0; i < sent->other_code_count; i++)
         sl_json_put_string(writer, NULL, sent->other_codes[i]);
     sl_json_end(writer);
-    return SL_OK;
+    return rc;
 }
 
 static bool has_packing_option(const struct sl_cli_parcel_options *options)
@@ -331,5 +384,6 @@ sl_rc sl_cli_send_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
     sl_json_put_bool(writer, "dry_run", options->dry_run);
     write_rolls_json(writer, &sent);
+    write_request_json(writer, &sent.request);
     return rc;
 }

@@ -5,6 +5,8 @@ sources = files(
   'bundle.c',
   'contact.c',
   'control_bodies.c',
+  'cut_request.c',
+  'cut_request_text.c',
   'decision.c',
   'entry.c',
   'entry_set.c',

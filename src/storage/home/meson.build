@@ -14,6 +14,7 @@ sources = files(
   'open_keeper.c',
   'other_kits.c',
   'packing_list.c',
+  'parcel_files.c',
   'passphrase.c',
   'passphrase_encryption.c',
   'passphrase_strength.c',

@@ -341,10 +341,6 @@ sl_rc sl_journal_set_roll_totals(const struct sl_journal *j, struct sl_roll *r, 
 /* Appends a roll to the journal's list. */
 sl_rc sl_journal_append_roll(struct sl_journal *j, const struct sl_roll *r, struct sl_err *err);
 
-/* Computes the number of the roll that is written in this session (roll_number.c). */
-void sl_journal_roll_number(const struct sl_journal *j, size_t session,
-                            char ret[SL_ROLL_NUMBER_TEXT]);
-
 /* Indexes the parts by hash. Call it once everything is loaded (roll_packs.c). */
 sl_rc sl_journal_index_parts(struct sl_journal *j, struct sl_err *err);
 

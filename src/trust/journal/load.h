@@ -401,6 +401,10 @@ sl_rc sl_journal_filter_rolls(struct sl_journal *j, sl_roll_filter_fn *filter, v
 /* Returns whether two rolls have the same name for the user, like A001 and A001~2 in one locker. */
 bool sl_journal_same_roll_name(const struct sl_roll *a, const struct sl_roll *b);
 
+/* Computes the number of the roll that is written in this session (roll_number.c). */
+void sl_journal_roll_number(const struct sl_journal *j, size_t session,
+                            char ret[SL_ROLL_NUMBER_TEXT]);
+
 /* Finds the roll with a number, in any accepted spelling, and a second roll with the same number,
  * if any. A card offloaded again under the same name counts as the same roll. Returns how many were
  * found (at most 2), or 0 if `typed` is not the number of a roll (roll_number.c). */

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The files in a key folder's `parcels/`, each encrypted under the state key
+ * (docs/format/parcel-record.md).
+ */
+#pragma once
+
+#include "home/home.h"
+
+#define SL_PARCEL_FILES_FOLDER "parcels"
+
+struct sl_parcel_file {
+    const char *name;
+    const char *key_label; /* keeps one file from passing for another */
+    size_t max_bytes;      /* of the plaintext */
+};
+
+enum sl_parcel_file_state { SL_PARCEL_FILE_ABSENT, SL_PARCEL_FILE_DAMAGED, SL_PARCEL_FILE_READ };
+
+struct sl_parcel_file_content {
+    enum sl_parcel_file_state state;
+    struct sl_view plain;
+    struct sl_buf storage;
+};
+void sl_parcel_file_content_clear(struct sl_parcel_file_content *content);
+
+/* It writes nothing. The caller clears *ret, even after a failure. */
+sl_rc sl_parcel_file_load(struct sl_home *home, const struct sl_vault *v,
+                          const struct sl_parcel_file *file, struct sl_parcel_file_content *ret,
+                          struct sl_err *err);
+/* Durably replaces the file. It encrypts `plain` in place. */
+sl_rc sl_parcel_file_save(struct sl_home *home, const struct sl_vault *v,
+                          const struct sl_parcel_file *file, struct sl_buf *plain,
+                          struct sl_err *err);
