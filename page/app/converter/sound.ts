@@ -4,6 +4,7 @@
 // track becomes one mono track for each channel, as in media/proxy_clip.c.
 
 import { type Clip, shownEnd } from "./clip";
+import { Limiter, WINDOW_SAMPLES } from "./limiter";
 import { type Job, Refusal } from "./messages";
 
 const BLOCK_SAMPLES = 1 << 15; // Each call of an encoder is costly.
@@ -12,11 +13,15 @@ const WINDOWS_AAC_BITS_MIN = 96e3;
 const OPUS_COMPLEXITY = 3; // of 10
 const MISSING_S_MAX = 0.25; // A decoder may drop a codec's padding.
 
-/** More editing programs read AAC than Opus, but browsers on Linux cannot encode it. */
-async function chooseCodec({ channelRate, sampleRate }: Job, numberOfChannels: number) {
-    const wanted = numberOfChannels * channelRate;
-    const choices = [["aac", wanted], ["aac", WINDOWS_AAC_BITS_MIN], ["opus", wanted]] as const;
-    for (const [codec, bitrate] of choices)
+/**
+ * More editing programs read AAC than Opus, but browsers on Linux cannot encode it. A recorder's
+ * take must stay in sync, and only the Opus encoder tells how much it delays the sound.
+ */
+async function chooseCodec({ channelRate, sampleRate, isSoundFile }: Job,
+    numberOfChannels: number) {
+    const wanted = numberOfChannels * channelRate, opus = ["opus", wanted] as const;
+    const aac = [["aac", wanted], ["aac", WINDOWS_AAC_BITS_MIN]] as const;
+    for (const [codec, bitrate] of isSoundFile ? [opus, ...aac] : [...aac, opus])
         if (await Mediabunny.canEncodeAudio(codec, { numberOfChannels, sampleRate, bitrate }))
             return { codec, bitrate };
     throw new Refusal("encoder");
@@ -26,12 +31,14 @@ export class SoundCopy {
     private readonly targets: Mediabunny.AudioSampleSource[] = [];
     /** the samples of each channel that are not yet encoded */
     private readonly block: Float32Array[];
+    private readonly limiters: Limiter[];
     private filled = 0;
     private encoded = 0;
 
     private constructor(private readonly clip: Clip, private readonly sound: Mediabunny.AudioTrack,
         channels: number, private readonly sampleRate: number) {
         this.block = Array.from({ length: channels }, () => new Float32Array(BLOCK_SAMPLES));
+        this.limiters = this.block.map(() => new Limiter());
     }
 
     static async addTo(output: Mediabunny.Output, job: Job, clip: Clip,
@@ -55,21 +62,23 @@ export class SoundCopy {
         return this.encoded / this.sampleRate;
     }
 
-    private async encodeBlock() {
-        const { block, filled, sampleRate } = this;
+    /** Encodes the first `count` samples, and keeps the rest. */
+    private async encodeBlock(count: number) {
+        const { block, sampleRate } = this;
+        block.forEach((channel, number) => this.limiters[number].apply(channel, count));
         const numberOfChannels = block.length / this.targets.length;
         for (const [number, target] of this.targets.entries()) {
-            const data = new Float32Array(filled * numberOfChannels);
+            const data = new Float32Array(count * numberOfChannels);
             for (let i = 0; i < numberOfChannels; i++)
-                data.set(block[number * numberOfChannels + i].subarray(0, filled), i * filled);
+                data.set(block[number * numberOfChannels + i].subarray(0, count), i * count);
             const sample = new Mediabunny.AudioSample({ data, format: "f32-planar",
                 numberOfChannels, sampleRate, timestamp: this.seconds });
             await target.add(sample);
             sample.close();
         }
-        block.forEach((channel) => channel.fill(0));
-        this.encoded += filled;
-        this.filled = 0;
+        block.forEach((channel) => channel.copyWithin(0, count).fill(0, this.filled - count));
+        this.encoded += count;
+        this.filled -= count;
         return this.seconds;
     }
 
@@ -91,7 +100,7 @@ export class SoundCopy {
             at += frameCount;
             this.filled += frameCount;
             if (this.filled === BLOCK_SAMPLES)
-                yield this.encodeBlock();
+                yield this.encodeBlock(BLOCK_SAMPLES - WINDOW_SAMPLES);
         }
         sample.close();
     }
@@ -102,7 +111,7 @@ export class SoundCopy {
         for await (const sample of new Mediabunny.AudioSampleSink(sound).samples())
             yield* this.place(sample);
         if (this.filled > 0)
-            await this.encodeBlock();
+            await this.encodeBlock(this.filled);
         const end = Math.min(await sound.computeDuration(), shownEnd(clip, sound));
         if (this.seconds === 0 || this.seconds < end - clip.start - MISSING_S_MAX)
             throw new Refusal("failed");
