@@ -7,15 +7,20 @@
 
 #include "fuzz/fuzz.h"
 #include "media/headers.h"
-#include "media/wave.h"
+#include "media/take.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct sl_view in = { data, size };
     struct media_headers headers = { 0 };
     char start[SL_MEDIA_NAME_BYTES];
+    SL_AUTO_CLEAR(take) take = { 0 };
 
+    if (sl_take_decode_box(in, &take, NULL) == SL_OK && (take.channels == 0 || take.bits > 32))
+        abort();
     sl_wave_format_start(&(struct sl_wave_chunks){ in, in, in }, start);
+    if (sl_take_is_our_wav(in) && size < SL_TAKE_WAV_MARK_END)
+        abort();
     media_headers_parse_moov(in, &headers);
     media_headers_parse_matroska(0x1654ae6b, in, &headers); /* Tracks */
     media_headers_parse_matroska(0x1043a770, in, &headers); /* Chapters */

@@ -6,7 +6,7 @@
 #include "base/own.h"
 #include "check.h"
 #include "media/preview.h"
-#include "media/wave.h"
+#include "media/take.h"
 
 #define V(text) ((struct sl_view){ (const uint8_t *)(text), sizeof(text) - 1 })
 
@@ -63,6 +63,24 @@ static void sound__begins_at_the_recorders_timecode(void)
     CHECK(strcmp(start, "12:39:59") == 0);
 }
 
+static void a_wav_file__is_rf64_from_4_gib(void)
+{
+    const struct sl_take take = {
+        .sample_rate = 48000, .channels = 8, .bits = 32, .samples = 1u << 27
+    };
+    SL_AUTO_CLEAR(buf) header = sl_buf_upto(200);
+    uint64_t bytes = 0;
+
+    CHECK_EQ(sl_take_wav_header(&take, &header, &bytes, NULL), SL_OK);
+    CHECK(bytes == header.len + (UINT64_C(1) << 32) && sl_take_is_our_wav(sl_buf_view(&header)));
+    struct sl_cur c = sl_cur_over(sl_buf_view(&header));
+    CHECK(sl_view_is(sl_cur_take(&c, 16), "RF64\xff\xff\xff\xffWAVEds64"));
+    CHECK_EQ(sl_cur_u32(&c), 28);
+    CHECK(sl_cur_u64(&c) == bytes - 8);
+    CHECK(sl_cur_u64(&c) == UINT64_C(1) << 32);
+    CHECK(sl_cur_u64(&c) == take.samples);
+}
+
 /* A raw format in a container that ffmpeg knows is no "sound only". */
 static void film__that_nothing_knows_is_told(void)
 {
@@ -78,9 +96,8 @@ static void film__that_nothing_knows_is_told(void)
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(still__keeps_the_picture_and_no_notes),
-        CASE(still__refuses_all_else),
-        CASE(sound__begins_at_the_recorders_timecode),
+        CASE(still__keeps_the_picture_and_no_notes),   CASE(still__refuses_all_else),
+        CASE(sound__begins_at_the_recorders_timecode), CASE(a_wav_file__is_rf64_from_4_gib),
         CASE(film__that_nothing_knows_is_told),
     };
 

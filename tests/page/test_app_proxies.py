@@ -14,7 +14,9 @@ import tempfile
 import time
 
 sys.dont_write_bytecode = True
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "story"))
 import app  # noqa: E402
+import sound_takes  # noqa: E402
 from app_production import KEEPERS, Tap, World  # noqa: E402
 from short_form import chosen_cases  # noqa: E402
 
@@ -138,10 +140,32 @@ def proxies_lead_back_to_their_originals(page, world):
     assert not {"location", "creation_time"} & set(drop.tags), drop.tags
     assert SECRET.encode() not in drop.file.read_bytes()
     assert (phone.frames, phone.channels, phone.tones_begin()) == (25, [1, 1], [10, 10])
+    assert sound_takes.all_tracks_play(phone.file)
     assert phone.video["side_data_list"][0]["rotation"] == 90 and "timecode" not in phone.tags
     assert (take.channels, take.tones_begin()) == ([1] * 4, [10, 20, 30, 40])
     assert take.tags["time_reference"] == "2304000000", take.tags
+    world.give(page, *KEEPERS)
+    assert world.restore(page, "A001-proxies", "/media/out/saved").finish().exit == 0
+    assert Probed(world.top / "out/saved/Proxy/take.WAV").tags["time_reference"] == "4608000000"
     assert not [url for url in page.requests if not url.startswith(("file:", "blob:", "data:"))]
+
+
+def sound_stays_in_sync_with_each_maker_and_saver(page, world):
+    card = Card(page, world, "S001")
+    for take in sound_takes.TAKES:
+        sound_takes.record(take, card.top)
+    assert not card.finish(card.start()), card.report
+    other = shutil.copytree(card.top, world.top / "S002")
+    (other / "other.txt").write_text("another card")
+    world.native("offload", other, "--to=camera", "--roll=S002", "--shrink", codes=(0, 7))
+    card.restored()
+    world.give(page, *KEEPERS)
+    for roll in "S001", "S002", "S002":
+        result = world.restore(page, f"{roll}-proxies", f"/media/out/app-{roll}").finish()
+        assert result.exit == 0 and "without-wav" not in str(result), result
+    for out in "S001", "app-S001", "app-S002":
+        print("#", out, [round(sound_takes.check(take, card.top, world.top / "out" / out), 3)
+                         for take in sound_takes.TAKES], "ms")
 
 
 def a_cameras_proxy_gets_the_timecode_of_its_original(page, world):
@@ -293,6 +317,7 @@ def a_page_without_the_library_says_so(page, world):
 
 
 CASES = [proxies_lead_back_to_their_originals, a_cameras_proxy_gets_the_timecode_of_its_original,
+         sound_stays_in_sync_with_each_maker_and_saver,
          unusual_clips_keep_their_frames, what_would_lose_something_is_named,
          grain_does_not_break_the_bit_rate, a_long_proxy_waits_encrypted_on_the_disk,
          a_full_key_disk_leaves_the_proxy_in_memory,

@@ -182,6 +182,8 @@ test('story scrub-hidden', find_program('scrub_hidden.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
 test('story proxy-relink', find_program('proxy_relink.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
+test('story sound-sync', find_program('sound_sync.py'), args: [safelight],
+  suite: 'long', protocol: 'tap', timeout: 600)
 test('story timecodes', find_program('timecodes.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
 test('story cut-results', find_program('cut_results.py'), args: [safelight],

@@ -80,7 +80,8 @@ export async function describeClip(clip: Clip) {
     }
     for (const sound of sounds)
         streams.push({ codec_type: "audio", codec_name: await sound.getCodec() ?? "other",
-            channels: await sound.getNumberOfChannels() });
+            channels: await sound.getNumberOfChannels(),
+            sample_rate: await sound.getSampleRate() });
     const end = Math.min(await main.computeDuration(), shownEnd(clip, main));
     streams.push({ "duration": (end - clip.start).toFixed(3), "TAG:reel_name": movie?.reel,
         // An empty timecode means one that cannot be read, such as AVCHD's.

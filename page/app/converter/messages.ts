@@ -2,9 +2,9 @@
 //
 // The messages between the engine (engine/converter_calls.ts) and the converter (worker.ts).
 
-/** As engine/converter.c writes it. A probe has only `task`. */
+/** As engine/converter.c writes it. A probe has only `task`; "samples" adds the last two. */
 export interface Job {
-    task: "probe" | "proxy";
+    task: "probe" | "proxy" | "samples";
     /** for the proxy's timecode track; "" for none */
     timecode: string;
     isSoundFile: boolean;
@@ -14,6 +14,7 @@ export interface Job {
     videoRate: number;
     channelRate: number;
     sampleRate: number;
+    channels: number;
 }
 
 /** In the order of enum outcome in engine/converter.c. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The converter: a worker that inspects one clip or makes its proxy, as FFmpeg does in its sandbox.
+// The converter: a worker that inspects, shrinks or decodes a clip, as FFmpeg does in its sandbox.
 // It has no key, folder or file name. It has one port, through which the engine serves the clip's
 // bytes and takes the result. Nothing here may become a Blob, which a browser can save to a disk.
 
@@ -8,6 +8,7 @@ import { describeClip, openClip } from "./clip";
 import { type Job, type Outcome, Refusal, type ToEngine } from "./messages";
 import { describeMxf } from "./mxf_facts";
 import { makeProxy } from "./proxy";
+import { decodeTake } from "./take_samples";
 
 const READ_BYTES = 1 << 20;
 
@@ -47,6 +48,8 @@ function probeOutput(streams: object[]) {
 async function run(job: Job, size: number) {
     if (job.task === "proxy")
         return makeProxy(await openClip(read, size), job, write);
+    if (job.task === "samples")
+        return decodeTake(await openClip(read, size), job, write);
     const streams = await describeMxf(read) ?? await describeClip(await openClip(read, size));
     await write(new TextEncoder().encode(probeOutput(streams)));
 }

@@ -10,6 +10,7 @@
 #include "crypto/secret.h"
 #include "host.h"
 #include "media/mp4_stream.h"
+#include "media/take.h"
 
 #define PIECE_BYTES (64u << 10)
 
@@ -76,6 +77,17 @@ sl_rc sl_media_probe(const struct sl_os *, const struct sl_reporter *reporter, i
     SL_TRY(run_converter(reporter, clip, "{\"task\":\"probe\"}", &output, err));
     sl_media_parse_probe_output(sl_buf_view(&text), ret);
     return SL_OK;
+}
+
+sl_rc sl_take_decode_proxy(const struct sl_os *, const struct sl_reporter *reporter, int proxy,
+                           const struct sl_take *take, const struct sl_media_sink *sink,
+                           struct sl_err *err)
+{
+    char job[96];
+
+    (void)snprintf(job, sizeof job, "{\"task\":\"samples\",\"channels\":%u,\"sampleRate\":%u}",
+                   take->channels, take->sample_rate);
+    return run_converter(reporter, proxy, job, sink, err);
 }
 
 static sl_rc append_to_mp4(void *ctx, struct sl_view bytes, struct sl_err *err)

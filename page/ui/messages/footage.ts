@@ -30,6 +30,10 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("Roll %s is damaged beyond repair, but could still be read. Save the whole roll now, and back up that folder."), "roll"],
     "roll-same-name": () =>
         [_("Roll %s has the same name, and may have more files of this card."), "roll"],
+    "sound-without-wav": () =>
+        [_("%s was saved, but no WAV file for syncing could be made from it here."), "file"],
+    "sounds-without-wav": () =>
+        [_("Sound files that were saved without a WAV file for syncing: %s."), "count"],
     "roll-misread": () =>
         [_("A roll differs from its card. Use a later roll of that card, or back it up with another reader.")],
     "good-roll-used": () =>

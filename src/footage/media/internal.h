@@ -17,6 +17,10 @@ sl_rc sl_media_run_sandboxed(const struct sl_os *os, const struct sl_reporter *r
 /* Like sl_media_run_sandboxed(), for a program that is already running. */
 sl_rc sl_media_collect_output(const struct sl_os *os, const struct sl_reporter *reporter,
                               struct sl_child *child, struct sl_buf *ret, struct sl_err *err);
+/* Passes all output of a running ffmpeg to the sink, and waits for its end. */
+sl_rc sl_media_stream_output(const struct sl_os *os, const struct sl_reporter *reporter,
+                             struct sl_child *ffmpeg, const struct sl_media_sink *sink,
+                             struct sl_err *err);
 
 /* Like sl_media_probe(), for the stream with this index, or for all streams if `stream` is NULL. */
 sl_rc sl_media_probe_stream(const struct sl_os *os, const struct sl_reporter *reporter, int clip,

@@ -18,6 +18,14 @@
 #define SL_MEDIA_PROXY_CHANNEL_BITS_S 48000u
 #define SL_MEDIA_PROXY_SAMPLE_RATE    48000u
 
+struct sl_take;
+
+struct sl_media_timecode { /* for a timecode track */
+    uint32_t first_frame;
+    uint8_t rate;        /* frames in a second of timecode; 0: no timecode */
+    bool is_slow, drops; /* such a second lasts 1.001 seconds; drop-frame timecode */
+};
+
 struct sl_media_info {
     bool has_video;                  /* it has video that can be decoded here */
     char codec[SL_MEDIA_NAME_BYTES]; /* video codec: "h264" */
@@ -35,12 +43,15 @@ struct sl_media_info {
 
     uint32_t frame_rate;                         /* frames per second, rounded; 0: unknown */
     uint8_t channels[SL_MEDIA_AUDIO_TRACKS_MAX]; /* of each sound track; 0: unknown format */
+    uint32_t sample_rate;                        /* of the first sound track */
     char reel[SL_MEDIA_REEL_BYTES];              /* not safe to print; or "" */
 
     /* The caller of sl_media_make_proxy() sets the remaining members. */
     bool is_sound_file; /* the proxy gets no video */
     /* a recorder's samples since midnight, at SL_MEDIA_PROXY_SAMPLE_RATE; 0: none */
     uint64_t time_reference;
+    struct sl_media_timecode take_start; /* the frame in which that sample is */
+    const struct sl_take *take;          /* is stored in the proxy (take.h); or NULL */
 };
 
 /* Returns why no proxy can be made on this computer, or NULL. */
@@ -73,7 +84,7 @@ struct sl_media_progress { /* progress callback for a copy */
  * sound channels, timecode and reel name. Returns SL_E_BROKEN if ffmpeg failed or a frame is
  * missing; then discard everything that was written to the sink. Returns SL_E_CANCELLED as soon as
  * `reporter` asks to stop. The timecode and reel name come from `info`, because `clip` may be a
- * camera's proxy that lacks them. A sound file gives an M4A with the tag "time_reference". */
+ * camera's proxy that lacks them. A sound file gives an M4A with a timecode track. */
 sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
                           const struct sl_media_info *info, const struct sl_media_sink *sink,
                           const struct sl_media_progress *progress, struct sl_err *err);

@@ -22,5 +22,7 @@ sources = files(
   'scrub_tracks.c',
   'scrub_verify.c',
   'shown_frames.c',
+  'take.c',
+  'take_wav.c',
   'wave.c',
 )

@@ -90,7 +90,9 @@ static void read_media_box(struct sl_view mdia, struct mp4_track *t)
             t->timescale = mp4_read_u32(&in);
         } else if (b.type == BOX('h', 'd', 'l', 'r')) {
             (void)sl_cur_take(&in, 8);
-            t->is_video = mp4_read_u32(&in) == BOX('v', 'i', 'd', 'e');
+            const uint32_t handler = mp4_read_u32(&in);
+            t->is_video = handler == BOX('v', 'i', 'd', 'e');
+            t->is_sound = handler == BOX('s', 'o', 'u', 'n');
         }
     }
 }
@@ -381,6 +383,11 @@ uint64_t sl_mp4_frame_count(const struct sl_mp4 *m)
 void sl_mp4_set_reel(struct sl_mp4 *m, struct sl_view reel)
 {
     m->reel = reel;
+}
+
+void sl_mp4_set_timecode(struct sl_mp4 *m, struct sl_media_timecode timecode)
+{
+    m->timecode = timecode;
 }
 
 uint64_t sl_mp4_patch_end_offset(const struct sl_mp4 *m)

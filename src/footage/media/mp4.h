@@ -9,6 +9,7 @@
 
 #include "base/bytes.h"
 #include "base/own.h"
+#include "media/media.h"
 
 #define SL_MP4_INDEX_BOX_MAX (1u << 20) /* maximum size of the file's or a fragment's index */
 #define SL_MP4_TRACKS_MAX    64u
@@ -34,6 +35,9 @@ uint64_t sl_mp4_patch_end_offset(const struct sl_mp4 *m);
 /* Give the timecode track a reel name, which FFmpeg writes only into MOV files. `reel` must remain
  * valid until sl_mp4_write_index(). */
 void sl_mp4_set_reel(struct sl_mp4 *m, struct sl_view reel);
+
+/* Add a timecode track to a file that has none, which FFmpeg does only for video. */
+void sl_mp4_set_timecode(struct sl_mp4 *m, struct sl_media_timecode timecode);
 
 /* Finish the file: append its index to `ret`, and fill `patch` with the bytes to write just before
  * sl_mp4_patch_end_offset(). SL_E_BROKEN: the file is incomplete. */

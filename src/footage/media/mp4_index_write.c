@@ -8,8 +8,17 @@
 #include "base/message.h"
 #include "media/mp4_internal.h"
 
-#define DEPTH_MAX   8u
-#define TMCD_FIELDS 26u /* bytes of a timecode description before its `name` box */
+#define DEPTH_MAX          8u
+#define TMCD_FIELDS        26u /* bytes of a timecode description before its `name` box */
+#define TMCD_SAMPLE_BYTES  4u
+#define UNDEFINED_LANGUAGE 0x55c40000u
+#define ENABLED_IN_MOVIE   3u /* flags of a track */
+
+enum { TMCD_DROP_FRAME = 1, TMCD_WRAPS_AT_24_HOURS = 2 };
+
+#define PUT_BOX(out, type, ...)                                                                    \
+    put_box_of_numbers(out, type, (const uint32_t[]){ __VA_ARGS__ },                               \
+                       sizeof((const uint32_t[]){ __VA_ARGS__ }) / sizeof(uint32_t))
 
 /* After the first failure, further writes do nothing. */
 struct box_writer {
@@ -56,6 +65,16 @@ static void patch_u32(struct box_writer *out, size_t at, uint32_t value)
 
     if (out->rc == SL_OK)
         memcpy(out->buf->at + at, &big_endian, sizeof big_endian);
+}
+
+static void put_box_of_numbers(struct box_writer *out, uint32_t type, const uint32_t *numbers,
+                               size_t count)
+{
+    size_t box = begin_box(out, type);
+
+    for (size_t i = 0; i < count; i++)
+        put_u32(out, numbers[i]);
+    end_box(out, box);
 }
 
 /* ---- writing a track's sample tables ---- */
@@ -179,7 +198,75 @@ struct index_writer {
     struct box_writer out;
     struct sl_mp4 *mp4;
     uint32_t timescale, max_duration;
+    uint32_t timecode_id; /* of the timecode track to add; 0: none */
 };
+
+/* The track's one sample, the number of the first frame, follows the converter's last byte. */
+static void put_timecode_tables(struct index_writer *w, uint32_t timescale, uint32_t ticks)
+{
+    const struct sl_media_timecode *timecode = &w->mp4->timecode;
+    struct box_writer *out = &w->out;
+    size_t tables = begin_box(out, BOX('s', 't', 'b', 'l'));
+    size_t descriptions = begin_box(out, BOX('s', 't', 's', 'd'));
+
+    put_u32(out, 0);
+    put_u32(out, 1);
+    PUT_BOX(out, BOX('t', 'm', 'c', 'd'), 0, 1, 0,
+            TMCD_WRAPS_AT_24_HOURS | (timecode->drops ? TMCD_DROP_FRAME : 0), timescale,
+            timecode->is_slow ? 1001 : 1000, (uint32_t)timecode->rate << 24);
+    end_box(out, descriptions);
+    PUT_BOX(out, BOX('s', 't', 't', 's'), 0, 1, 1, ticks);
+    PUT_BOX(out, BOX('s', 't', 's', 'c'), 0, 1, 1, 1, 1);
+    PUT_BOX(out, BOX('s', 't', 's', 'z'), 0, TMCD_SAMPLE_BYTES, 1);
+    PUT_BOX(out, BOX('s', 't', 'c', 'o'), 0, 1, (uint32_t)w->mp4->position);
+    end_box(out, tables);
+}
+
+static void put_timecode_track(struct index_writer *w)
+{
+    struct box_writer *out = &w->out;
+    const uint32_t timescale = w->mp4->timecode.rate * 1000u;
+    const uint32_t ticks = track_duration(w->mp4->tracks, timescale);
+    size_t track = begin_box(out, BOX('t', 'r', 'a', 'k'));
+
+    /* The header ends with the identity matrix, and a width and height of 0. */
+    PUT_BOX(out, BOX('t', 'k', 'h', 'd'), ENABLED_IN_MOVIE, 0, 0, w->timecode_id, 0,
+            track_duration(w->mp4->tracks, w->timescale), 0, 0, 0, 0, 0x10000, 0, 0, 0, 0x10000, 0,
+            0, 0, 0x40000000, 0, 0);
+    size_t media = begin_box(out, BOX('m', 'd', 'i', 'a'));
+    PUT_BOX(out, BOX('m', 'd', 'h', 'd'), 0, 0, 0, timescale, ticks, UNDEFINED_LANGUAGE);
+    PUT_BOX(out, BOX('h', 'd', 'l', 'r'), 0, 0, BOX('t', 'm', 'c', 'd'), 0, 0, 0, 0);
+    size_t information = begin_box(out, BOX('m', 'i', 'n', 'f'));
+    PUT_BOX(out, BOX('n', 'm', 'h', 'd'), 0);
+    size_t location = begin_box(out, BOX('d', 'i', 'n', 'f'));
+    /* One entry of 12 bytes says that the sample is in this file. */
+    PUT_BOX(out, BOX('d', 'r', 'e', 'f'), 0, 1, 12, BOX('u', 'r', 'l', ' '), 1);
+    end_box(out, location);
+    put_timecode_tables(w, timescale, ticks);
+    end_box(out, information);
+    end_box(out, media);
+    end_box(out, track);
+}
+
+/* Converters put all sound tracks into one alternate group, of which a player plays one track, as
+ * if they were languages. They are microphones, so each is enabled, and in no group. */
+static void enable_sound_track(struct index_writer *w, size_t at, struct sl_view tkhd)
+{
+    if (tkhd.len < 36)
+        return;
+    patch_u32(&w->out, at, ENABLED_IN_MOVIE);
+    patch_u32(&w->out, at + 32, 0);
+}
+
+static void link_timecode_track(struct index_writer *w, const struct mp4_box *b, size_t at,
+                                const struct mp4_track *t)
+{
+    /* The movie's header ends with the next free track id. */
+    if (b->type == BOX('m', 'v', 'h', 'd') && b->body.len >= 4)
+        patch_u32(&w->out, at + b->body.len - 4, w->timecode_id + 1);
+    if (b->type == BOX('t', 'r', 'a', 'k') && t != NULL && t->is_sound)
+        PUT_BOX(&w->out, BOX('t', 'r', 'e', 'f'), 12, BOX('t', 'm', 'c', 'd'), w->timecode_id);
+}
 
 /* In a fragmented MP4, an edit with a duration of 0 lasts to the end. This function writes the real
  * duration instead. `at` is the output offset of the box's body. */
@@ -251,6 +338,10 @@ static void rewrite_boxes(struct index_writer *w, struct sl_view in, const struc
         patch_header_duration(w, &b, at, t);
         if (b.type == BOX('e', 'l', 's', 't') && t != NULL)
             patch_edit_durations(w, at, b.body, t);
+        if (b.type == BOX('t', 'k', 'h', 'd') && t != NULL && t->is_sound)
+            enable_sound_track(w, at, b.body);
+        if (w->timecode_id != 0)
+            link_timecode_track(w, &b, at, t);
         end_box(&w->out, box);
     }
 }
@@ -277,20 +368,28 @@ sl_rc sl_mp4_write_index(struct sl_mp4 *m, uint8_t patch[SL_MP4_PATCH_BYTES], st
     struct index_writer w = { .out = { ret, SL_OK, err },
                               .mp4 = m,
                               .timescale = read_movie_timescale(moov) };
+    const bool adds_timecode = m->timecode.rate > 0;
     /* Everything from the initial `moov` box onwards becomes one `mdat` box. */
-    const uint64_t mdat_bytes = m->position + 8 - m->patch_end;
+    const uint64_t mdat_bytes =
+        m->position + 8 - m->patch_end + (adds_timecode ? TMCD_SAMPLE_BYTES : 0);
 
     if (m->patch_end == 0 || m->left > 0 || m->header_len > 0 || m->samples == 0 ||
         w.timescale == 0 || m->samples_end > m->position)
         return mp4_fail_invalid(err);
-    if (mdat_bytes > UINT32_MAX)
+    if (mdat_bytes > UINT32_MAX || (adds_timecode && m->position > UINT32_MAX))
         return sl_fail(err, SL_E_BROKEN, _("the converted copy of this file is larger than 4 GB"));
     for (size_t i = 0; i < m->track_count; i++) {
         uint32_t duration = track_duration(&m->tracks[i], w.timescale);
         w.max_duration = duration > w.max_duration ? duration : w.max_duration;
+        if (adds_timecode && m->tracks[i].id >= w.timecode_id)
+            w.timecode_id = m->tracks[i].id + 1;
     }
+    if (adds_timecode)
+        put_u32(&w.out, m->timecode.first_frame);
     size_t box = begin_box(&w.out, BOX('m', 'o', 'o', 'v'));
     rewrite_boxes(&w, moov, NULL, 0);
+    if (adds_timecode)
+        put_timecode_track(&w);
     end_box(&w.out, box);
     SL_TRY(w.out.rc);
     const uint32_t header[] = { __builtin_bswap32((uint32_t)mdat_bytes),

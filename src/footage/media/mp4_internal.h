@@ -27,7 +27,7 @@ struct mp4_list {
 struct mp4_track {
     uint32_t id, timescale;         /* timescale: ticks per second */
     uint32_t duration, size, flags; /* defaults for a sample */
-    bool is_video;
+    bool is_video, is_sound;
     uint64_t ticks; /* total duration of all samples */
     /* time_offsets: from decoding time to presentation time */
     struct mp4_runs durations, time_offsets;
@@ -46,6 +46,7 @@ struct sl_mp4 {
     /* file offsets; for patch_end, see sl_mp4_patch_end_offset() */
     uint64_t patch_end, samples_end;
     struct sl_view reel;
+    struct sl_media_timecode timecode; /* of a track to add */
     size_t track_count, samples;
     struct mp4_track tracks[SL_MP4_TRACKS_MAX];
 };

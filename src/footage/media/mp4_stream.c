@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "crypto/secret.h"
+#include "media/take.h"
 
 #define SOUND_SLACK_MS 50u
 
@@ -70,7 +71,11 @@ sl_rc sl_mp4_stream_finish(struct sl_mp4_stream *s, const struct sl_media_info *
     /* FFmpeg takes a read error for the end of the file. */
     if (info->is_sound_file && sl_mp4_duration_ms(s->mp4) + SOUND_SLACK_MS < info->duration_ms)
         return sl_fail(err, SL_E_BROKEN, _("the converted sound is shorter than the original"));
+    if (info->is_sound_file)
+        sl_mp4_set_timecode(s->mp4, info->take_start);
     SL_TRY(sl_mp4_write_index(s->mp4, patch, &index, err));
+    if (info->take != NULL)
+        SL_TRY(sl_take_encode_box(info->take, sl_mp4_duration_ms(s->mp4), &index, err));
     size_t patch_end = (size_t)sl_mp4_patch_end_offset(s->mp4);
     memcpy(s->prefix.at + patch_end - sizeof patch, patch, sizeof patch);
     SL_TRY(s->job->sink->put(s->job->sink->ctx, sl_buf_view(&index), err));

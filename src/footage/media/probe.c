@@ -25,7 +25,7 @@ struct stream {
     bool is_duplicate; /* ffprobe lists the streams of a transport stream twice */
     struct sl_view codec, rate, time_base;
     uint64_t width, height, frames, ticks;
-    uint64_t channels;
+    uint64_t channels, sample_rate;
 };
 
 /* ---- parsing ffprobe's output ---- */
@@ -117,8 +117,10 @@ static void add_stream_to_info(const struct stream *s, struct sl_media_info *ret
     if (s->is_audio && s->codec.len > 0 && ret->audio_tracks < SL_MEDIA_AUDIO_TRACKS_MAX)
         ret->channels[ret->audio_tracks] =
             (uint8_t)(s->channels < UINT8_MAX ? s->channels : UINT8_MAX);
-    if (s->is_audio && ret->audio_tracks++ == 0)
+    if (s->is_audio && ret->audio_tracks++ == 0) {
         copy_if_printable(s->codec, ret->audio_codec);
+        ret->sample_rate = s->sample_rate <= INT32_MAX ? (uint32_t)s->sample_rate : 0;
+    }
     ret->has_unknown_video |= s->is_video && !s->is_cover_art && s->codec.len == 0;
     if (!s->is_video || s->is_cover_art || ret->has_video || s->codec.len == 0 || s->width == 0 ||
         s->height == 0 || s->width > UINT16_MAX || s->height > UINT16_MAX)
@@ -174,6 +176,8 @@ static void parse_probe_field(struct sl_view name, struct sl_view value, struct 
         keep_first_reel_name(value, ret->reel);
     else if (sl_view_is(name, "channels"))
         s->channels = parse_number_or_zero(value);
+    else if (sl_view_is(name, "sample_rate"))
+        s->sample_rate = parse_number_or_zero(value);
     else if (sl_view_is(name, "duration"))
         ret->duration_ms = parse_duration_ms(value);
 }
@@ -238,7 +242,7 @@ static sl_rc run_ffprobe(const struct sl_os *os, const struct sl_reporter *repor
 {
     static const char entries[] =
         "stream=index,codec_name,codec_type,width,height,r_frame_rate,time_base,duration_ts,"
-        "nb_frames,codec_tag_string,channels:stream_tags=timecode,reel_name:"
+        "nb_frames,codec_tag_string,channels,sample_rate:stream_tags=timecode,reel_name:"
         "stream_disposition=attached_pic:"
         "format=duration:format_tags=timecode,reel_name,com.apple.proapps.reel";
     const char *const args[] = { "-v",

@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "media/internal.h"
+#include "media/take.h"
 
 #define ARGS_PER_TRACK 6u
 
@@ -137,6 +138,36 @@ sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *repo
                                                .sink = sink,
                                                .progress = progress };
     return sl_media_convert_to_mp4(&job, err);
+}
+
+sl_rc sl_take_decode_proxy(const struct sl_os *os, const struct sl_reporter *reporter, int proxy,
+                           const struct sl_take *take, const struct sl_media_sink *sink,
+                           struct sl_err *err)
+{
+    char filter[64];
+    const char *const args[] = { "-nostdin",
+                                 "-v",
+                                 "quiet",
+                                 "-xerror",
+                                 "-protocol_whitelist",
+                                 "file,pipe",
+                                 "-format_whitelist",
+                                 "mov",
+                                 "-i",
+                                 SL_MEDIA_SANDBOX_CLIP,
+                                 "-filter_complex",
+                                 filter,
+                                 "-f",
+                                 "f32le",
+                                 "pipe:1",
+                                 NULL };
+    SL_AUTO_CHILD ffmpeg = { 0 };
+
+    /* More than two channels are mono tracks, which amerge keeps in their order. */
+    (void)snprintf(filter, sizeof filter, "amerge=inputs=%u,aresample=%u",
+                   take->channels > 2 ? take->channels : 1u, (unsigned)take->sample_rate);
+    SL_TRY(sl_media_sandbox_start(os, "ffmpeg", args, proxy, &ffmpeg, err));
+    return sl_media_stream_output(os, reporter, &ffmpeg, sink, err);
 }
 
 sl_rc sl_media_probe(const struct sl_os *os, const struct sl_reporter *reporter, int clip,

@@ -13,12 +13,12 @@
 #include "media/headers.h"
 
 #define CHUNKS_MAX        256u
-#define CHUNK_BYTES_MAX   (1u << 20)
 #define DESCRIPTION_BYTES 256u /* the first field of the chunk "bext" */
 #define ORIGIN_BYTES      82u  /* its fields between the description and the count of samples */
 /* These two limits keep the arithmetic within 64 bits. */
 #define SAMPLES_MAX       (UINT64_C(1) << 40)
 #define FRAME_RATE_MAX    1000u
+#define DEFAULT_RATE      25u /* for a timecode track that counts the clock's seconds */
 
 struct timecode_rate {
     uint64_t frames; /* in a second of timecode; 0: unknown */
@@ -109,7 +109,30 @@ static uint64_t timecode_seconds(uint64_t frame, struct timecode_rate rate)
     return (frame + skipped * (9 * (frame / ten_minutes) + minutes)) / rate.frames;
 }
 
-uint64_t sl_wave_format_start(const struct sl_wave_chunks *chunks, char ret[SL_MEDIA_NAME_BYTES])
+/* A frame can begin in the middle of a sample, so the sample's end decides. */
+static uint64_t find_frame(uint64_t samples, uint64_t sample_rate, struct timecode_rate rate)
+{
+    return ((samples + 1) * rate.frames * 1000 - 1) / (sample_rate * (rate.is_slow ? 1001 : 1000));
+}
+
+/* A timecode track stores its frame rate in one byte. */
+static struct sl_media_timecode make_track_timecode(uint64_t samples, uint64_t sample_rate,
+                                                    struct timecode_rate rate)
+{
+    if (rate.frames == 1 || rate.frames > UINT8_MAX)
+        rate = (struct timecode_rate){ .frames = DEFAULT_RATE };
+    const bool drops = rate.drops && rate.frames % 30 == 0;
+    const uint64_t day = 144 * (600 * rate.frames - (drops ? 9 * (rate.frames / 15) : 0));
+
+    return (struct sl_media_timecode){ .first_frame =
+                                           (uint32_t)(find_frame(samples, sample_rate, rate) % day),
+                                       .rate = (uint8_t)rate.frames,
+                                       .is_slow = rate.is_slow,
+                                       .drops = drops };
+}
+
+static uint64_t find_start(const struct sl_wave_chunks *chunks, char ret[SL_MEDIA_NAME_BYTES],
+                           struct sl_media_timecode *timecode)
 {
     struct sl_cur format = sl_cur_over(chunks->format), bext = sl_cur_over(chunks->bext);
     const struct timecode_rate rate =
@@ -126,25 +149,48 @@ uint64_t sl_wave_format_start(const struct sl_wave_chunks *chunks, char ret[SL_M
     if (sample_rate == 0)
         sample_rate = sl_cur_u32(&format);
     ret[0] = '\0';
+    *timecode = (struct sl_media_timecode){ 0 };
     if (sample_rate == 0 || samples > SAMPLES_MAX || (samples == 0 && bext.failed))
         return 0;
-    /* A frame can begin in the middle of a sample, so the sample's end decides. */
-    const uint64_t frame =
-        ((samples + 1) * rate.frames * 1000 - 1) / (sample_rate * (rate.is_slow ? 1001 : 1000));
+    *timecode = make_track_timecode(samples, sample_rate, rate);
+    const uint64_t frame = find_frame(samples, sample_rate, rate);
     const unsigned s = (unsigned)(timecode_seconds(frame, rate) % 86400);
     (void)snprintf(ret, SL_MEDIA_NAME_BYTES, "%02u:%02u:%02u", s / 3600, s / 60 % 60, s % 60);
     return samples * SL_MEDIA_PROXY_SAMPLE_RATE / sample_rate;
 }
 
-sl_rc sl_wave_read_start(const struct sl_os *os, int file, struct sl_media_info *info,
-                         struct sl_err *err)
+uint64_t sl_wave_format_start(const struct sl_wave_chunks *chunks, char ret[SL_MEDIA_NAME_BYTES])
+{
+    struct sl_media_timecode unused;
+
+    return find_start(chunks, ret, &unused);
+}
+
+sl_rc sl_wave_put_number(struct sl_buf *out, uint64_t number, size_t bytes, struct sl_err *err)
+{
+    uint8_t digits[sizeof number];
+
+    for (size_t i = 0; i < sizeof digits; i++)
+        digits[i] = (uint8_t)(number >> 8 * i);
+    return sl_buf_put(out, (struct sl_view){ digits, bytes }, err);
+}
+
+void sl_wave_file_clear(struct sl_wave_file *wave)
+{
+    sl_buf_clear(&wave->format);
+    sl_buf_clear(&wave->bext);
+    sl_buf_clear(&wave->ixml);
+}
+
+sl_rc sl_wave_read_chunks(const struct sl_os *os, int file, struct sl_wave_file *ret,
+                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) head = sl_buf_upto(24);
-    SL_AUTO_CLEAR(buf) format = sl_buf_upto(CHUNK_BYTES_MAX);
-    SL_AUTO_CLEAR(buf) bext = sl_buf_upto(CHUNK_BYTES_MAX);
-    SL_AUTO_CLEAR(buf) ixml = sl_buf_upto(CHUNK_BYTES_MAX);
     uint64_t at = 12, rf64_data_bytes = 0;
 
+    *ret = (struct sl_wave_file){ .format = sl_buf_upto(SL_WAVE_CHUNK_BYTES_MAX),
+                                  .bext = sl_buf_upto(SL_WAVE_CHUNK_BYTES_MAX),
+                                  .ixml = sl_buf_upto(SL_WAVE_CHUNK_BYTES_MAX) };
     SL_TRY(media_read_range(os, file, 8, 4, &head, err));
     const bool is_wave = sl_view_is(sl_buf_view(&head), "WAVE");
     for (unsigned count = 0; is_wave && count < CHUNKS_MAX; count++) {
@@ -161,17 +207,28 @@ sl_rc sl_wave_read_start(const struct sl_os *os, int file, struct sl_media_info 
         }
         if (c.failed || size > INT64_MAX / CHUNKS_MAX)
             break;
-        struct sl_buf *body = sl_view_is(type, "fmt ")   ? &format
-                              : sl_view_is(type, "bext") ? &bext
-                              : sl_view_is(type, "iXML") ? &ixml
+        if (sl_view_is(type, "data"))
+            ret->data_bytes = size;
+        struct sl_buf *body = sl_view_is(type, "fmt ")   ? &ret->format
+                              : sl_view_is(type, "bext") ? &ret->bext
+                              : sl_view_is(type, "iXML") ? &ret->ixml
                                                          : NULL;
         if (body != NULL && body->len == 0)
             SL_TRY(media_read_range(os, file, at + 8, size < body->limit ? size : body->limit, body,
                                     err));
         at += 8 + size + size % 2;
     }
-    const struct sl_wave_chunks chunks = { sl_buf_view(&format), sl_buf_view(&bext),
-                                           sl_buf_view(&ixml) };
-    info->time_reference = sl_wave_format_start(&chunks, info->audio_start);
+    return SL_OK;
+}
+
+sl_rc sl_wave_read_start(const struct sl_os *os, int file, struct sl_media_info *info,
+                         struct sl_err *err)
+{
+    SL_AUTO_CLEAR(wave_file) wave = { 0 };
+
+    SL_TRY(sl_wave_read_chunks(os, file, &wave, err));
+    const struct sl_wave_chunks chunks = { sl_buf_view(&wave.format), sl_buf_view(&wave.bext),
+                                           sl_buf_view(&wave.ixml) };
+    info->time_reference = find_start(&chunks, info->audio_start, &info->take_start);
     return SL_OK;
 }

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "media/wave.h"
+#include "media/take.h"
 #include "offload/proxies_internal.h"
 
 sl_rc sl_proxy_check_converter(const struct sl_os *os, struct sl_err *err)
@@ -49,6 +49,7 @@ static sl_rc convert_original(struct proxy_conversion *c, int file, struct sl_er
 {
     const struct sl_os *os = c->proxies->args.os;
     struct sl_media_info info;
+    SL_AUTO_CLEAR(take) take = { 0 };
 
     SL_TRY(sl_media_probe(os, c->proxies->reporter, file, &info, err));
     /* A P2 camera writes each sound channel as an MXF file. */
@@ -57,6 +58,10 @@ static sl_rc convert_original(struct proxy_conversion *c, int file, struct sl_er
                               strstr(c->pair->path, "CONTENTS/AUDIO/") != NULL);
     if (info.is_sound_file)
         SL_TRY(sl_wave_read_start(os, file, &info, err));
+    if (c->pair->is_sound && info.audio_tracks == 1) {
+        SL_TRY(sl_take_read_original(os, file, &info, &take, err));
+        info.take = &take;
+    }
     return convert_file(c, file, &info, err);
 }
 

@@ -130,6 +130,7 @@ void sl_restore_dest_close(struct restore *r)
     sl_restore_remove_temp_dir(r);
     free(r->rename_queue);
     sl_buf_clear(&r->case_collisions);
+    sl_buf_clear(&r->sound_proxies);
     free(r->allowed_names);
     sl_restore_free_folder_listing(r);
     sl_fd_clear(&r->existing_fd);
@@ -180,8 +181,8 @@ static int rename_if_target_absent(struct restore *r, const char *temp, int pare
                : -1;
 }
 
-static int rename_with_fallbacks(struct restore *r, const char *temp, int parent_fd,
-                                 const char *name, bool overwrite)
+int sl_restore_rename_with_fallbacks(struct restore *r, const char *temp, int parent_fd,
+                                     const char *name, bool overwrite)
 {
     if (r->os->renameat(r->os->self, r->temp_dir.fd, temp, parent_fd, name, overwrite) == 0)
         return 0;
@@ -229,6 +230,13 @@ static bool is_original_of_generated_file(struct restore *r, const struct plan_l
         return false;
     sl_sha256_get_digest(hash, actual);
     return memcmp(actual, extra->replaced_hash, sizeof actual) == 0;
+}
+
+static bool may_replace(struct restore *r, const struct plan_line *l, int parent_fd,
+                        const char *name)
+{
+    return is_original_of_generated_file(r, l, parent_fd, name) ||
+           sl_restore_is_wav_in_place_of(r, l, parent_fd, name);
 }
 
 /* Returns whether the existing file is this roll's chain of checksum manifests, extended since by
@@ -288,9 +296,8 @@ sl_rc sl_restore_rename_temp_file(struct restore *r, const struct plan_line *l, 
     int parent_fd = sl_restore_open_parent(r, path, true, &name);
     if (parent_fd >= 0 && sl_restore_exists_in_other_case(r, parent_fd, name))
         return sl_restore_fail_case_collision(r, path, err);
-    if (parent_fd < 0 ||
-        rename_with_fallbacks(r, temp, parent_fd, name,
-                              is_original_of_generated_file(r, l, parent_fd, name)) != 0)
+    if (parent_fd < 0 || sl_restore_rename_with_fallbacks(r, temp, parent_fd, name,
+                                                          may_replace(r, l, parent_fd, name)) != 0)
         return sl_fail_errno(err, _("cannot write '%s'"), sl_restore_display_path(path, text));
     return SL_OK;
 }
@@ -387,7 +394,7 @@ sl_rc sl_restore_existing_file_matches(struct restore *r, const struct plan_line
             return SL_OK;
         if (sl_restore_exists_in_other_case(r, parent_fd, name))
             return sl_restore_fail_case_collision(r, path, err);
-        if (is_original_of_generated_file(r, l, parent_fd, name))
+        if (may_replace(r, l, parent_fd, name))
             return SL_OK;
         *ret = is_extended_mhl_chain(r, l, parent_fd, name, (uint64_t)st.st_size) ||
                is_earlier_proxy(r, l, parent_fd, name, (uint64_t)st.st_size);

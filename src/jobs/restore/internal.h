@@ -216,6 +216,7 @@ struct restore {
     bool is_fat;                    /* it forbids files over 4 GiB */
     bool windows;                   /* it follows the rules of Windows for names */
     struct sl_buf case_collisions;  /* see case_collisions.c */
+    struct sl_buf sound_proxies;    /* see sound_wav.c; each path ends with a NUL */
     bool in_browser;
     uint64_t *allowed_names; /* only in a browser: ALLOWED_NAME_SLOTS hashes; see other_names.c */
     struct sl_fd parent;
@@ -466,6 +467,18 @@ sl_rc sl_restore_create_temp_file(struct restore *r, const struct plan_line *l,
 sl_rc sl_restore_rename_temp_file(struct restore *r, const struct plan_line *l, const char *temp,
                                   struct sl_err *err);
 void sl_restore_remove_temp_file(struct restore *r, const char *temp);
+/* Renames a temporary file on any file system. Returns -1 and sets errno on failure. */
+int sl_restore_rename_with_fallbacks(struct restore *r, const char *temp, int parent_fd,
+                                     const char *name, bool overwrite);
+
+/* sound_wav.c */
+/* Remembers a file that is now at the destination, if it is the proxy of a sound file. */
+void sl_restore_note_sound_proxy(struct restore *r, const struct plan_line *l);
+/* Writes a WAV file beside each of them, or reports why not. Fails only if it is cancelled. */
+sl_rc sl_restore_write_sound_wavs(struct restore *r, struct sl_err *err);
+/* Returns whether such a WAV file has the path of this stored file, which then replaces it. */
+bool sl_restore_is_wav_in_place_of(const struct restore *r, const struct plan_line *l,
+                                   int parent_fd, const char *name);
 
 /* dest_rename.c */
 sl_rc sl_restore_init_rename_queue(struct restore *r, struct sl_err *err);

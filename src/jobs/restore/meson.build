@@ -33,6 +33,7 @@ sources = files(
   'same_name_rolls.c',
   'setup.c',
   'shard_search.c',
+  'sound_wav.c',
   'stream.c',
   'stream_generated.c',
   'stream_one.c',

@@ -130,6 +130,7 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
     SL_TRY(restore_all_parts(r, err));
     if (!args->dry_run) {
         sl_restore_discard_unfinished_file(r);
+        SL_TRY(sl_restore_write_sound_wavs(r, err));
         sl_restore_remove_temp_dir(r);
         SL_TRY(sl_restore_apply_folder_metadata(r, err));
         sl_restore_report_rename_total(r);

@@ -83,6 +83,7 @@ void sl_restore_count_done_file(struct restore *r, const struct plan_line *l, bo
     }
     if (r->args->file_done != NULL)
         r->args->file_done(r->args->ctx, r->args->path_group, sl_restore_line_path(r->plan, l));
+    sl_restore_note_sound_proxy(r, l);
     r->result->files++;
     /* A generated file that replaces one of the card adds no bytes: the original's size was counted
      * when it was skipped. */
