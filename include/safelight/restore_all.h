@@ -63,10 +63,14 @@ struct sl_restored_all {
     struct sl_roll_report *rolls;
     struct sl_late_parcels *late; /* as the last `receive` found them */
     size_t roll_count, late_count;
+    /* With `only_new` and `from_parcels`: the rolls of originals that have not arrived completely,
+     * and are no failure. Otherwise 0. */
+    size_t awaited;
 };
 
-/* Continues after a roll that fails. It returns SL_OK only if the film is complete; a dry run, only
- * if it leaves out no unconfirmed roll. Clear *ret afterwards, even after a failure. */
+/* Continues after a roll that fails. It returns SL_OK only if the film is complete apart from
+ * `awaited`, and in such a run from locked rolls whose authors wrote nothing readable; a dry run,
+ * only if it leaves out no unconfirmed roll. Clear *ret afterwards, even after a failure. */
 sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
                            struct sl_restored_all *ret, struct sl_err *err);
 void sl_restored_all_clear(struct sl_restored_all *restored);

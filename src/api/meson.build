@@ -15,6 +15,7 @@ sources = files(
   'restore.c',
   'restore_advice.c',
   'restore_all.c',
+  'restore_layout.c',
   'restore_survey.c',
   'send.c',
   'siblings.c',

@@ -6,18 +6,22 @@
 #include <safelight/restore_all.h>
 
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 
 #include "api/restore_advice.h"
+#include "api/restore_layout.h"
 #include "api/restore_survey.h"
 #include "base/message.h"
 #include "context/follow_keepers.h"
 #include "context/private_path.h"
 #include "context/received.h"
+#include "home/later_lockers.h"
 #include "home/scratch.h"
 #include "journal/newer_entries.h"
 #include "members/revoked_rolls.h"
 #include "select/hidden_rolls.h"
+#include "select/proxies.h"
 #include "select/restore_warnings.h"
 #include "select/restored_rolls.h"
 #include "select/selection.h"
@@ -28,11 +32,18 @@ struct film_restore {
     const struct sl_production *prod;
     const struct sl_restore_all *job;
     struct sl_selection *selection;
+    struct sl_proxy_copies *copies;
     struct sl_restored_all *result;
     struct sl_restore_totals totals;
     dev_t device; /* of the destination, if `has_device` */
     bool has_device;
 };
+
+/* Abroad, the originals follow their proxy clips by weeks. */
+static bool is_daily_step(const struct film_restore *run)
+{
+    return run->job->only_new && run->result->from_parcels;
+}
 
 static bool is_worth_trying(const struct sl_roll_report *report)
 {
@@ -99,11 +110,18 @@ static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_
     SL_TRY(sl_selection_get_restore_args(run->sl, run->prod, run->selection, index, &item, err));
     item.args.dest = run->job->dest;
     item.args.totals = &run->totals;
+    /* The layout has renamed this roll, so it shares its original's folder. */
+    if (sl_proxies_is_proxy_roll(report->name) && !sl_proxies_is_proxy_roll(item.roll.name)) {
+        item.args.card_only = true;
+        item.args.renames = &run->copies->for_proxies;
+    } else if (!item.roll.revoked) {
+        item.args.renames = &run->copies->for_originals;
+    }
     for (size_t k = 0; k < SL_KEEPERS_MAX; k++)
         missing_before[k] = total->keepers[k].lacks_shards;
     sl_revoked_roll_warn(run->sl, run->selection->journal, &item.roll);
     sl_revoked_roll_warn_of_namesake(run->sl, run->selection->journal, &item.roll);
-    const sl_rc rc = sl_restore_roll(&item.args, total, &cause);
+    const sl_rc rc = sl_proxy_copies_restore(run->copies, &item.args, total, &cause);
     sl_restore_advice_record_gaps(run->prod, &item.roll, missing_before, total);
     if (rc == SL_OK) {
         report->outcome = SL_ROLL_RESTORED;
@@ -125,6 +143,8 @@ static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_
 /* A roll that is known not to fit is skipped. A browser learns that only by filling the disk. */
 static sl_rc restore_surveyed_rolls(struct film_restore *run, struct sl_err *err)
 {
+    SL_TRY(sl_restore_layout_place_proxies(run->sl, run->prod, is_daily_step(run), run->selection,
+                                           run->copies, run->result, err));
     SL_TRY(select_readable_rolls(run, err));
     for (size_t i = 0; i < run->selection->rolls.count; i++) {
         struct sl_roll_report *report =
@@ -151,13 +171,41 @@ static size_t count_unconfirmed_rolls(const struct sl_restored_all *result)
     return count;
 }
 
-static sl_rc fail_if_film_incomplete(const struct sl_restored_all *result, struct sl_err *err)
+static bool has_locked_successor(const struct sl_production *prod, int locker)
 {
+    for (int i = 0; i < (int)prod->vault->locker_count; i++)
+        if (sl_later_locker_replaces(prod->vault, i, locker) &&
+            sl_production_require_unlocked(prod, i, &(struct sl_err){ 0 }) != SL_OK)
+            return true;
+    return false;
+}
+
+/* A locked roll does not show its locker. It may be the editor's footage if its author has written
+ * some of that, or if her locker was replaced. Otherwise it is something else, such as her cut. */
+static bool may_be_own_footage(const struct film_restore *run, size_t index)
+{
+    const struct sl_journal *j = run->selection->journal;
+    const struct sl_roll locked = sl_journal_roll_at(j, index);
+
+    for (size_t i = 0; i < j->roll_count; i++) {
+        const struct sl_roll readable = sl_journal_roll_at(j, i);
+        if (strcmp(readable.author, locked.author) == 0 ||
+            has_locked_successor(run->prod, readable.locker))
+            return true;
+    }
+    return j->roll_count == 0;
+}
+
+static sl_rc fail_if_film_incomplete(const struct film_restore *run, struct sl_err *err)
+{
+    const struct sl_restored_all *result = run->result;
     sl_rc rc = SL_E_RETRY;
     size_t count = 0;
 
     for (size_t i = 0; i < result->roll_count; i++) {
         const enum sl_roll_outcome outcome = result->rolls[i].outcome;
+        if (outcome == SL_ROLL_LOCKED && is_daily_step(run) && !may_be_own_footage(run, i))
+            continue;
         count += outcome >= SL_ROLL_PENDING;
         if (outcome == SL_ROLL_DAMAGED || outcome == SL_ROLL_MISREAD ||
             outcome == SL_ROLL_UNFINISHED)
@@ -165,6 +213,8 @@ static sl_rc fail_if_film_incomplete(const struct sl_restored_all *result, struc
         else if (outcome >= SL_ROLL_NO_SPACE && rc != SL_E_BROKEN)
             rc = SL_E_SYSTEM;
     }
+    if (rc == SL_E_RETRY && count >= result->awaited)
+        count -= result->awaited;
     if (count > 0 && count == count_unconfirmed_rolls(result))
         return sl_left_out_fail_if_unconfirmed(count, err);
     if (count > 0)
@@ -202,7 +252,7 @@ static sl_rc restore_and_judge(struct film_restore *run, struct sl_hidden_rolls 
     if (rc == SL_OK && sl_newer_entries_may_hide_parts(run->selection->journal, -1))
         return sl_newer_entries_fail(run->selection->journal, err);
     if (rc == SL_OK)
-        rc = fail_if_film_incomplete(run->result, err);
+        rc = fail_if_film_incomplete(run, err);
     /* With --new, the next run brings what this one could not see (AWAY-6). */
     if (rc == SL_OK && sl_hidden_rolls_are_possible(hidden) &&
         (hidden.whole_set || !run->job->only_new))
@@ -239,9 +289,13 @@ sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
         sl_hidden_rolls_warn(sl, prod.vault, hidden);
         return sl_left_out_fail_if_unconfirmed(count_unconfirmed_rolls(ret), err);
     }
-    struct film_restore run = {
-        .sl = sl, .prod = &prod, .job = job, .selection = &selection, .result = ret
-    };
+    SL_AUTO_CLEAR(proxy_copies) copies = sl_proxy_copies_new(&selection);
+    struct film_restore run = { .sl = sl,
+                                .prod = &prod,
+                                .job = job,
+                                .selection = &selection,
+                                .copies = &copies,
+                                .result = ret };
     return restore_and_judge(&run, hidden, err);
 }
 

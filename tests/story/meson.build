@@ -87,6 +87,7 @@ foreach story, suites : {
   '81-statement-author': ['long'],
   '82-people-bad-input': ['asan'],
   '83-bundles': ['long'],
+  '83-daily-step': ['main'],
   '83-kits': ['long'],
   '83-restore-all': ['main'],
   '83-versions': ['main'],

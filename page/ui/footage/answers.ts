@@ -89,6 +89,7 @@ export interface SavedFilm extends Restored {
     from_parcels?: boolean;
     unread_keepers?: string[];
     rolls?: FilmRoll[];
+    awaited_rolls?: number;
     late_parcels?: { series: string, first: number, last: number }[];
 }
 

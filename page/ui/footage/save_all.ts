@@ -26,9 +26,12 @@ import { KEEPER_AWAY, moreKeepersButton, saveWarnings } from "./save_results";
 
 const VERSIONS_PER_FIELD = 200; // A job's field is short.
 
-/** A field of every round, once the user has asked for the unconfirmed rolls. */
+/** The fields that carry over from round to round. */
 interface Wish {
+    /** The user has asked for the unconfirmed rolls. */
     revoked?: string;
+    /** The daily step abroad, which does not wait for originals. */
+    new?: string;
 }
 
 /** The runs whose result has been on the screen, and needs no further round. */
@@ -73,7 +76,7 @@ async function startRound(key: Key, disk: Disk, saved: FilmRoll[], wish: Wish) {
 async function surveyFilm(key: Key, wish: Wish): Promise<SavedFilm | Back> {
     for (;;) {
         moment();
-        const film = await run("try-film", { ...wish }, key);
+        const film = await run("try-film", wish.revoked ? { revoked: wish.revoked } : {}, key);
         noteArrivals(key, film);
         if (canBeSaved(film).length > 0)
             return film;
@@ -109,14 +112,21 @@ async function startFirstRound(key: Key, onlyNew: boolean, wish: Wish) {
             make("input", { id: "only-new", type: "checkbox", checked: skips, onchange }),
             make("span", {},
                 say(_("Leave out the rolls that I saved earlier (%s in all)"), earlier.length))));
+    delete wish.new;
+    if (skips && film.from_parcels)
+        Object.assign(wish, { new: "yes" });
     if (disk !== BACK)
         await startRound(key, disk, skips ? earlier : [], wish);
 }
 
 /** A disk that has failed or was pulled may have lost files, so its rolls are verified again. */
+function hasDiskFailed(one: Run, film: SavedFilm) {
+    return !one.stopped && rollsWith(film, "pending", "not-written").length > 0;
+}
+
 function safelySaved(one: Run, film: SavedFilm) {
-    const hasFailed = !one.stopped && rollsWith(film, "pending", "not-written").length > 0;
-    return hasFailed ? rollsWith(film, "skipped") : rollsWith(film, "skipped", "restored");
+    return hasDiskFailed(one, film) ? rollsWith(film, "skipped")
+        : rollsWith(film, "skipped", "restored");
 }
 
 /** Another disk may have come back under the same name. */
@@ -141,6 +151,8 @@ async function saveRolls(key: Key, onlyNew: boolean) {
         if (!one || !film)
             return;
         saved = film.rolls ? safelySaved(one, film) : saved;
+        if (hasDiskFailed(one, film))
+            delete wish.new;
         noteArrivals(key, film);
         if (areListedRollsSaved(film) || film.from_parcels)
             readResults().add(one.run);

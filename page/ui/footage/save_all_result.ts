@@ -173,7 +173,10 @@ function failedFiles(film: SavedFilm) {
 /** @param one absent if nothing could be tried */
 export function filmResultView(key: Key, film: SavedFilm, done: (next: NextRound) => void,
     one?: Run) {
-    const leftOut = (film.rolls ?? []).filter((roll) => whyLeftOut(film, roll));
+    // Originals follow their proxy clips by weeks, so on a good night a count is enough.
+    const onlyAwaits = film.exit === 0 && Boolean(film.awaited_rolls);
+    const leftOut = (film.rolls ?? []).filter((roll) => whyLeftOut(film, roll) &&
+        !(onlyAwaits && roll.outcome.endsWith("arrived")));
     const isExplained = areListedRollsSaved(film) ||
         failedWith(film, "rolls-not-restored", "parcels-missing", UNCONFIRMED);
     return [pageHead(resultTitle(film)),
@@ -182,9 +185,11 @@ export function filmResultView(key: Key, film: SavedFilm, done: (next: NextRound
             one?.stopped ? big(whoStopped(one)) : !isExplained && problemOf(film),
             film.rolls?.length === 0 && big(_("No roll was found.")),
             Boolean(film.files) && host.footage.afterSave(), lateParcels(film),
+            onlyAwaits &&
+                big(say(_("Rolls whose originals are still to come: %s"), film.awaited_rolls ?? 0)),
             unreadKeepers(film), roundButtons(film, done),
             leftOut.length > 0 && listPanel(_("Not saved, or only in part"), "",
                 leftOutRows(key, film, leftOut)),
             saveWarnings(one ?? film, ...KEEPER_AWAY, MORE_ROLLS, "keeper-missing", "file-failed"),
-            savedPanel(film), failedFiles(film))];
+            savedPanel(film), !onlyAwaits && failedFiles(film))];
 }

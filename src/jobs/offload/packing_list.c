@@ -34,13 +34,14 @@ void sl_offload_measure_sound(struct offload *o, const struct sl_card_item *item
 {
     if (item->type != SL_CARD_FILE || item->is_os_file)
         return;
-    if (sl_proxy_pairs_is_audio(item->path))
+    if (sl_proxy_pairs_is_audio(item->path) || sl_proxy_pairs_is_proxy(item->path))
         o->packing.sound_bytes += item->stamp.size;
     else
         o->packing.other_bytes += item->stamp.size;
 }
 
-/* PLIST-1. A card of sound may also have a recorder's settings, or a few photographs. */
+/* PLIST-1. A card of sound, or of a camera's proxy clips, may also have settings, or a few
+ * photographs. Its proxy clips are counted as sound. */
 static bool goes_early(const struct offload *o)
 {
     return o->args->proxy_run != NULL || o->args->date_only ||

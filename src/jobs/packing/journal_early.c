@@ -31,7 +31,8 @@ struct sound_count {
     uint64_t files, bytes, other_bytes;
 };
 
-/* Ends the listing with SL_E_REFUSED at the first file with moving pictures. */
+/* Ends the listing with SL_E_REFUSED at the first original with moving pictures. A camera's proxy
+ * clips count as sound, because a card that has only these goes early too. */
 static sl_rc count_sound_file(void *ctx, const struct sl_manifest_line *line, struct sl_err *)
 {
     struct sound_count *count = ctx;
@@ -41,7 +42,7 @@ static sl_rc count_sound_file(void *ctx, const struct sl_manifest_line *line, st
     if (line->type != SL_MANIFEST_FILE || line->generated_kind[0] != '\0' || line->from > 0 ||
         path[0] == '.' || strstr(path, "/.") != NULL)
         return SL_OK;
-    if (sl_proxy_pairs_is_audio(path)) {
+    if (sl_proxy_pairs_is_audio(path) || sl_proxy_pairs_is_proxy(path)) {
         count->files++;
         count->bytes += line->size;
         return SL_OK;

@@ -260,16 +260,16 @@ static bool is_extended_mhl_chain(struct restore *r, const struct plan_line *l, 
     return memcmp(actual, l->sha256, sizeof actual) == 0;
 }
 
-/* Returns whether the existing file is an intact, earlier proxy of the same recording. */
-static bool is_earlier_proxy(struct restore *r, const struct plan_line *l, int parent_fd,
+/* Returns whether the existing file is an intact proxy of the same recording, which `index` has
+ * under `path`. */
+static bool is_indexed_proxy(struct restore *r, const struct plan_line *l,
+                             const struct sl_name_index *index, struct sl_view path, int parent_fd,
                              const char *name, uint64_t bytes)
 {
-    if (r->args->renames == NULL || bytes == l->size)
-        return false;
-    const struct sl_name_index *index = &r->args->renames->earlier;
-    const struct sl_view path = sl_restore_line_path(r->plan, l);
     const uint32_t locker = (uint32_t)r->args->roll->locker;
 
+    if (bytes == l->size)
+        return false;
     for (size_t row = sl_name_index_lower_bound(index, locker, path);
          sl_name_index_row_matches(index, row, locker, path); row++) {
         SL_AUTO_FREE(sha256) *hash = NULL;
@@ -286,6 +286,40 @@ static bool is_earlier_proxy(struct restore *r, const struct plan_line *l, int p
     return false;
 }
 
+static bool is_earlier_proxy(struct restore *r, const struct plan_line *l, int parent_fd,
+                             const char *name, uint64_t bytes)
+{
+    return r->args->renames != NULL &&
+           is_indexed_proxy(r, l, &r->args->renames->earlier, sl_restore_line_path(r->plan, l),
+                            parent_fd, name, bytes);
+}
+
+struct sl_view sl_restore_stand_in_key(struct sl_view path, char text[SL_PATH_MAX + 1])
+{
+    size_t len = 0;
+
+    for (; len < path.len && len < SL_PATH_MAX; len++)
+        text[len] = (char)(path.at[len] >= 'A' && path.at[len] <= 'Z' ? path.at[len] - 'A' + 'a'
+                                                                      : path.at[len]);
+    text[len] = '\0';
+    return sl_view_of(text);
+}
+
+/* Some cameras write their own proxy clip where the small one belongs. The restored card must be
+ * whole, and the small one can be restored again. */
+static bool is_stand_in(struct restore *r, const struct plan_line *l, int parent_fd,
+                        const char *name)
+{
+    char key[SL_PATH_MAX + 1];
+    struct stat st;
+
+    return r->args->renames != NULL && r->args->renames->stand_ins.count > 0 &&
+           r->os->fstatat(r->os->self, parent_fd, name, &st) == 0 && S_ISREG(st.st_mode) &&
+           is_indexed_proxy(r, l, &r->args->renames->stand_ins,
+                            sl_restore_stand_in_key(sl_restore_line_path(r->plan, l), key),
+                            parent_fd, name, (uint64_t)st.st_size);
+}
+
 sl_rc sl_restore_rename_temp_file(struct restore *r, const struct plan_line *l, const char *temp,
                                   struct sl_err *err)
 {
@@ -294,6 +328,8 @@ sl_rc sl_restore_rename_temp_file(struct restore *r, const struct plan_line *l, 
 
     SL_TRY(sl_restore_dest_path(r, sl_restore_line_path(r->plan, l), path, sizeof path, err));
     int parent_fd = sl_restore_open_parent(r, path, true, &name);
+    if (parent_fd >= 0 && is_stand_in(r, l, parent_fd, name))
+        (void)r->os->unlinkat(r->os->self, parent_fd, name, 0); /* The rename reports a failure. */
     if (parent_fd >= 0 && sl_restore_exists_in_other_case(r, parent_fd, name))
         return sl_restore_fail_case_collision(r, path, err);
     if (parent_fd < 0 || sl_restore_rename_with_fallbacks(r, temp, parent_fd, name,
@@ -390,7 +426,7 @@ sl_rc sl_restore_existing_file_matches(struct restore *r, const struct plan_line
         if (!found && (parent_fd < 0 ? errno != ENOENT : !sl_errno_means_absent(errno)))
             return sl_fail_errno(err, _("cannot examine '%s'"),
                                  sl_restore_display_path(path, text));
-        if (!found)
+        if (!found || is_stand_in(r, l, parent_fd, name))
             return SL_OK;
         if (sl_restore_exists_in_other_case(r, parent_fd, name))
             return sl_restore_fail_case_collision(r, path, err);

@@ -19,6 +19,8 @@ struct sl_restore_renames {
     struct sl_name_index stored; /* of sl_restore_rename; the group is the roll's index */
     struct sl_paged paths;
     struct sl_name_index earlier; /* of sl_restore_earlier_proxy; the group is the locker */
+    /* Like `earlier`, with paths in lower case: small proxy clips that the card's own replace. */
+    struct sl_name_index stand_ins;
 };
 /* A proxy clip whose path a smaller one has taken. If it is at the destination, it stays. */
 struct sl_restore_earlier_proxy {
@@ -28,6 +30,9 @@ struct sl_restore_earlier_proxy {
 struct sl_restore_rename { /* where the new path is in `paths`; at most SL_PATH_MAX bytes */
     size_t at, bytes;
 };
+
+/* Writes the path as `stand_ins` has it to `text`. */
+struct sl_view sl_restore_stand_in_key(struct sl_view path, char text[SL_PATH_MAX + 1]);
 
 struct sl_restore_totals {  /* for the progress of a restore, over all its rolls */
     uint64_t all_bytes;     /* set by the caller */

@@ -15,6 +15,7 @@ sources = files(
   'name_scanner.c',
   'plug_in.c',
   'proxies.c',
+  'proxy_copies.c',
   'proxy_origins.c',
   'proxy_selection.c',
   'proxy_versions.c',

@@ -40,6 +40,7 @@ struct proxy_search {
     struct sl_card_item item;           /* the file, or folder of frames, that was listed last */
     struct sl_name_index without_proxy; /* paths of clips without a proxy */
     bool found, selects_each_file;
+    bool is_awaited; /* so it is no fault if the roll cannot be listed yet */
 };
 
 void sl_proxy_selection_clear(struct sl_proxy_selection *s)
@@ -133,6 +134,8 @@ static sl_rc build_file_index(struct proxy_search *s, struct sl_err *err)
         SL_TRY(collect_roll_files(s, &proxies, &ignored, err));
     }
     SL_TRY(collect_roll_files(s, &s->roll, &list_error, err));
+    if (s->is_awaited)
+        list_error.rc = SL_OK;
     s->found = has_proxy_roll || list_error.rc != SL_OK;
     /* An unreadable original is not reported if it has a proxy roll, because originals are often
      * uploaded much later. */
@@ -414,36 +417,76 @@ static sl_rc copy_proxy_roll_selection(struct proxy_search *s, struct sl_err *er
     return SL_OK;
 }
 
+struct sl_restore_renames sl_proxy_selection_empty_renames(struct sl_pager *pager)
+{
+    return (struct sl_restore_renames){
+        .stored = sl_name_index_new(pager, sizeof(struct sl_restore_rename)),
+        .paths.pager = pager,
+        .earlier = sl_name_index_new(pager, sizeof(struct sl_restore_earlier_proxy)),
+        .stand_ins = sl_name_index_new(pager, sizeof(struct sl_restore_earlier_proxy)),
+    };
+}
+
+static struct proxy_search new_search(struct sl *sl, const struct sl_production *prod,
+                                      const struct sl_selection *from, struct sl_selection *to,
+                                      struct sl_proxy_selection *result,
+                                      struct sl_selection_roll selected)
+{
+    return (struct proxy_search){
+        .sl = sl,
+        .prod = prod,
+        .from = from,
+        .to = to,
+        .result = result,
+        .selected = selected,
+        .roll = sl_journal_roll_at(from->journal, selected.roll),
+        .files = sl_name_index_new(from->pager, sizeof(struct stored_file)),
+        .without_proxy = sl_name_index_new(from->pager, 0),
+    };
+}
+
+static sl_rc run_and_end_search(struct proxy_search *s, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(proxy_pairs) clips = { 0 };
+
+    SL_TRY(sl_selection_io_status(s->from, err));
+    const sl_rc rc = is_proxy_roll(s->from, &s->roll) ? copy_proxy_roll_selection(s, err)
+                                                      : select_proxies_for_roll(s, &clips, err);
+    sl_proxy_scan_free(s->scan);
+    sl_name_index_clear(&s->files);
+    sl_name_index_clear(&s->without_proxy);
+    return rc;
+}
+
+sl_rc sl_proxy_selection_warn_of_clips_without(struct sl *sl, const struct sl_production *prod,
+                                               const struct sl_selection *selection, size_t index,
+                                               bool *holds_proxies, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(selection) found = sl_selection_empty(selection->pager);
+    SL_AUTO_CLEAR(proxy_selection) unused = { .renames = sl_proxy_selection_empty_renames(
+                                                  selection->pager) };
+    const struct sl_selection_roll whole = { .roll = index, .all_files = true };
+    struct proxy_search s = new_search(sl, prod, selection, &found, &unused, whole);
+
+    s.is_awaited = true;
+    SL_TRY(run_and_end_search(&s, err));
+    *holds_proxies = false;
+    for (size_t i = 0; i < found.rolls.count; i++)
+        *holds_proxies |= sl_selection_roll_at(&found, i).roll == index;
+    return SL_OK;
+}
+
 sl_rc sl_proxy_selection_swap_in_proxies(struct sl *sl, const struct sl_production *prod,
                                          struct sl_selection *selection,
                                          struct sl_proxy_selection *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(selection) proxies = sl_selection_empty(selection->pager);
 
-    ret->renames.stored = sl_name_index_new(selection->pager, sizeof(struct sl_restore_rename));
-    ret->renames.earlier =
-        sl_name_index_new(selection->pager, sizeof(struct sl_restore_earlier_proxy));
-    ret->renames.paths.pager = selection->pager;
+    ret->renames = sl_proxy_selection_empty_renames(selection->pager);
     for (size_t i = 0; i < selection->rolls.count; i++) {
-        SL_AUTO_CLEAR(proxy_pairs) clips = { 0 };
-        struct proxy_search s = { .sl = sl,
-                                  .prod = prod,
-                                  .from = selection,
-                                  .to = &proxies,
-                                  .result = ret,
-                                  .selected = sl_selection_roll_at(selection, i),
-                                  .roll = sl_selection_journal_roll(selection, i),
-                                  .files = sl_name_index_new(selection->pager,
-                                                             sizeof(struct stored_file)),
-                                  .without_proxy = sl_name_index_new(selection->pager, 0) };
-        SL_TRY(sl_selection_io_status(selection, err));
-        const sl_rc rc = is_proxy_roll(selection, &s.roll)
-                             ? copy_proxy_roll_selection(&s, err)
-                             : select_proxies_for_roll(&s, &clips, err);
-        sl_proxy_scan_free(s.scan);
-        sl_name_index_clear(&s.files);
-        sl_name_index_clear(&s.without_proxy);
-        SL_TRY(rc);
+        struct proxy_search s =
+            new_search(sl, prod, selection, &proxies, ret, sl_selection_roll_at(selection, i));
+        SL_TRY(run_and_end_search(&s, err));
     }
     SL_TRY(sl_name_index_build(&ret->renames.stored, err));
     SL_TRY(sl_name_index_build(&ret->renames.earlier, err));

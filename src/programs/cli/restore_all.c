@@ -112,5 +112,8 @@ sl_rc sl_cli_restore_all(struct sl_cli *c, const struct sl_restore_all *job, str
         SL_TRY(sl_cli_flush_if_full(&c->out, err));
     }
     sl_json_end(writer);
+    sl_json_put_u64(writer, "awaited_rolls", r.awaited);
+    if (r.awaited > 0)
+        sl_cli_print(&c->out, _("rolls whose originals are still to come: %zu\n"), r.awaited);
     return rc;
 }

@@ -104,7 +104,8 @@ static const struct web_job JOBS[] = {
     { "try-film", 0, { "restore", "--all", "--revoked{revoked?}", "--dry-run" } },
     { "restore-film",
       WEB_SHARED,
-      { "restore", "--all", "--revoked{revoked?}", "--except={each}", "--", "{disk}" } },
+      { "restore", "--all", "--new{new?}", "--revoked{revoked?}", "--except={each}", "--",
+        "{disk}" } },
     { "try-proxies",
       0,
       { "restore", "--dry-run", "--proxies", "--revoked{revoked?}", "--", "{file}" } },
@@ -494,7 +495,7 @@ static bool expand_placeholder(const struct args_builder *builder, const char *k
     char value[SL_PATH_MAX + 1];
 
     /* These fields only switch their option on. */
-    if (strcmp(key, "shrink") == 0 || strcmp(key, "revoked") == 0)
+    if (strcmp(key, "shrink") == 0 || strcmp(key, "revoked") == 0 || strcmp(key, "new") == 0)
         return true;
     if (strcmp(key, "keepers") == 0)
         return append_keeper_args(builder);
