@@ -28,19 +28,20 @@ export function choosePlace(screen: string, view: View, offersComputer: boolean,
 }
 
 /** The name can be changed, because a desktop may translate "Downloads". */
-async function chooseSource(view: View): Promise<string | Back> {
+async function chooseSource(view: View, name = "Downloads", disks = () => world.disks):
+    Promise<string | Back> {
     let refused = false;
     const check = (done: (path: string) => void) => {
         const names = typed("source").trim().split(/[\\/]/);
-        refused = names.some((name, i) => name === ".." || name.includes(":") || (!name && !i));
+        refused = names.some((one, i) => one === ".." || one.includes(":") || (!one && !i));
         return refused ? draw() : done(world.person + "/" + bytesOf(names.join("/")));
     };
     return question<string | Back>("parcels-source", (done) => [view(),
-        shelfOf(world.disks.filter((disk) => !disk.trouble)
+        shelfOf(disks().filter((disk) => !disk.trouble)
             .map((disk) => diskPicture(disk, "", { onclick: () => done(disk.path) }))),
         world.person !== "" && form("source-form", () => check(done),
             field("source", _("On this computer: the name of a folder in your personal folder"),
-                { value: "Downloads", required: true }),
+                { value: name, required: true }),
             wrong(refused && _("Type only the folder's name.")), submit(_("Use this folder"))),
         unmountedDisks(), back(done)]);
 }
@@ -62,6 +63,8 @@ async function examineFolder(item: DataTransferItem) {
 
 export const parcelsHost: ParcelsHost = {
     chooseOutbox: (view, courier) => choosePlace("parcels-outbox", view, !courier),
+    // A whole disk would be the editor's footage.
+    chooseCut: (view) => chooseSource(view, "cut", () => []),
     chooseSource, examineFolder,
     takeDropped: () => chooseSource(() => [heading(_("Where are the parcels?")),
         big(_("You have dropped parcels. The browser does not say where they are, so choose their folder or disk."))]),

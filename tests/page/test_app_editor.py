@@ -140,6 +140,43 @@ def new_rolls_are_saved_in_persian(page, top):
     three_days(page, top, "fa")
 
 
+def proxies_come_and_a_cut_goes_back(page, top):
+    world = new_world(top, "store", "edit", "stick", "outbox")
+    shutil.copytree(world.top / "home", world.top / "editor")
+    world.native("kit", "camera", "--out", "stick/cut.kit", "--new-no-passphrase")
+    world.offload("A001", {b"C1.MXF": os.urandom(12_000_000), b"C2.MXF": b"no proxy"})
+    world.offload("A001-proxies", {b"Proxy/C1.MP4": b"small"})
+    world.native("send", "--parcels", "night", "--budget=9MB", "--parcel-size=5MB")
+    page.again()
+    page.drop(sorted((world.top / "night").iterdir()))
+    page.at("key")
+    page.drop_folders(world.top / "editor")
+    page.at("parcels-store")
+    page.drop_folders(world.top / "store")
+    page.click("save-new")
+    save_to(page, world.top / "edit")
+    assert result(page) == "saved" and "C2.MXF" in page.text(), page.text()
+    assert (world.top / "edit/A001/Proxy/C1.MP4").read_bytes() == b"small"
+    look(page, "film-saved-originals-awaited", "en")
+    page.click("done")
+    page.has("#saved .roll-name")
+    look(page, "home-abroad-proxies-saved", "en")
+    page.click("send-cut")
+    page.at("key")
+    page.drop_folders(world.top / "stick")
+    page.at("cut-folder")
+    look(page, "cut-folder", "en")
+    cut = {"تدوین\u200cها.mp4".encode(): os.urandom(100_000)}
+    page.list_folder(world.card("cut", cut))
+    page.at("parcels-outbox")
+    page.drop_folders(world.top / "outbox")
+    page.at("cut-packed")
+    look(page, "cut-packed", "en")
+    world.native("receive", "outbox/cut-parcels", "received")
+    world.native("restore", "camera/cut-*", "watch")
+    assert [one.read_bytes() for one in (world.top / "watch").rglob("*.mp4")] == [*cut.values()]
+
+
 def type_phrase(page, world):
     page.click("phrase")
     if page.screen() == "choose-keepers":
@@ -200,7 +237,7 @@ def main():
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top, AppUser() as page:
         return run_cases("app_editor", [
             new_rolls_are_saved_day_after_day, new_rolls_are_saved_in_persian,
-            the_whole_film_is_saved_from_the_phrase, *checks,
+            proxies_come_and_a_cut_goes_back, the_whole_film_is_saved_from_the_phrase, *checks,
         ], page, top, short=[a_late_parcel_is_named_and_the_rest_is_saved, *checks])
 
 

@@ -410,6 +410,36 @@ def an_editor_saves_new_rolls_to_two_disks(laptop: Laptop) -> None:
     assert sorted(os.listdir(laptop.top / "EDIT")) == ["A001", "A002"]
 
 
+def an_editor_sends_a_cut_back(laptop: Laptop) -> None:
+    three_disks(laptop, 1)
+    shoot(laptop, "A001")
+    laptop.say("", "send", "--parcels=night")
+    laptop.say("", "kit", "camera", "--out", laptop.home / "cut.kit", "--new-no-passphrase")
+    for name in DISKS:
+        laptop.pull(name)
+    laptop.say("", "receive", "night", "store")
+    (laptop.person / "cut").mkdir()
+    window = Window(laptop)
+    window.click("open-film")
+    window.at("which-key")
+    window.run("[...document.querySelectorAll('[data-does^=key-]')]"
+               ".find((one) => !one.innerText.includes('.kit')).click()")
+    for night, text in enumerate(("the cut", "the cut", "a longer cut")):
+        (laptop.person / "cut/cut.mp4").write_text(text)
+        shutil.rmtree(laptop.person / "cut-parcels", ignore_errors=True)
+        window.click("send-cut")
+        window.at("parcels-source")
+        window.look("cut-folder")
+        window.answer("parcels-source")
+        window.click("here")
+        window.at("cut-packed")
+        window.look("cut-packed")
+        window.click("done")
+        laptop.say("", "receive", laptop.person / "cut-parcels", "store")
+        laptop.say("", "restore", "camera/cut-*", f"watch{night}")
+        assert text in [one.read_text() for one in (laptop.top / f"watch{night}").rglob("*.mp4")]
+
+
 if __name__ == "__main__":
     CHECKS = [every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]
     sys.exit(run_cases("web_home", [
@@ -417,7 +447,7 @@ if __name__ == "__main__":
         the_next_step_is_the_most_urgent, each_dangerous_raid_is_named,
         trustees_count_once_they_have_accepted, a_revoked_member_is_told,
         tonights_amount_is_packed_from_the_spool, home_shows_what_is_abroad,
-        a_wiped_disk_is_named,
+        a_wiped_disk_is_named, an_editor_sends_a_cut_back,
         a_kit_sends_parcels_and_a_member_receives_them, an_editor_saves_new_rolls_to_two_disks,
         *CHECKS,
     ], short=[the_advice_saves_a_film_that_needs_two_disks, *CHECKS]))
