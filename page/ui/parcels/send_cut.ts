@@ -80,7 +80,7 @@ export async function sendCut() {
     const kit = await chooseKit();
     const source = kit === BACK ? BACK : await host.parcels.chooseCut(() => [
         heading(_("Choose the folder with your cut")),
-        big(_("Everything in it is sent. Leave out the footage."))]);
+        big(_("Everything in it is packed. Leave out the footage."))]);
     if (kit === BACK || source === BACK)
         return;
     for (;;) {
