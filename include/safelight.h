@@ -449,6 +449,9 @@ struct sl_restore {
      * folder A001, each in a folder "Proxy" next to where its original belongs. Arguments may name
      * either roll; without arguments, all proxy clips are restored. */
     bool proxies;
+    /* A restore with `used_in` from received parcels notes the originals that have not come, and
+     * sl_parcels_receive() asks for them. With this, a dry run does so too. */
+    bool ask;
 };
 struct sl_keeper_report { /* what one keeper did in this run */
     char alias[65];

@@ -91,7 +91,7 @@ sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct s
 /* Records that the receiver reported these rolls as arrived: all of them or, on failure, none.
  * Each string is a roll, an arrival code, the receiver's message, or a file with that message. Of a
  * message, only the codes count, and the editor's request, which replaces the previous one. If that
- * request is unusable, the codes are recorded, `has_result` is set, and the result is SL_E_USAGE.
+ * request is unusable, the codes are recorded, `has_result` is set, and the result is SL_E_MISSING.
  * *ret lists only these rolls, and the caller clears it. */
 sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const char *const *rolls,
                               size_t count, bool dry_run, struct sl_parcels_sent *ret,

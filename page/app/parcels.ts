@@ -13,7 +13,10 @@ import { addFolder, enclosingFolders, type Folder, folders, rescan } from "./fol
 import { addJobs } from "./job_table";
 
 // The received copies are at the top of the chosen folder, where every command finds them.
-addJobs({ "receive": { is: [], words: ["receive", "--", "{source}", "{place}"] } });
+addJobs({
+    "receive": { is: [], words: ["receive", "--", "{source}", "{place}"] },
+    "receive-report": { is: [], words: ["receive", "--report", "--", "{place}"] },
+});
 
 /** The commands see only the keepers and keys of some folders: see mountFolder(). */
 function refusePartlyMounted(disk: Folder) {

@@ -11,7 +11,7 @@ import tempfile
 sys.dont_write_bytecode = True
 import app  # noqa: E402
 import window  # noqa: E402
-from app_film import result, save_to  # noqa: E402
+from app_film import result, save_for_editing, save_to  # noqa: E402
 from app_production import KEEPERS, World, files_in  # noqa: E402
 from app_screens import AppUser, run_cases  # noqa: E402
 
@@ -177,6 +177,84 @@ def proxies_come_and_a_cut_goes_back(page, top):
     assert [one.read_bytes() for one in (world.top / "watch").rglob("*.mp4")] == [*cut.values()]
 
 
+def open_abroad(page, world, parcels):
+    page.again()
+    page.drop([world.top / parcels])
+    page.at("key")
+    page.drop_folders(world.top / "editor")
+    page.at("parcels-store")
+    page.drop_folders(world.top / "store")
+    page.at("parcels-received")
+
+
+def choose_cut(page, world, clips):
+    (cut := world.top / "cut.txt").write_text("".join(f"Proxy/{clip}.MP4\n" for clip in clips))
+    page.click("footage")
+    save_for_editing(page, "cut")
+    page.at("cut")
+    page.choose("#cut", [cut])
+
+
+def ask_for_originals(page, world):
+    look(page, "cut-awaited", "en")
+    page.click("ask-originals")
+    page.at("parcels-store")
+    page.click("same-folder")
+    page.has("#at-cut-request #cut-progress progress")
+    look(page, "cut-request", "en")
+    (world.top / "message.txt").write_text(page.run("part('message').textContent"))
+
+
+def send_courier(page, world, disk):
+    """Only the kit is on set."""
+    page.again()
+    page.open_film(world.top / "stick", [world.top / name for name in KEEPERS[:2]])
+    page.place("keepers")
+    page.click("send-abroad")
+    page.click("arrived")
+    page.answer("parcels-codes", codes=(world.top / "message.txt").read_text().strip()[:-9])
+    page.reads("cut off", ".wrong")
+    page.choose("#message", [world.top / "message.txt"])
+    page.reads("The editor has asked for", "#cut-request")
+    look(page, "request-entered", "en")
+    page.click("done")
+    page.click("courier")
+    page.at("parcels-outbox")
+    page.drop_folders(world.top / disk)
+    page.reads("Nothing of that is left", "#cut-request")
+    look(page, "request-planned", "en")
+    page.click("pack")
+    page.at("parcels-packed")
+    return sum(map(len, files_in(world.top / disk).values()))
+
+
+def two_couriers_bring_the_originals_of_a_cut(page, top):
+    world = new_world(top, "store", "edit", "stick", "first", "second")
+    shutil.copytree(world.top / "home", world.top / "editor")
+    world.native("kit", "camera", "--out", "stick/set.kit", "--new-no-passphrase")
+    kit = "--home=stick/safelight-state", "--kit=stick/set.kit"
+    clips = {roll + "C001": os.urandom(9_000_000) for roll in CARDS}
+    for rolls, courier in (("A001", "A002"), "first"), (("A003",), "second"):
+        for roll in rolls:
+            for name, files in ((roll, {f"{roll}C001.MXF".encode(): clips[roll + "C001"]}),
+                                (roll + "-proxies", {f"Proxy/{roll}C001.MP4".encode(): b"small"})):
+                world.native("offload", *kit, world.card("card-" + name, files), "--to=camera",
+                             "--roll", name, codes=(0, 7))
+            world.native("send", *kit, "--parcels=uploads", "--budget=7MB")
+        open_abroad(page, world, "uploads")
+        choose_cut(page, world, ["A002C001", rolls[-1] + "C001"])
+        ask_for_originals(page, world)
+        assert send_courier(page, world, courier) < 16_000_000 * len(rolls)
+        open_abroad(page, world, courier)
+        page.reads("They have all come", "#cut-progress")
+        look(page, "cut-arrived", "en")
+    choose_cut(page, world, ["A002C001", "A003C001"])
+    save_to(page, world.top / "edit")
+    assert result(page) == "saved", page.text()
+    assert {one.stem: one.read_bytes() for one in (world.top / "edit").rglob("*.MXF")} == \
+        {clip: clips[clip] for clip in ("A002C001", "A003C001")}
+
+
 def type_phrase(page, world):
     page.click("phrase")
     if page.screen() == "choose-keepers":
@@ -237,7 +315,8 @@ def main():
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top, AppUser() as page:
         return run_cases("app_editor", [
             new_rolls_are_saved_day_after_day, new_rolls_are_saved_in_persian,
-            proxies_come_and_a_cut_goes_back, the_whole_film_is_saved_from_the_phrase, *checks,
+            proxies_come_and_a_cut_goes_back, two_couriers_bring_the_originals_of_a_cut,
+            the_whole_film_is_saved_from_the_phrase, *checks,
         ], page, top, short=[a_late_parcel_is_named_and_the_rest_is_saved, *checks])
 
 

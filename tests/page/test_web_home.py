@@ -440,6 +440,29 @@ def an_editor_sends_a_cut_back(laptop: Laptop) -> None:
         assert text in [one.read_text() for one in (laptop.top / f"watch{night}").rglob("*.mp4")]
 
 
+def an_editor_asks_for_the_originals_of_her_cut(laptop: Laptop) -> None:
+    three_disks(laptop, 1)
+    (laptop.top / "card").mkdir()
+    (laptop.top / "card/C0001.MP4").write_bytes(os.urandom(9_000_000))
+    laptop.say("", "offload", "card", "--to=camera", "--roll=A001")
+    laptop.say("", "send", "--parcels=night", "--budget=7MB")
+    for name in DISKS:
+        laptop.pull(name)
+    laptop.say("", "receive", "night", laptop.person / "received", exits=6)
+    (cut := laptop.top / "cut.txt").write_text("C0001.MP4\n")
+    window = Window(laptop)
+    window.open_film()
+    window.place("footage")
+    window.click("save-for-editing")
+    window.click("save-cut")
+    window.at("cut")
+    window.choose("#cut", [cut])
+    window.click("ask-originals")
+    window.click("here")
+    window.reads("[CQ:", "#message")
+    window.look("cut-request")
+
+
 if __name__ == "__main__":
     CHECKS = [every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]
     sys.exit(run_cases("web_home", [
@@ -448,6 +471,7 @@ if __name__ == "__main__":
         trustees_count_once_they_have_accepted, a_revoked_member_is_told,
         tonights_amount_is_packed_from_the_spool, home_shows_what_is_abroad,
         a_wiped_disk_is_named, an_editor_sends_a_cut_back,
+        an_editor_asks_for_the_originals_of_her_cut,
         a_kit_sends_parcels_and_a_member_receives_them, an_editor_saves_new_rolls_to_two_disks,
         *CHECKS,
     ], short=[the_advice_saves_a_film_that_needs_two_disks, *CHECKS]))

@@ -185,6 +185,8 @@ test('story proxy-relink', find_program('proxy_relink.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
 test('story sound-sync', find_program('sound_sync.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
+test('story conform', find_program('conform.py'), args: [safelight],
+  suite: 'long', protocol: 'tap', timeout: 900, env: { 'MALLOC_PERTURB_': '0' })
 test('story timecodes', find_program('timecodes.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
 test('story cut-results', find_program('cut_results.py'), args: [safelight],

@@ -11,7 +11,7 @@ import { hasKind, maskedIfLocked, messageLines, messageList } from "../core/mess
 import { goTo } from "../core/navigation";
 import { pageHead, soft } from "../core/parts";
 import { sharedStatus } from "../core/shared_status";
-import { APART, listed, named, say } from "../core/text";
+import { APART, facts, listed, named, say } from "../core/text";
 import { type Run } from "../core/world";
 import { sendAbroad } from "../parcels/send";
 import {
@@ -144,9 +144,11 @@ export function resultView(one: Run, key?: Key) {
     const tonight = tonightOf(one, key), { shown, safe, red } = tonight;
     const isRed = colourOf(one) === "red", [busy] = offloads().filter(isMakingProxies);
     const remarks = remarksByCard([...red, ...safe], false);
+    const proxies = safe.reduce((sum, { answer }) => sum + (answer.proxies?.made ?? 0), 0);
     if (key && sharedStatus(key).fresh)
         startDueUpdate(tonight.keys);
-    return [pageHead(_("Tonight"), safe.length + red.length === 1 && runFacts(one),
+    return [pageHead(_("Tonight"), facts(safe.length + red.length === 1 && runFacts(one),
+        proxies > 0 && !busy && say(_("Proxy clips made: %s"), proxies)),
         waitingCount(one),
         key && safe.length > 0 && !busy && !hasReceiver(tonight) &&
             button("send-abroad", _("Send abroad"), () => goTo("backup", sendAbroad)),

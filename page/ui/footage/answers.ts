@@ -64,6 +64,8 @@ export interface Restored extends Answer {
     keepers?: AskedKeeper[];
     cuts?: { format: string }[];
     media?: CutMedia[];
+    /** The next message for the sender asks for the originals that are missing. */
+    awaited?: boolean;
 }
 
 export type Outcome = "restored" | "skipped" | "replaced" | "rejected" | "testimony" | "pending" |
@@ -104,6 +106,7 @@ export interface FootageAnswers {
     "try-proxies": Restored;
     "restore-proxies": Restored;
     "try-cut": Restored;
+    "ask-cut": Restored;
     "restore-cut": Restored;
     "try-seal": { name: string, words: string, words_numbers: string, page_opens: boolean };
     "seal": Restored;

@@ -16,6 +16,8 @@ import { poll } from "../core/poll";
 import { type Back, BACK, moment, question, type View, within } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { type Disk } from "../core/world";
+import { arrivals } from "../parcels/arrivals";
+import { askForOriginals } from "../parcels/ask_originals";
 import { type Restored } from "./answers";
 import { type StoredFile } from "./reader";
 import { type Clip, type Roll } from "./rolls";
@@ -142,6 +144,22 @@ function whyNoCut(answer: Restored) {
         details([answer.error])];
 }
 
+/** @param answer of a dry run */
+function isAwaited({ media = [] }: Restored) {
+    return arrivals() &&
+        media.some((one) => one.reason_kind === "not-uploaded" || one.reason_kind === "failed");
+}
+
+function askWhatToDoWithCut(answer: Restored) {
+    return question<"ask" | "save" | Back>("cut-awaited", (done) => [
+        heading(_("Not all originals of this cut have come")),
+        choice("ask-originals", "parcel", _("Ask for the missing originals"),
+            _("The sender packs them before all other originals."), () => done("ask"), true),
+        Boolean(answer.files) && choice("save-arrived", "save", _("Save the clips that have come"),
+            _("You can save the rest later."), () => done("save")),
+        back(done)]);
+}
+
 async function saveCut(key: Key) {
     let problem: Restored | undefined, last: File | undefined;
     for (;;) {
@@ -162,6 +180,11 @@ async function saveCut(key: Key) {
         const fields = { upload: new Blob([bytes || ""]),
             revoked: next === "unconfirmed" ? "yes" : undefined };
         const answer: Restored = bytes ? await run("try-cut", fields, key) : { exit: 2 };
+        const wish = isAwaited(answer) ? await askWhatToDoWithCut(answer) : "save";
+        if (wish === "ask")
+            return askForOriginals(fields, key);
+        if (wish === BACK)
+            continue;
         if (answer.files)
             return saveToChosenDisk({ job: "restore-cut", fields, bytes: answer.bytes ?? 0,
                 title: () => _("the originals of the cut") }, key);

@@ -19,6 +19,7 @@ import { amount, listed, named, say } from "../core/text";
 import { SERVER_REFUSALS, warnedOf, warningNotes, warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { arrivals, receiveButton, whyNotArrived } from "../parcels/arrivals";
+import { showRequest } from "../parcels/ask_originals";
 import { type AskedKeeper, type CutMedia, type Restored } from "./answers";
 import { type Library } from "./footage";
 import { plugInAdvice } from "./plug_in";
@@ -242,6 +243,7 @@ function saveProgress(one: Run) {
 }
 
 export function savesView(aside: Library["aside"]) {
+    const { key } = session;
     return shownSaves().map((one) => {
         const answer = resultOf<"restore">(one), [running, failed, saved] = saveTitles(one);
         const dismiss = () => forgetSave(one.run).then(poll), save = saveOf(one.run);
@@ -249,6 +251,8 @@ export function savesView(aside: Library["aside"]) {
             make("section card stack", { id: "run-" + one.run, "data-save": state },
                 make("div row", {}, sign, make("h2 grow", { "aria-live": "polite" }, title),
                     answer && button("read", _("OK"), dismiss)), content,
+                answer?.awaited && key && actions(button("ask-originals",
+                    _("Ask for the missing originals"), () => aside(() => showRequest(key)))),
                 answer &&
                     unconfirmedOffer(answer, save && (() => saveAgain(one, save, aside, "yes"))),
                 saveWarnings(one, "roll-left-out", ...answer?.keepers ? KEEPER_AWAY : []));

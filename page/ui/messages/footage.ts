@@ -107,6 +107,21 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("This message reports no roll as arrived. If it asks for parcels, go back and choose “Make lost parcels again”.")],
     "arrival-code-missing": () =>
         [_("This has no code. A code has ten digits, and only the receiver sees it. A roll's number is not enough.")],
+    "cut-request-cut-off": () =>
+        [_("The editor's request is cut off, so ask for the message as a file.")],
+    "cut-request-mistyped": () =>
+        [_("The editor's request has a mistake, so ask for the message as a file.")],
+    "cut-request-old": () => [_("This request is old, and the editor's newer one stays in force.")],
+    "cut-request-other-film": () => [_("The editor's request is for another film.")],
+    "cut-request-newer": () => [_("The editor's request needs a newer version of Safelight.")],
+    "cut-request-arrived": () =>
+        [_("The editor asks for roll %s, which counts as arrived. Tick it to send it anyway."), "roll"],
+    "cut-request-lost": () =>
+        [_("The editor's request is no longer stored here. Enter the last message again.")],
+    "cut-request-failed": () =>
+        [_("The request for the originals could not be stored with your key.")],
+    "awaited-cut-lost": () =>
+        [_("Your request for originals is no longer stored here. Choose the cut again.")],
     "roll-skipped": () =>
         [_("Roll %s was not completely packed here, and will now be skipped. Make sure that it has really arrived."), "roll"],
     "roll-sent-again": () =>

@@ -4,6 +4,14 @@
 
 import { type ParcelState, type Status } from "../core/status";
 
+/** The originals that the editor has asked for. */
+export interface CutRequest {
+    bytes: number;
+    left_bytes: number;
+    earlier_parcels: string;
+    other_rolls: string[];
+}
+
 /** A run that failed before it had a plan has none of these. */
 interface Packed {
     series: string;
@@ -17,6 +25,7 @@ interface Packed {
     rolls?: { number: string, state: ParcelState, early: boolean, packed_earlier: boolean }[];
     full: boolean;
     needs_earlier: boolean;
+    request?: CutRequest;
 }
 
 export interface ReceivedRoll {
@@ -37,6 +46,7 @@ interface Received {
     parcels: number;
     stored_bytes: number;
     waiting: number;
+    cut: { bytes: number, missing_bytes: number, unknown_clips: boolean, request: string };
 }
 
 export interface ParcelsAnswers {
@@ -45,8 +55,9 @@ export interface ParcelsAnswers {
     "try-courier": Packed;
     "pack-parcels": Packed;
     "pack-courier": Packed;
-    "parcels-codes": { rolls: { number: string }[], other_codes: string[] };
+    "parcels-message": { rolls: { number: string }[], other_codes: string[], request?: CutRequest };
     "receive": Received;
+    "receive-report": Received;
 }
 
 declare module "../core/answers" {

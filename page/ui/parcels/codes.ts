@@ -1,40 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The sender enters the receiver's codes. The program finds them in the text, and verifies them.
+// The sender enters the receiver's message. The program finds its codes and the editor's request.
 
 import { _ } from "../../common/language";
 import { type AnswerOf } from "../core/answers";
-import { actions, back, button, field, form, submit, typed } from "../core/controls";
+import { actions, back, button, field, fileButton, form, submit, typed } from "../core/controls";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { problemText } from "../core/messages";
 import { big, heading, soft, warning, wrong } from "../core/parts";
 import { type Back, BACK, draw, question } from "../core/screen";
 import { say } from "../core/text";
+import { warningNotes } from "../core/warnings";
+import { requestNotes } from "./cut_request";
+import { readOut } from "./parts";
 
-type CodesAnswer = AnswerOf<"parcels-codes">;
-
-/** A job's field is short. The final line break makes it a message, in which only codes count. */
-function messageFields(text: string) {
-    const pieces = (text + "\n").match(/[^]{0,1000}\s|[^]{1,1000}/g) ?? [];
-    return Object.fromEntries(pieces.map((piece, i) => ["each" + i, piece]));
-}
+type CodesAnswer = AnswerOf<"parcels-message">;
 
 /** The form stays on the screen, so that one wrong digit can be corrected. */
 function askCodes(key: Key) {
     let answer: CodesAnswer | undefined, busy = false;
-    const verify = async (done: (accepted: CodesAnswer) => void) => {
+    const verify = async (message: Blob, done: (accepted: CodesAnswer) => void) => {
         [answer, busy] = [undefined, true];
         draw();
-        answer = await run("parcels-codes", messageFields(typed("codes")), key);
+        answer = await run("parcels-message", { upload: message }, key);
         busy = false;
         return answer.exit === 0 ? done(answer) : draw();
     };
     return question<CodesAnswer | Back>("parcels-codes", (done) => form("codes-form",
-        () => busy || verify(done), heading(_("Enter the receiver's codes")),
+        () => busy || verify(new Blob([typed("codes")]), done),
+        heading(_("Enter the receiver's message")),
         big(_("The receiver sees a code of ten digits for each roll that has arrived.")),
         field("codes", _("Type the codes, or paste the whole message"),
-            { required: true, rows: 4, dir: "ltr", maxlength: 20000 }),
+            { required: true, rows: 4, dir: "ltr", maxlength: 1_000_000 }),
+        !busy && fileButton("message", _("Choose the message as a file"),
+            ([file]) => verify(file, done)),
         wrong(answer && problemText(answer)),
         warning(_("Be sure who is speaking. These rolls are left out of later parcels.")),
         busy ? soft(_("One moment.")) : actions(submit(_("Continue")), back(done))));
@@ -46,7 +46,13 @@ export async function enterCodes(key: Key): Promise<string[]> {
     if (answer === BACK)
         return [];
     await question("parcels-confirmed", (done) => [
-        heading(say(_("Rolls confirmed as arrived: %s"), answer.rolls.length)),
+        heading(answer.request && answer.rolls.length === 0
+            ? _("The editor has asked for originals")
+            : say(_("Rolls confirmed as arrived: %s"), answer.rolls.length)),
+        requestNotes(answer.request), answer.request?.earlier_parcels && big([
+            _("The editor still waits for these parcels:"), " ",
+            readOut(answer.request.earlier_parcels)]),
+        warningNotes(answer),
         answer.other_codes.length > 0 && big(say(
             _("Codes that this key does not know: %s. Pass the message on to the other senders."),
             answer.other_codes.length)),

@@ -13,13 +13,14 @@ import { details, failedWith, problemText } from "../core/messages";
 import { big, heading, pageHead, warning, wrong } from "../core/parts";
 import { whoStopped } from "../core/progress";
 import { type Back, BACK, moment, question } from "../core/screen";
-import { sharedStatus } from "../core/shared_status";
+import { lookingForRolls, sharedStatus } from "../core/shared_status";
 import { amount, facts, say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { taskPanel } from "../shoot/task_list";
 import { keysInUse, tasksOfKeys } from "../shoot/tasks_of_kits";
 import { budgetField, HOUR_BYTES, proposedBudget, uploadTime } from "./amount";
+import { requestNotes } from "./cut_request";
 import { acknowledgeRun, folderWords, followRun, numberedSteps, startParcelRun } from "./parts";
 
 type PackAnswer = AnswerOf<"pack-parcels">;
@@ -46,7 +47,7 @@ function earlyRollsNote(plan: PackAnswer, hasTicked: boolean): Content {
             ? _("The ticked rolls, proxy clips and sound need %s, and do not all fit.")
             : _("The proxy clips and sound need %s, and do not all fit."),
         amount(plan.early_bytes)));
-    if (plan.exit !== 0 || plan.left_bytes === 0 || hasTicked)
+    if (plan.exit !== 0 || plan.left_bytes === 0 || hasTicked || plan.request?.bytes)
         return false;
     return big(plan.rolls?.some((roll) => roll.early && roll.state !== "arrived")
         ? _("All waiting proxy clips and sound fit. Originals fill the rest.")
@@ -71,6 +72,7 @@ function askToPack(plan: PackAnswer, courier: boolean, budget: number, hasTicked
             make("p paper", {}, packedFacts(plan)), !courier &&
             big(say(_("Uploading takes about %s at 2 Mbit/s."), uploadTime(plan.bytes))),
             budget > 0 && earlyRollsNote(plan, hasTicked)],
+        requestNotes(plan.request),
         packingProblem(plan), !canPack && warningNotes(plan),
         actions(canPack && button("pack", _("Pack the parcels"), () => done("pack"), "main"),
             budget > 0 && !failed && (!canPack || plan.rolls?.some((one) => one.packed_earlier)) &&
@@ -84,6 +86,11 @@ function askToPack(plan: PackAnswer, courier: boolean, budget: number, hasTicked
         canPack && warningNotes(plan)]); // A long list must not push the button out of view.
 }
 
+/** The proxy clips, and the originals that the editor has asked for. */
+function urgentBytes({ early_bytes: early = 0, bytes, request }: PackAnswer) {
+    return request?.left_bytes ? Math.max(early, bytes) + request.left_bytes : early;
+}
+
 /** Without a chosen budget, an upload gets the proposed one. */
 async function planParcels(key: Key, courier: boolean, order: JobFields, chosen?: number) {
     const attempt = async (budget: number) => {
@@ -94,7 +101,7 @@ async function planParcels(key: Key, courier: boolean, order: JobFields, chosen?
     if (courier || order.again)
         return attempt(0);
     const first = await attempt(chosen ?? HOUR_BYTES);
-    const budget = chosen ?? proposedBudget(first.plan.early_bytes);
+    const budget = chosen ?? proposedBudget(urgentBytes(first.plan));
     return budget === first.budget ? first : attempt(budget);
 }
 
@@ -144,8 +151,9 @@ function deliverySteps(one: Run, diskSteps: Content) {
 
 /** The upload may close this page, so what is left to do with the disks comes first. */
 function diskStepsLeft(key: Key) {
-    const tasks = tasksOfKeys(keysInUse(key), sharedStatus(key).fresh);
-    return taskPanel(tasks.filter((task) => !task.isDone));
+    const { fresh } = sharedStatus(key);
+    return fresh ? taskPanel(tasksOfKeys(keysInUse(key), true).filter((task) => !task.isDone))
+        : lookingForRolls();
 }
 
 /** Returns whether all that must not wait was packed. */
@@ -163,6 +171,7 @@ export async function followPacking(started: Run, key: Key) {
         button("done", _("Continue"), done, "main")),
         one.stopped && answer.exit !== 0 ? warning(whoStopped(one))
             : packingProblem(answer),
+        requestNotes(answer.request),
         hasParcels && deliverySteps(one, diskStepsLeft(key)),
         !isComplete ? big(_("This is not everything. Pack again to continue."))
             : one.errand === "pack-parcels" &&

@@ -23,6 +23,7 @@ import { warningNotes } from "../core/warnings";
 import { type Run } from "../core/world";
 import { saveNewRolls } from "../footage/save_all";
 import { showLostOrTaken } from "../people/lost";
+import { cutProgress } from "./cut_request";
 import { type DroppedParcels } from "./dropped";
 import {
     acknowledgeRun, folderWords, followRun, numberedSteps, parcelRun, readReports, startParcelRun,
@@ -62,7 +63,7 @@ function receivedView(one: Run, answer: ReceiveAnswer, done: (next: AfterReceivi
                 footageFirst ? "main" : "")]),
         answer.waiting > 0 &&
             warning(_("Do not delete any parcel yet. Some cannot be verified until others come.")),
-        !isComplete && problemOf(answer), warningNotes(answer),
+        !isComplete && problemOf(answer), warningNotes(answer), cutProgress(answer),
         make("div two parcel-report", {}, reportPanel(answer), numberedSteps(
             [_("Call the sender"), _("Send the message, or read out each code and any missing parcels.")],
             [_("Copy the stored film to a second disk"),

@@ -4,6 +4,7 @@
 
 import { part } from "../../common/basics";
 import { make } from "../../common/dom";
+import { save } from "../../common/hand_on";
 import { _ } from "../../common/language";
 import { type AnswerOf } from "../core/answers";
 import { actions, button } from "../core/controls";
@@ -30,22 +31,35 @@ function messageForSender({ series }: AnswerOf<"receive">, rolls: ReceivedRoll[]
     ].join("");
 }
 
-/** The text stays selected, in case the browser refuses to copy it. */
-function messageToCopy(id: string, message: string) {
+/**
+ * The text stays selected, in case the browser refuses to copy it.
+ * @param request lines that nobody reads out, and that may be too long for a messenger
+ */
+function messageToCopy(id: string, words: string, request = "") {
+    const message = words + request;
     const copy = () => {
         getSelection()?.selectAllChildren(part(id));
         Object.assign(copying(), { message, worked: document.execCommand("copy") });
         draw();
     };
     return message && make("div stack parcel-message", {},
-        actions(button("copy-" + id, _("Copy the message"), copy),
-            make("small", { role: "status" }, copying().message === message &&
+        actions(request && button("save-" + id, _("Save the message as a file"),
+            () => save(message, "message.txt")),
+        button("copy-" + id, _("Copy the message"), copy),
+        make("small", { role: "status" }, copying().message === message &&
                 (copying().worked ? _("Copied. Paste it into a message to the sender.")
                     : _("Press Ctrl+C to copy it.")))),
         make("p paper", { id },
-            message.trim().split(/(\s)/).map((word) =>
+            words.trim().split(/(\s)/).map((word) =>
                 word.trim() ? make("span", /^[\d,-]+$/.test(word) ? { dir: "ltr" } : {}, word)
-                    : word)));
+                    : word),
+            request && ["\n", _("The cut needs these originals:"), "\n",
+                make("code request-lines", { dir: "ltr" }, request)]));
+}
+
+export function newMessage(answer: AnswerOf<"receive">) {
+    const rolls = (answer.rolls ?? []).filter((roll) => roll.in_message);
+    return messageToCopy("message", messageForSender(answer, rolls), answer.cut.request);
 }
 
 function receivedRollRow(roll: ReceivedRoll) {
@@ -75,7 +89,7 @@ export function allCodes(answer: AnswerOf<"receive">) {
 export function reportPanel(answer: AnswerOf<"receive">) {
     const { rolls = [] } = answer, absent = rolls.filter((roll) => roll.state === "absent");
     return listPanel(_("Send or read this to the sender"), "",
-        messageToCopy("message", messageForSender(answer, rolls.filter((roll) => roll.in_message))),
+        newMessage(answer),
         answer.series.map((one) => one.again !== "" && lateParcelRow(one.series, one.again)),
         rolls.filter((roll) => roll.in_message).map(receivedRollRow),
         rolls.filter((roll) => roll.state !== "arrived" && roll.state !== "absent")

@@ -172,7 +172,7 @@ function sendView(key: Key, status: Status) {
         .then((yes) => yes ? packParcels(key, courier, fields) : undefined));
     return [
         pageHead(_("Send abroad"), _("Parcels are numbered, encrypted files. You upload them, or somebody carries them."),
-            button("arrived", _("Enter the receiver's codes"), () => then(enterCodes(key)
+            button("arrived", _("Enter the receiver's message"), () => then(enterCodes(key)
                 .then((numbers) => numbers.forEach((one) => sending().chosen.delete(one))))),
             button("again", _("Make lost parcels again"), () => then(packAgain(key, status)))),
         key.memory && warning(_("This key is only in memory. After a lock, it forgets which parcels it has made.")),

@@ -142,9 +142,9 @@ static sl_rc find_request(struct sl_packing *run, struct sl_arrival_report *repo
     const sl_rc rc =
         sl_packing_find_request(run, sl_buf_view(&report->text), &report->request, &cause);
 
-    if (rc == SL_E_USAGE)
+    if (rc == SL_E_MISSING)
         report->request_error = cause;
-    return rc == SL_OK || rc == SL_E_USAGE ? SL_OK : sl_fail_from(err, rc, &cause);
+    return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
 static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *report,
@@ -212,6 +212,6 @@ sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const 
     SL_TRY(sl_packing_save_parcel_record(&run, err));
     ret->has_result = true;
     if (report.request_error.rc != SL_OK)
-        return sl_fail_from(err, SL_E_USAGE, &report.request_error);
+        return sl_fail_from(err, SL_E_MISSING, &report.request_error);
     return report.request.count > 0 ? sl_packing_adopt_request(&run, &report.request, err) : SL_OK;
 }

@@ -183,7 +183,7 @@ sl_rc sl_packing_find_request(struct sl_packing *run, struct sl_view message,
         return SL_OK;
     SL_TRY(load_request(run, &stored, err));
     if (sl_cut_request_is_older(ret, &stored))
-        return sl_fail_as(err, SL_E_USAGE, SL_TAG("cut-request-old"),
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("cut-request-old"),
                           _("this request is old: the editor's newer one stays in force"));
     return SL_OK;
 }

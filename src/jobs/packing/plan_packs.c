@@ -107,7 +107,7 @@ static bool probe_pack(struct sl_packing *run, size_t roll, uint32_t pack)
 }
 
 /* A courier normally repeats all that has no code, in case an earlier one was caught. A cut takes
- * many couriers, and only whole rolls get codes (PSEND-6). */
+ * many couriers, and only whole rolls get codes (PSEND-5). */
 static bool is_covered_for_cut(const struct sl_packing *run, size_t roll,
                                const struct sl_packing_pack *pack)
 {

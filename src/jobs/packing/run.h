@@ -147,7 +147,7 @@ sl_rc sl_packing_resolve_names(struct sl_packing *run, struct sl_err *err);
 
 /* ---- cut_request.c ---- */
 
-/* Finds the editor's request in a message; *ret has no rows if there is none. SL_E_USAGE says why
+/* Finds the editor's request in a message; *ret has no rows if there is none. SL_E_MISSING says why
  * it cannot be used. The caller clears *ret, even after a failure. */
 sl_rc sl_packing_find_request(struct sl_packing *run, struct sl_view message,
                               struct sl_cut_request *ret, struct sl_err *err);

@@ -38,6 +38,8 @@ const char *sl_cmd_restore_help(void)
              "                    only the clips of a cut: an EDL, XML, FCPXML, OTIO, Kdenlive\n"
              "                    or Shotcut file (may be repeated). Each clip is listed as\n"
              "                    restored, ambiguous or missing. Exit 3: video is missing\n"
+             "      --ask         with --used-in, abroad: write no footage, and only note the\n"
+             "                    missing originals, for which 'safelight receive' then asks\n"
              "      --proxies     only proxy clips and sound: each clip goes into a folder\n"
              "                    called Proxy, next to where its original belongs\n"
              "      --all         every roll; each one that is left out is named\n"
@@ -145,6 +147,7 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
         { "new", .flag = &every.only_new },
         { "except", .list = &every.except, .count = &every.except_count },
         { "dry-run", .flag = &job.dry_run },
+        { "ask", .flag = &job.ask },
         { "revoked", .flag = &job.revoked },
         { "proxies", .flag = &job.proxies },
         { "used-in", .list = &job.used_in, .count = &job.used_in_count },
@@ -157,6 +160,9 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
     if (all ? job.proxies || job.used_in_count > 0 : every.only_new || every.except_count > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("--new and --except need --all, which excludes --used-in and --proxies"));
+    if (job.ask && (job.used_in_count == 0 || job.proxies))
+        return sl_fail(err, SL_E_USAGE, _("--ask needs --used-in, and excludes --proxies"));
+    job.dry_run |= job.ask;
     if (all) {
         every.at = c->at;
         every.dry_run = job.dry_run;

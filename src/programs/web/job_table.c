@@ -115,6 +115,9 @@ static const struct web_job JOBS[] = {
     { "try-cut",
       0,
       { "restore", "--dry-run", "--used-in={upload}", "--revoked{revoked?}", "--", "{file}" } },
+    { "ask-cut",
+      0,
+      { "restore", "--ask", "--used-in={upload}", "--revoked{revoked?}", "--", "{file}" } },
     { "restore-cut",
       WEB_SHARED,
       { "restore", "--used-in={upload}", "--revoked{revoked?}", "--", "{disk}" } },
@@ -230,6 +233,8 @@ static const struct web_job JOBS[] = {
       { "send", "--parcels={place}/cut-parcels", "--again={again?}", "--", "{each}" } },
     { "parcels-arrived", 0, { "send", "--arrived", "--", "{id}" } },
     { "parcels-codes", 0, { "send", "--arrived", "--", "{each}" } },
+    { "parcels-message", 0, { "send", "--arrived", "--", "{upload}" } },
+    { "receive-report", 0, { "receive", "--report", "--", "{place}/received" } },
     { "receive", WEB_SHARED, { "receive", "--", "{source}", "{place}/received" } },
     /* Jobs that sign and publish. What the user has written is piped. */
     { "activity", 0, { "check-in", "--dry-run" } },

@@ -161,7 +161,7 @@ sl_rc sl_cut_request_encode(const struct sl_cut_request *request,
 
 static sl_rc fail_mistyped(struct sl_err *err)
 {
-    return sl_fail_as(err, SL_E_USAGE, SL_TAG("cut-request-mistyped"),
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("cut-request-mistyped"),
                       _("the editor's request has a mistake: ask for the message as a file"));
 }
 
@@ -175,19 +175,19 @@ static sl_rc check_whole(struct sl_view bytes, const uint8_t production[SL_PRODU
 
     if (bytes.len < HEAD_BYTES + 2 * CHECK_BYTES ||
         (bytes.len < announced && announced <= SL_CUT_REQUEST_BYTES_MAX))
-        return sl_fail_as(err, SL_E_USAGE, SL_TAG("cut-request-cut-off"),
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("cut-request-cut-off"),
                           _("the editor's request is cut off: ask for the message as a file"));
     bytes.len -= CHECK_BYTES;
     sl_sha256_of(bytes, check);
     if (memcmp(check, bytes.at + bytes.len, CHECK_BYTES) != 0)
         return fail_mistyped(err);
     if (version != VERSION)
-        return sl_fail_as(err, SL_E_USAGE, SL_TAG("cut-request-newer"),
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("cut-request-newer"),
                           _("the editor's request needs a newer version of Safelight"));
     bytes.len -= CHECK_BYTES;
     compute_film_tag(production, bytes, check);
     if (memcmp(check, bytes.at + bytes.len, CHECK_BYTES) != 0)
-        return sl_fail_as(err, SL_E_USAGE, SL_TAG("cut-request-other-film"),
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("cut-request-other-film"),
                           _("the editor's request is for another film"));
     return SL_OK;
 }

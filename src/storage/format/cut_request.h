@@ -37,7 +37,7 @@ bool sl_cut_request_is_older(const struct sl_cut_request *request,
 sl_rc sl_cut_request_encode(const struct sl_cut_request *request,
                             const uint8_t production[SL_PRODUCTION_BYTES], struct sl_buf *out,
                             struct sl_err *err);
-/* SL_E_USAGE says what is wrong with it. The caller clears *ret, even after a failure. */
+/* SL_E_MISSING says what is wrong with it. The caller clears *ret, even after a failure. */
 sl_rc sl_cut_request_decode(struct sl_view bytes, const uint8_t production[SL_PRODUCTION_BYTES],
                             struct sl_cut_request *ret, struct sl_err *err);
 
