@@ -244,7 +244,7 @@ def two_couriers_bring_the_originals_of_a_cut(page, top):
         open_abroad(page, world, "uploads")
         choose_cut(page, world, ["A002C001", rolls[-1] + "C001"])
         ask_for_originals(page, world)
-        assert send_courier(page, world, courier) < 16_000_000 * len(rolls)
+        assert send_courier(page, world, courier) < 13_000_000 * (len(rolls) + 1)
         open_abroad(page, world, courier)
         page.reads("They have all come", "#cut-progress")
         look(page, "cut-arrived", "en")

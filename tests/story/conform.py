@@ -281,7 +281,8 @@ def a_part_is_found_by_kit_and_member_alike():
 def a_message_survives_messengers_and_files():
     start_with_one_card(*[0.1, 1] * 8)
     write_cut(*(f"A001C{number:03}" for number in range(3, 16, 4)))
-    ask()
+    assert run("editor", "restore", "--ask", "--used-in=cut.edl", "conform")["awaited"]
+    assert not Path("conform").exists()
     run("editor", "receive", "--report", "received", "--out=message.txt", codes=(6,))
     message = Path("message.txt").read_text()
     assert "[CQ+" in message

@@ -16,7 +16,7 @@ import { poll } from "../core/poll";
 import { type Back, BACK, moment, question, type View, within } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { type Disk } from "../core/world";
-import { arrivals } from "../parcels/arrivals";
+import { arrivals, isStillComing } from "../parcels/arrivals";
 import { askForOriginals } from "../parcels/ask_originals";
 import { type Restored } from "./answers";
 import { type StoredFile } from "./reader";
@@ -144,17 +144,18 @@ function whyNoCut(answer: Restored) {
         details([answer.error])];
 }
 
-/** @param answer of a dry run */
-function isAwaited({ media = [] }: Restored) {
-    return arrivals() &&
-        media.some((one) => one.reason_kind === "not-uploaded" || one.reason_kind === "failed");
+/** A dry run does not show which clips of a roll have come. */
+function mayBeAwaited({ media = [] }: Restored) {
+    const film = arrivals();
+    return film && media.some((one) => one.reason_kind === "not-uploaded" ||
+        film.rolls?.some((roll) => isStillComing(roll.number)));
 }
 
 function askWhatToDoWithCut(answer: Restored) {
     return question<"ask" | "save" | Back>("cut-awaited", (done) => [
-        heading(_("Not all originals of this cut have come")),
+        heading(_("The originals of your cut")),
         choice("ask-originals", "parcel", _("Ask for the missing originals"),
-            _("The sender packs them before all other originals."), () => done("ask"), true),
+            _("The sender packs them before all other originals."), () => done("ask")),
         Boolean(answer.files) && choice("save-arrived", "save", _("Save the clips that have come"),
             _("You can save the rest later."), () => done("save")),
         back(done)]);
@@ -180,7 +181,7 @@ async function saveCut(key: Key) {
         const fields = { upload: new Blob([bytes || ""]),
             revoked: next === "unconfirmed" ? "yes" : undefined };
         const answer: Restored = bytes ? await run("try-cut", fields, key) : { exit: 2 };
-        const wish = isAwaited(answer) ? await askWhatToDoWithCut(answer) : "save";
+        const wish = mayBeAwaited(answer) ? await askWhatToDoWithCut(answer) : "save";
         if (wish === "ask")
             return askForOriginals(fields, key);
         if (wish === BACK)
