@@ -59,6 +59,7 @@ struct sl_parcels_sent {
     size_t other_code_count;
     struct sl_cut_report cut;          /* with `used_in`; it may be filled without `has_result` */
     struct sl_parcels_request request; /* a run that names rolls or clips ignores it */
+    char *lost_parcels; /* the numbers of this key that a message asks for, for `again`; or NULL */
 };
 void sl_parcels_sent_clear(struct sl_parcels_sent *sent);
 

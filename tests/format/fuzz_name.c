@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Fuzz target: names of stored objects and ids as text. What is believed is written back the same.
- * The same text is searched for arrival codes.
+ * The same text is searched for arrival codes, and for the request of a cut.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "fixed_keys.h"
 #include "format/arrival_code.h"
+#include "format/cut_request.h"
 #include "format/object_name.h"
 #include "fuzz/fuzz.h"
 
@@ -42,6 +43,41 @@ static void read_back_arrival_code(const uint8_t *data, size_t size)
         abort();
 }
 
+/* Random text rarely has a valid checksum, so the bytes also make a request that must come back. */
+static void find_cut_request(const uint8_t *data, size_t size)
+{
+    static const uint8_t production[SL_PRODUCTION_BYTES] = { 1 };
+    SL_AUTO_CLEAR(cut_request) made = { 0 };
+    SL_AUTO_CLEAR(cut_request) found = { 0 };
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CUT_REQUEST_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SIZE_MAX);
+    struct sl_err err;
+
+    fixed_start();
+    (void)sl_cut_request_find((struct sl_view){ data, size }, production, &found, &err);
+    sl_cut_request_clear(&found);
+    for (size_t i = 0; i + 3 <= size && i < 3000; i += 3) {
+        struct sl_requested_packs row = { "412-093-785", data[i] % 4, data[i + 1], 1,
+                                          data[i + 2] == 0 };
+        row.roll[0] = (char)('0' + data[i] % 10);
+        row.count = row.is_manifest ? 1 : data[i + 2];
+        if (sl_cut_request_add(&made, &row, &err) != SL_OK)
+            abort();
+    }
+    sl_cut_request_normalise(&made);
+    if (sl_cut_request_encode(&made, production, &bytes, &err) != SL_OK ||
+        sl_cut_request_write_lines(sl_buf_view(&bytes), &text, &err) != SL_OK ||
+        sl_cut_request_find(sl_buf_view(&text), production, &found, &err) != SL_OK ||
+        found.count != made.count)
+        abort();
+    for (size_t i = 0; i < made.count; i++) {
+        const struct sl_requested_packs *a = &made.rows[i], *b = &found.rows[i];
+        if (strcmp(a->roll, b->roll) != 0 || a->part != b->part || a->first != b->first ||
+            a->count != b->count || a->is_manifest != b->is_manifest)
+            abort();
+    }
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct sl_view in = { data, size };
@@ -62,5 +98,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     find_arrival_codes(data, size);
     read_back_arrival_code(data, size);
+    find_cut_request(data, size);
     return 0;
 }

@@ -57,6 +57,10 @@ that "a_number__cannot_be_checked" says "--courier $second" one send --arrived "
 that "  and_is_only_told" shows "$second" arrived False
 that "  the_advice_sends_the_roll" one send --parcels courier --courier "$second"
 that "  which_gets_a_code" confirms "$second" one "$(new_code courier)"
+for phone in '+44 7700 900123:' '+91 98765 43211:' '9123456781:' '+1 415 555 0124'; do
+    that "a_telephone_number__blocks_no_code $phone" confirms "$first" one "[21:14] $phone $code"
+done
+that "a_mistyped_code__is_named_in_a_message" fails 3 "$wrong" one send --arrived "codes: $wrong"
 
 # --- the message's lines about parcels
 message() { as far receive "$1" received 2>.err | sed '1,/^send this message/d'; }
@@ -76,7 +80,31 @@ names_series() {
 }
 that "a_request__is_for_one_key" names_series
 that "  which_is_told_what_to_do" advises 2 '[0-9]+' two "$request"
-two send --parcels gap --again "$(advised)" >.log 2>&1
+in_every_language() { # The terminal's lines, and those of the screens
+    for text in 'send again: %s (series %s)\n' 'parcel numbers to send again: %s (series %s)' \
+        'last parcel: %u (series %s)\n' 'last parcel: %s (series %s)'; do
+        for language in fa ar fr; do
+            line=$(grep -FA1 "msgid \"$text\"" "$SL_SOURCE/po/$language.po" | sed -n \
+                "s/^msgstr \"//; T; s/\\\\n//; s/\"\$//; s/%./۲/; s/%s/$series/p")
+            case $text in last*) wanted=3- ;; *) wanted=2 ;; esac
+            advises 2 "$wanted" two "$line" || return 1
+        done
+    done
+}
+numbers=$(advised)
+that "  in_every_language" in_every_language
+two send --parcels gap --again "$numbers" >.log 2>&1
 that "  and_the_roll_arrives" confirms "$third" two "$(message gap)"
 that "  which_ends_the_advice" is "$(advised)" ""
+
+# --- two copies of a kit's stick (PSEND-6)
+copy() { as copy "$@" --kit two.kit; }
+both_arrive_in_one_folder() {
+    cp -a homes/two homes/copy && fourth=$(store two B003) && fifth=$(store copy C001) &&
+        two send --parcels cloud && copy send --parcels from-copy || return 1
+    count=$(find cloud from-copy -type f | wc -l)
+    cp from-copy/* cloud && is "$(find cloud -type f | wc -l)" "$count" &&
+        message cloud >.message && grep "$fourth code" .message && grep "$fifth code" .message
+}
+that "a_copied_stick__replaces_no_parcel" both_arrive_in_one_folder
 the_end

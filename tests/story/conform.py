@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The film is finished abroad: the editor asks for the originals of her cut, and the set, which has
-no key that reads, sends them (docs/format/cut-request.md). Prints TAP.
+no key that reads, sends them (CUTREQ-1, CUTREQ-2, CUTREQ-3, CUTREQ-4, PSEND-5). Prints TAP.
 
 usage: conform.py SAFELIGHT [CASE...]
 """
@@ -147,7 +147,8 @@ def three_days_a_cut_and_two_couriers():
     asked = ask("cut.mlt")
     assert not any(name in asked["message"] for name in ("A00", "rf64", "camera", "film"))
     request = tell(asked["message"])["request"]
-    assert 0 < send("first", "--courier", "--budget=16M")["request"]["left_bytes"] < request["bytes"]
+    first = send("first", "--courier", "--budget=16M")
+    assert 0 < first["request"]["left_bytes"] < request["bytes"]
     halfway = receive("first")
     assert 0 < halfway["cut"]["missing_bytes"] < asked["cut"]["missing_bytes"]
     rest = tell(halfway["message"])["request"]

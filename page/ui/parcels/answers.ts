@@ -55,7 +55,9 @@ export interface ParcelsAnswers {
     "try-courier": Packed;
     "pack-parcels": Packed;
     "pack-courier": Packed;
-    "parcels-message": { rolls: { number: string }[], other_codes: string[], request?: CutRequest };
+    "parcels-message": {
+        rolls?: { number: string }[], other_codes?: string[], request?: CutRequest, again?: string,
+    };
     "receive": Received;
     "receive-report": Received;
 }

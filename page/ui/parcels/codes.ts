@@ -7,12 +7,13 @@ import { type AnswerOf } from "../core/answers";
 import { actions, back, button, field, fileButton, form, submit, typed } from "../core/controls";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { problemText } from "../core/messages";
+import { failedWith, problemText } from "../core/messages";
 import { big, heading, soft, warning, wrong } from "../core/parts";
 import { type Back, BACK, draw, question } from "../core/screen";
 import { say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { requestNotes } from "./cut_request";
+import { packParcels } from "./pack";
 import { readOut } from "./parts";
 
 type CodesAnswer = AnswerOf<"parcels-message">;
@@ -25,7 +26,8 @@ function askCodes(key: Key) {
         draw();
         answer = await run("parcels-message", { upload: message }, key);
         busy = false;
-        return answer.exit === 0 ? done(answer) : draw();
+        return answer.exit === 0 || (answer.again && failedWith(answer, "nothing-arrived"))
+            ? done(answer) : draw();
     };
     return question<CodesAnswer | Back>("parcels-codes", (done) => form("codes-form",
         () => busy || verify(new Blob([typed("codes")]), done),
@@ -45,18 +47,19 @@ export async function enterCodes(key: Key): Promise<string[]> {
     const answer = await askCodes(key);
     if (answer === BACK)
         return [];
-    await question("parcels-confirmed", (done) => [
-        heading(answer.request && answer.rolls.length === 0
-            ? _("The editor has asked for originals")
-            : say(_("Rolls confirmed as arrived: %s"), answer.rolls.length)),
-        requestNotes(answer.request), answer.request?.earlier_parcels && big([
-            _("The editor still waits for these parcels:"), " ",
-            readOut(answer.request.earlier_parcels)]),
-        warningNotes(answer),
-        answer.other_codes.length > 0 && big(say(
+    const { rolls = [], other_codes: others = [], request } = answer;
+    const again = answer.again ?? request?.earlier_parcels;
+    const next = await question<"again" | "done">("parcels-confirmed", (done) => [
+        heading(request && rolls.length === 0 ? _("The editor has asked for originals")
+            : say(_("Rolls confirmed as arrived: %s"), rolls.length)),
+        requestNotes(request), warningNotes(answer),
+        others.length > 0 && big(say(
             _("Codes that this key does not know: %s. Pass the message on to the other senders."),
-            answer.other_codes.length)),
-        big(_("If the receiver asks for parcels, or an uploaded roll gets no code, choose “Make lost parcels again”.")),
-        actions(button("done", _("Continue"), done, "main"))]);
-    return answer.rolls.map((roll) => roll.number);
+            others.length)),
+        again && big([_("The receiver still waits for these parcels:"), " ", readOut(again)]),
+        actions(button("done", _("Continue"), () => done("done"), "main"),
+            again && button("again", _("Make lost parcels again"), () => done("again")))]);
+    if (next === "again")
+        await packParcels(key, false, { again });
+    return rolls.map((roll) => roll.number);
 }

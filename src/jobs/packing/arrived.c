@@ -22,6 +22,8 @@ struct sl_arrival_report {
     bool has_unknown_number;
     char (*expected)[SL_ARRIVAL_CODE_TEXT]; /* for each roll; never to be shown (ARRIVAL-2) */
     size_t other_capacity;
+    bool is_message;
+    struct sl_typed_arrival_code stray; /* the first number in a message that is nobody's code */
     struct sl_cut_request request;
     struct sl_err request_error; /* why the message's request cannot be used */
 };
@@ -111,6 +113,27 @@ static bool matches_code(const char *expected, const char *typed)
     return strcmp(expected, typed) == 0 || strcmp(reversed, typed) == 0;
 }
 
+static sl_rc fail_mistyped(const struct sl_typed_arrival_code *code, struct sl_err *err)
+{
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("arrival-code-mistyped", .name = code->text),
+                      _("the code '%s' has a mistake, so nothing was recorded\n"
+                        "  ask the receiver for its ten digits again"),
+                      code->text);
+}
+
+/* A message may have telephone numbers, so there a mistake must be close to a code of this key. */
+static sl_rc refuse_if_meant_as_code(const struct sl_packing *run, struct sl_arrival_report *report,
+                                     const struct sl_typed_arrival_code *code, struct sl_err *err)
+{
+    bool is_meant = !report->is_message;
+
+    for (size_t roll = 0; roll < run->source->roll_count; roll++)
+        is_meant |= sl_arrival_code_is_slip_of(code, report->expected[roll]);
+    if (!report->stray.is_mistyped)
+        report->stray = *code;
+    return is_meant ? fail_mistyped(code, err) : SL_OK;
+}
+
 static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *report,
                          const struct sl_typed_arrival_code *code, struct sl_err *err)
 {
@@ -123,10 +146,7 @@ static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *repor
         }
     }
     if (code->is_mistyped)
-        return sl_fail_as(err, SL_E_MISSING, SL_TAG("arrival-code-mistyped", .name = code->text),
-                          _("the code '%s' has a mistake, so nothing was recorded\n"
-                            "  ask the receiver for its ten digits again"),
-                          code->text);
+        return refuse_if_meant_as_code(run, report, code, err);
     SL_TRY(sl_array_grow((void **)&result->other_codes, result->other_code_count,
                          &report->other_capacity, sizeof *result->other_codes, err));
     memcpy(result->other_codes[result->other_code_count++], code->text,
@@ -161,7 +181,9 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
                                 report->expected[i]);
     char *text = (char *)report->text.at;
     sl_cut_request_hide_digits(text);
-    const bool is_from_receiver = sl_requests_explain(run, text);
+    const bool is_message = report->is_message = sl_arrival_code_is_message(text);
+    bool is_from_receiver = false;
+    SL_TRY(sl_requests_explain(run, text, &is_from_receiver, err));
     for (size_t offset = 0; sl_arrival_code_find_next(text, &offset, &code);)
         SL_TRY(accept_code(run, report, &code, err));
     const bool has_request = report->request.count > 0 || report->request_error.rc != SL_OK;
@@ -173,7 +195,6 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
                             "  check its digits, or use the kit or key folder that sent the roll"),
                           run->result->other_codes[0]);
     /* A message also lists the rolls that have not come (ARRIVAL-3). */
-    const bool is_message = sl_arrival_code_is_message(text);
     if (is_message)
         report->told.count = 0;
     if (has_request || (run->result->roll_count > 0 && (is_message || !report->has_unknown_number)))
@@ -181,6 +202,8 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
     if (is_from_receiver) /* No roll has arrived yet, so the receiver has no code to give. */
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("nothing-arrived"),
                           _("this message has no code, because it reports no roll as arrived"));
+    if (report->stray.is_mistyped)
+        return fail_mistyped(&report->stray, err);
     if (report->no_roll.rc != SL_OK && (!is_message || run->source->kind->find_roll != NULL))
         return sl_fail_as(err, report->no_roll.rc, SL_CAUSE(&report->no_roll), "%s",
                           report->no_roll.text);

@@ -227,7 +227,7 @@ sl_rc sl_packing_open_output_folder(struct sl_packing *run, struct sl_err *err)
     return reject_unsuitable_place(run, parent, err);
 }
 
-/* Returns the label of the parcel of our series that has exactly this name, or 0. */
+/* Returns the label of the parcel of our series that has this name, with any mark; or 0. */
 static uint32_t parse_parcel_number_in_own_series(const struct sl_packing *run, const char *name)
 {
     char expected[SL_PARCEL_NAME_TEXT];
@@ -238,7 +238,11 @@ static uint32_t parse_parcel_number_in_own_series(const struct sl_packing *run, 
         return 0;
     series = sl_parcel_record_get_series(&run->record, number > SL_PARCEL_COURIER_BASE);
     sl_parcel_file_name(&series, number, expected);
-    return strcmp(name, expected) == 0 ? number : 0;
+    const size_t stem = strcspn(expected, ".");
+    if (strncmp(name, expected, stem) != 0)
+        return 0;
+    const size_t mark = name[stem] == '-' ? 1 + strspn(name + stem + 1, "0123456789abcdef") : 0;
+    return strcmp(name + stem + mark, expected + stem) == 0 ? number : 0;
 }
 
 sl_rc sl_packing_prepare_output_folder(struct sl_packing *run, struct sl_err *err)

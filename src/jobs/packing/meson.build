@@ -14,6 +14,7 @@ sources = files(
   'named.c',
   'own_entries.c',
   'pack_index.c',
+  'parcel_names.c',
   'plan.c',
   'plan_entries.c',
   'plan_order.c',

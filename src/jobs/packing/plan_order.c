@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Spends a run's budget on what matters most (docs/format/parcel-record.md). A run has sections,
- * each with entries and then packs: the named rolls, the early rolls, what the editor has asked for,
- * and the other originals.
+ * each with entries and then packs: the named rolls, the early rolls, the editor's request, and the
+ * other originals.
  */
 #include "packing/run.h"
 

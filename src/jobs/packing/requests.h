@@ -6,5 +6,7 @@
 
 #include "packing/run.h"
 
-/* Understands lines in English and in the user's language. Returns whether the message has any. */
-bool sl_requests_explain(const struct sl_packing *run, const char *message);
+/* Understands these lines in any language. It sets *has_any if the message has one, and fills in
+ * the result's `lost_parcels`. */
+sl_rc sl_requests_explain(const struct sl_packing *run, const char *message, bool *has_any,
+                          struct sl_err *err);

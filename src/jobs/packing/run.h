@@ -71,6 +71,7 @@ struct sl_packing {
     struct sl_parcel_record record;
     struct sl_fd lock, folder;
     bool folder_exists;   /* if not, `folder` is its parent */
+    bool is_original;     /* this key folder began the series, and is certainly no copy */
     bool has_later_label; /* the folder has a parcel that the record does not know */
 
     struct sl_packing_roll *rolls;        /* by index in the source */
@@ -168,6 +169,13 @@ sl_rc sl_packing_prepare_output_folder(struct sl_packing *run, struct sl_err *er
 sl_rc sl_packing_create_output_folder(struct sl_packing *run, struct sl_err *err);
 /* Returns how many bytes of parcels the disk can take, or UINT64_MAX if that is unknown. */
 uint64_t sl_packing_free_space(const struct sl_packing *run);
+
+/* ---- parcel_names.c ---- */
+
+/* Sets `is_original`. It may write to the key folder. */
+sl_rc sl_packing_find_out_if_original(struct sl_packing *run, struct sl_err *err);
+void sl_packing_name_parcel(const struct sl_packing *run, uint32_t number,
+                            char ret[SL_PARCEL_NAME_TEXT]);
 
 /* ---- pack_index.c ---- */
 

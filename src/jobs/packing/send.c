@@ -15,6 +15,7 @@ void sl_parcels_sent_clear(struct sl_parcels_sent *sent)
     free(sent->rolls);
     free(sent->other_codes);
     free(sent->request.other_rolls);
+    free(sent->lost_parcels);
     sl_cut_report_clear(&sent->cut);
     *sent = (struct sl_parcels_sent){ 0 };
 }
@@ -44,8 +45,10 @@ static sl_rc write_planned_parcels(struct sl_packing *run, struct sl_err *err)
         run->progress.all_bytes += sl_packing_parcel_bytes(run, run->queue.at[i]);
     if (run->job->planned != NULL)
         run->job->planned(run->job->ctx, run->queue.count, run->progress.all_bytes);
-    if (!run->job->dry_run)
+    if (!run->job->dry_run) {
+        SL_TRY(sl_packing_find_out_if_original(run, err));
         return sl_packing_write_parcels(run, err);
+    }
     for (size_t i = 0; i < run->queue.count; i++)
         result->numbers[i] = run->record.parcels[run->queue.at[i] - 1].label;
     result->parcel_count = run->queue.count;

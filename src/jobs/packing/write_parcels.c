@@ -135,6 +135,18 @@ static void mark_written(const struct open_parcel *parcel)
         recorded->omitted[parcel->omitted.at[i] / 8] |= (uint8_t)(1u << parcel->omitted.at[i] % 8);
 }
 
+static sl_rc begin_file(const struct sl_packing *run, uint32_t number,
+                        const struct sl_parcel_head *head, size_t objects,
+                        struct sl_parcel_writer **ret, struct sl_err *err)
+{
+    char name[SL_PARCEL_NAME_TEXT];
+
+    SL_TRY(sl_parcel_writer_new(run->os, run->folder.fd, head, objects, ret, err));
+    sl_packing_name_parcel(run, number, name);
+    sl_parcel_writer_set_name(*ret, name);
+    return SL_OK;
+}
+
 static sl_rc finish_file(struct sl_packing *run, struct sl_parcel_writer *writer, uint32_t label,
                          struct sl_err *err)
 {
@@ -155,7 +167,7 @@ static sl_rc write_cancelled_parcel(struct sl_packing *run, uint32_t number, str
 
     head.twin = 0;
     if (!run->earlier[number].is_in_folder || run->job->again != NULL) {
-        SL_TRY(sl_parcel_writer_new(run->os, run->folder.fd, &head, 0, &writer, err));
+        SL_TRY(begin_file(run, number, &head, 0, &writer, err));
         SL_TRY(finish_file(run, writer, head.number, err));
     }
     if (recorded->state == SL_RECORDED_UNREADABLE)
@@ -180,7 +192,7 @@ static sl_rc write_parcel(struct sl_packing *run, uint32_t number, struct sl_err
         return write_cancelled_parcel(run, number, err);
     if (is_notice)
         head.since = head.number;
-    SL_TRY(sl_parcel_writer_new(run->os, run->folder.fd, &head, objects, &parcel.writer, err));
+    SL_TRY(begin_file(run, number, &head, objects, &parcel.writer, err));
     SL_TRY(has_entries ? copy_entries_into_parcel(&parcel, err)
                        : copy_packs_into_parcel(&parcel, err));
     if (parcel.omitted.count == recorded->items) {

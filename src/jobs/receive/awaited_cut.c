@@ -42,15 +42,14 @@ static sl_rc load_cut(struct sl *sl, const struct sl_production *prod, struct sl
     if (file.state == SL_PARCEL_FILE_DAMAGED)
         sl_warn(sl, SL_TAG("awaited-cut-lost"),
                 _("the note of the cut's missing originals is damaged: restore the cut again"));
-    if (file.state != SL_PARCEL_FILE_READ) {
+    if (file.state != SL_PARCEL_FILE_READ || file.plain.len < HEAD_BYTES) {
         sl_random_bytes((uint8_t *)&ret->packs.asker, sizeof ret->packs.asker);
         return SL_OK;
     }
-    struct sl_cur c = sl_cur_over(file.plain);
-    ret->has_unknown_clips = sl_cur_u8(&c) != 0;
-    sl_cur_copy(&c, ret->asked_hash, sizeof ret->asked_hash);
-    return sl_cut_request_decode(sl_cur_take(&c, c.left), prod->vault->production, &ret->packs,
-                                 err);
+    ret->has_unknown_clips = file.plain.at[0] != 0;
+    memcpy(ret->asked_hash, file.plain.at + 1, sizeof ret->asked_hash);
+    const struct sl_view packs = { file.plain.at + HEAD_BYTES, file.plain.len - HEAD_BYTES };
+    return sl_cut_request_decode(packs, prod->vault->production, &ret->packs, err);
 }
 
 static sl_rc save_cut(const struct sl_production *prod, const struct sl_awaited_cut *cut,

@@ -50,7 +50,7 @@ const char *sl_cmd_receive_help(void)
              "  --dry-run   check the parcels, and store nothing\n"
              "\n"
              "The last lines are a message for the sender, with a code for each roll that has\n"
-             "newly arrived. After 'safelight restore --used-in CUT', it also asks for the\n"
+             "newly arrived. After a restore of a cut, the message also asks for the\n"
              "originals that the cut lacks. Exit 0: every announced parcel has come, and no\n"
              "roll is only partly here; 6: more must come; 3: there are no parcels of this\n"
              "production.\n");

@@ -334,6 +334,8 @@ static sl_rc mark_named_rolls_arrived(struct sl_cli *c, bool dry_run, struct sl_
 
     SL_TRY(sl_cli_get_one_or_more_args(c, "CODE", &rolls, &count, err));
     const sl_rc rc = sl_parcels_mark_arrived(c->sl, &c->at, rolls, count, dry_run, sent, err);
+    if (sent->lost_parcels != NULL)
+        sl_json_put_string(sl_cli_json_begin(&c->out, "send"), "again", sent->lost_parcels);
     if (!sent->has_result)
         return rc;
     sl_cli_erase_progress(&c->out);

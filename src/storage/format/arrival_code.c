@@ -37,37 +37,67 @@ void sl_arrival_code_compute(const uint8_t production[SL_PRODUCTION_BYTES],
     format_code(sl_cur_u64(&c) % CODE_COUNT * CHECK_FACTOR, ret);
 }
 
-/* Consumes one visible character. Returns it as an ASCII digit, '-' for any dash or dot, ' ' for
- * any space, 'a' for a Latin or Arabic letter, or '?' for anything else. NUL is the end. */
+char sl_arrival_code_classify(uint32_t point)
+{
+    if (sl_confusables_digit_value(point) < 10)
+        return (char)('0' + sl_confusables_digit_value(point));
+    if (point == '-' || point == '.' || point == 0x640 || point == 0x2212 ||
+        (point >= 0x2010 && point <= 0x2015))
+        return '-';
+    if (point == ' ' || point == 0xa0 || point == 0x202f || (point >= 0x2000 && point <= 0x200a))
+        return ' ';
+    if (((point | 0x20) >= 'a' && (point | 0x20) <= 'z') || (point >= 0x621 && point <= 0x64a))
+        return 'a';
+    return point != 0x61c && point != 0xfeff && (point < 0x200b || point > 0x206f) ? '?' : '\0';
+}
+
+/* Consumes one visible character, and returns its class. NUL is the end. */
 static char read_character(const char **text)
 {
-    while (**text != '\0') {
+    char class = '\0';
+
+    while (class == '\0' && **text != '\0') {
         size_t len = 0;
         const uint32_t point = sl_utf8_decode_char(
             (struct sl_view){ (const uint8_t *)*text, strnlen(*text, 4) }, &len);
         *text += len > 0 ? len : 1;
-        if (len > 0 && sl_confusables_digit_value(point) < 10)
-            return (char)('0' + sl_confusables_digit_value(point));
-        if (point == '-' || point == '.' || point == 0x640 || point == 0x2212 ||
-            (point >= 0x2010 && point <= 0x2015))
-            return '-';
-        if (point == ' ' || point == 0xa0 || point == 0x202f ||
-            (point >= 0x2000 && point <= 0x200a))
-            return ' ';
-        if (((point | 0x20) >= 'a' && (point | 0x20) <= 'z') || (point >= 0x621 && point <= 0x64a))
-            return 'a';
-        if (point != 0x61c && point != 0xfeff && (point < 0x200b || point > 0x206f))
-            return '?';
+        class = len > 0 ? sl_arrival_code_classify(point) : '?';
     }
-    return '\0';
+    return class;
 }
 
+/* A chat may have only a time and a telephone number before the codes. */
 bool sl_arrival_code_is_message(const char *text)
 {
+    if (strpbrk(text, ":+") != NULL)
+        return true;
     while (*text != '\0')
         if (read_character(&text) == 'a')
             return true;
     return false;
+}
+
+static size_t copy_digits(const char *text, char ret[sizeof(struct sl_typed_arrival_code)])
+{
+    size_t count = 0;
+
+    for (; *text != '\0'; text++)
+        if (*text != '-')
+            ret[count++] = *text;
+    return count;
+}
+
+/* After what the two have in common at each end, a slip leaves at most two digits of each. */
+bool sl_arrival_code_is_slip_of(const struct sl_typed_arrival_code *typed, const char *code)
+{
+    char a[sizeof *typed], b[sizeof *typed];
+    size_t a_end = copy_digits(typed->text, a), b_end = copy_digits(code, b), same = 0;
+
+    while (same < a_end && same < b_end && a[same] == b[same])
+        same++;
+    for (; a_end > same && b_end > same && a[a_end - 1] == b[b_end - 1]; b_end--)
+        a_end--;
+    return a_end - same <= 2 && b_end - same <= 2;
 }
 
 struct digit_groups {
@@ -131,6 +161,13 @@ static bool resembles_code(const struct digit_groups *g)
                           : g->groups == 2 && g->longest <= HALF_DIGITS + 1;
 }
 
+static bool is_before_code(const char *text)
+{
+    const struct digit_groups g = read_groups(text + strspn(text, " "), CODE_DIGITS);
+
+    return g.digits == CODE_DIGITS && g.value % CHECK_FACTOR == 0;
+}
+
 bool sl_arrival_code_find_next(const char *text, size_t *offset, struct sl_typed_arrival_code *ret)
 {
     const bool is_message = sl_arrival_code_is_message(text);
@@ -152,7 +189,11 @@ bool sl_arrival_code_find_next(const char *text, size_t *offset, struct sl_typed
             ret->is_mistyped = !is_valid;
             if (g.digits == CODE_DIGITS)
                 format_code(g.value, ret->text);
-            *offset = (size_t)(g.end - text);
+            /* The end of a telephone number may have been read with the start of a code. */
+            const char *second = read_groups(at, 1).end;
+            const bool overlaps =
+                is_message && !is_valid && is_before_code(second) && !is_before_code(g.end);
+            *offset = (size_t)((overlaps ? second : g.end) - text);
             return true;
         }
     }

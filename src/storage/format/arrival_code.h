@@ -17,7 +17,15 @@ struct sl_typed_arrival_code {
     bool is_mistyped; /* no roll of any production has this code */
 };
 
-/* Returns whether the text has words. Without any, all of its digits are meant as codes. */
+/* Returns whether `typed` is this code with one or two neighbouring digits wrong or left out. */
+bool sl_arrival_code_is_slip_of(const struct sl_typed_arrival_code *typed, const char *code);
+
+/* Returns a character as an ASCII digit, '-' for any dash or dot, ' ' for any space, 'a' for a
+ * Latin or Arabic letter, NUL if it is invisible, or '?' for anything else. */
+char sl_arrival_code_classify(uint32_t point);
+
+/* Returns whether the text has words, a time or a telephone number. Otherwise all of its digits
+ * are meant as codes. */
 bool sl_arrival_code_is_message(const char *text);
 
 /* Finds the next code in what a person typed or pasted, from *offset, and advances *offset.

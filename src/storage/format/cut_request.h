@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The editor's request for the packs of a cut, as bytes and as lines of a message
- * (docs/format/cut-request.md). It names nothing but rolls' numbers, so a write-only key can answer.
+ * (docs/format/cut-request.md). It has only rolls' numbers, so a write-only key can answer.
  */
 #pragma once
 

@@ -8,6 +8,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -75,6 +76,11 @@ sl_rc sl_parcel_writer_new(const struct sl_os *os, int dir, const struct sl_parc
     SL_TRY(create_temp_file(writer, err));
     *ret = SL_TAKE(writer);
     return SL_OK;
+}
+
+void sl_parcel_writer_set_name(struct sl_parcel_writer *writer, const char *name)
+{
+    (void)snprintf(writer->name, sizeof writer->name, "%s", name);
 }
 
 void sl_parcel_writer_free(struct sl_parcel_writer *writer)

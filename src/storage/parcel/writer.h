@@ -18,6 +18,8 @@ struct sl_parcel_writer;
  * writer. The caller must ensure that only one process writes a series at a time. */
 sl_rc sl_parcel_writer_new(const struct sl_os *os, int dir, const struct sl_parcel_head *head,
                            size_t capacity, struct sl_parcel_writer **ret, struct sl_err *err);
+/* The finished file gets this name in place of that of sl_parcel_file_name(). */
+void sl_parcel_writer_set_name(struct sl_parcel_writer *writer, const char *name);
 /* Removes the temporary file of a parcel that was not finished. */
 void sl_parcel_writer_free(struct sl_parcel_writer *writer);
 SL_OWNED(parcel_writer)
