@@ -87,8 +87,11 @@ static enum sl_roll_outcome explain_missing_data(const struct film_restore *run,
 {
     struct sl_roll_report *report = &run->result->rolls[roll->index];
 
+    if (run->result->from_parcels &&
+        (report->outcome == SL_ROLL_PENDING || run->totals.damaged > 0))
+        return SL_ROLL_DAMAGED;
     if (run->result->from_parcels)
-        return report->outcome == SL_ROLL_PENDING ? SL_ROLL_DAMAGED : report->outcome;
+        return run->totals.unwritten > 0 ? SL_ROLL_NOT_WRITTEN : report->outcome;
     if (!roll->complete && !roll->lacks_parts &&
         !sl_meaning_has_kind(&cause->meaning, "files-failed"))
         return SL_ROLL_UNFINISHED;
@@ -121,6 +124,8 @@ static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_
         missing_before[k] = total->keepers[k].lacks_shards;
     sl_revoked_roll_warn(run->sl, run->selection->journal, &item.roll);
     sl_revoked_roll_warn_of_namesake(run->sl, run->selection->journal, &item.roll);
+    run->totals.awaits_parcels = is_daily_step(run) && report->outcome == SL_ROLL_PARTLY_ARRIVED;
+    run->totals.unwritten = run->totals.damaged = 0;
     const sl_rc rc = sl_proxy_copies_restore(run->copies, &item.args, total, &cause);
     sl_restore_advice_record_gaps(run->prod, &item.roll, missing_before, total);
     if (rc == SL_OK) {

@@ -73,7 +73,7 @@ def an_evening_in_the_app(laptop):
             shutil.rmtree(evening.card(roll))
             folder = evening.card(roll) / "PRIVATE/M4ROOT/CLIP"
             folder.mkdir(parents=True)
-            shutil.copy(CLIPS[0], folder / f"{roll}C001.MP4")
+            shutil.copy(CLIPS[0], folder / f"{roll}C0001.MP4")
         four_cards(evening)
         page.size(1366, 700)
         take(page, "evening")

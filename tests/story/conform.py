@@ -192,6 +192,7 @@ def no_route_repeats_a_courier_and_a_lost_one_is_named():
     request = tell(ask()["message"], ("director",))["request"]
     assert request["earlier_parcels"].endswith(f"-{lost['numbers'][-1]}"), request
     upload = send("upload", "--dry-run", who=("director",))
+    assert "--again 500001-" in upload["stderr"], upload
     second = send("second", "--courier", who=("director",))
     assert f"--again {lost['numbers'][0]}-{lost['numbers'][-1]}" in second["stderr"], second
     packs = second["rolls"][0]["packs"] - lost["rolls"][0]["packed"]
@@ -311,7 +312,7 @@ def a_bad_request_gets_one_sentence_and_loses_nothing():
     old = ask()["message"]
     write_cut(*(f"A002C{number:03}" for number in range(3, 16, 4)))
     new = ask()
-    lines = new["cut"]["request"].splitlines()
+    lines = new["cut"]["request"].splitlines()[1:]
     current = tell(new["cut"]["request"])["request"]
     Path("other").mkdir()
     os.chdir("other")
@@ -321,6 +322,7 @@ def a_bad_request_gets_one_sentence_and_loses_nothing():
     os.chdir("..")
     swapped = lines[0][:30] + ("B" if lines[0][30] == "A" else "A") + lines[0][31:]
     for text, words in ((lines[0], "cut off"), (lines[1], "cut off"),
+                        (old[:old.index("[CQ:")], "cut off"),
                         ("\n".join(lines)[:-5], "cut off"), (other, "another film"),
                         ("\n".join([swapped, *lines[1:]]), "mistake"), (old, "is old")):
         error = tell(text, codes=(3,))["error"]
@@ -329,6 +331,9 @@ def a_bad_request_gets_one_sentence_and_loses_nothing():
     states = {roll["number"]: roll["state"] for roll in send("dry", "--dry-run")["rolls"]}
     assert [number for number in states if states[number] == "arrived"] == [arrived]
     assert tell(new["message"] + old)["request"] == current
+    assert "mesage.txt" in tell("mesage.txt", codes=(3,))["error"]
+    Path("disks").rename("stored")
+    assert "plug in 1 of these disks" in send("none", codes=(6,))["error"]
 
 
 CASES = [three_days_a_cut_and_two_couriers,

@@ -53,7 +53,7 @@ function messageToCopy(id: string, words: string, request = "") {
             words.trim().split(/(\s)/).map((word) =>
                 word.trim() ? make("span", /^[\d,-]+$/.test(word) ? { dir: "ltr" } : {}, word)
                     : word),
-            request && ["\n", _("The cut needs these originals:"), "\n",
+            request && ["\n", _("The cut needs these originals:"), " ",
                 make("code request-lines", { dir: "ltr" }, request)]));
 }
 

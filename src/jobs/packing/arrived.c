@@ -67,10 +67,14 @@ static sl_rc accept_told_roll(struct sl_packing *run, size_t roll, struct sl_err
     return SL_OK;
 }
 
+/* A mistyped name of a text file is read too, so that the error is about that file. */
 static bool is_file(const struct sl_packing *run, const char *path)
 {
+    const char *extension = strrchr(path, '.');
     struct stat st;
 
+    if (extension != NULL && strcmp(extension, ".txt") == 0)
+        return true;
     return run->os->fstatat(run->os->self, SL_OS_CWD, path, &st) == 0 && !S_ISDIR(st.st_mode);
 }
 

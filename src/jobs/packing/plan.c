@@ -80,6 +80,19 @@ static void warn_of_omitted_rolls(struct sl_packing *run)
     }
 }
 
+/* A requested roll may be on a stored set, whose disks must not all come to one place. */
+static sl_rc fail_without_disks(const struct sl_packing *run, struct sl_err *err)
+{
+    for (size_t i = 0; i < run->source->roll_count; i++)
+        if (run->rolls[i].is_unreachable_requested)
+            return sl_fail_as(err, SL_E_RETRY,
+                              SL_CAUSE(&run->rolls[i].read_error, .code = "no-keeper"), "%s",
+                              run->rolls[i].read_error.text);
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable", .code = "no-keeper"),
+                      _("no keeper's disk is connected: parcels are made from the disks\n"
+                        "  plug them in, and run the command again"));
+}
+
 sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *err)
 {
     SL_TRY(set_size_limits(run, err));
@@ -89,12 +102,9 @@ sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *er
     if (run->named.count == 0)
         SL_TRY(sl_packing_apply_stored_request(run, err));
     SL_TRY(sl_packing_list_unsent(run, err));
-    if (run->job->courier)
-        sl_packing_warn_of_earlier_couriers(run);
+    sl_packing_warn_of_earlier_couriers(run);
     if (!run->listing.has_source)
-        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable", .code = "no-keeper"),
-                          _("no keeper's disk is connected: parcels are made from the disks\n"
-                            "  plug them in, and run the command again"));
+        return fail_without_disks(run, err);
     sl_packing_find_interrupted_run(run);
     SL_TRY(sl_packing_choose_by_urgency(run, err));
     /* Footage that no earlier parcel holds must not affect the labels, so they come first. */

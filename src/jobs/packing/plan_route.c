@@ -44,13 +44,19 @@ void sl_packing_warn_of_earlier_couriers(struct sl_packing *run)
     for (uint32_t number = 1; number < run->first; number++) {
         const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
         const bool has_cut = parcel->first <= run->carried_to && parcel->count >= run->carried_from;
-        if ((number < run->trip_first && !(has_cut && sl_parcel_record_is_for_courier(parcel))) ||
+        const bool is_of_trip = run->job->courier && number >= run->trip_first;
+        if ((!is_of_trip && !(has_cut && sl_parcel_record_is_for_courier(parcel))) ||
             !was_parcel_written_for_courier(run, number) || run->earlier[number].is_in_folder)
             continue;
         highest = parcel->label;
         lowest = lowest != 0 ? lowest : highest;
     }
-    if (highest != 0)
+    if (highest != 0 && !run->job->courier)
+        sl_log(run->sl, SL_SAY_INFO,
+               _("the originals that a courier was given are not packed again\n"
+                 "  if they are lost, make their parcels again with: --again %u-%u"),
+               lowest, highest);
+    else if (highest != 0)
         sl_warn(run->sl, SL_TAG("parcels-continue"),
                 _("this disk continues the courier's earlier disks, which must arrive too\n"
                   "  if they are lost, make their parcels again with: --again %u-%u"),

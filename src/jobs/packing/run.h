@@ -209,7 +209,7 @@ sl_rc sl_packing_queue_parcels_to_remake(struct sl_packing *run, struct sl_err *
 sl_rc sl_packing_choose_by_urgency(struct sl_packing *run, struct sl_err *err);
 /* Sets `trip_first`. */
 void sl_packing_choose_courier_trip(struct sl_packing *run);
-/* Tells how to replace the parcels of the other couriers' disks, if this one needs any. */
+/* Tells how to replace the parcels of earlier couriers, if this run relies on any. */
 void sl_packing_warn_of_earlier_couriers(struct sl_packing *run);
 /* Sets `is_resuming` and `cancelling_bytes`. */
 void sl_packing_find_interrupted_run(struct sl_packing *run);

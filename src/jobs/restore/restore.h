@@ -34,10 +34,12 @@ struct sl_restore_rename { /* where the new path is in `paths`; at most SL_PATH_
 /* Writes the path as `stand_ins` has it to `text`. */
 struct sl_view sl_restore_stand_in_key(struct sl_view path, char text[SL_PATH_MAX + 1]);
 
-struct sl_restore_totals {  /* for the progress of a restore, over all its rolls */
-    uint64_t all_bytes;     /* set by the caller */
-    uint64_t skipped_bytes; /* in files that were at the destination already */
-    bool is_disk_full;      /* a file could not be written for lack of space */
+struct sl_restore_totals {       /* for the progress of a restore, over all its rolls */
+    uint64_t all_bytes;          /* set by the caller */
+    uint64_t skipped_bytes;      /* in files that were at the destination already */
+    bool is_disk_full;           /* a file could not be written for lack of space */
+    bool awaits_parcels;         /* set by the caller: a file that has not come gets no warning */
+    uint64_t unwritten, damaged; /* count the failures that no later parcel will mend */
 };
 
 struct sl_restore_args {

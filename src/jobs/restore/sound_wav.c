@@ -234,5 +234,8 @@ sl_rc sl_restore_write_sound_wavs(struct restore *r, struct sl_err *err)
         sl_reporter_warn(r->args->reporter,
                          SL_TAG("sounds-without-wav", .count = SL_NUMBER(failed)),
                          _("sound proxies from which no WAV file could be made: %zu"), failed);
+    if (failed > 0)
+        sl_reporter_say(r->args->reporter, SL_SAY_INFO, NULL, "%s",
+                        _("to make the WAV files later: safelight restore --proxies FOLDER"));
     return SL_OK;
 }

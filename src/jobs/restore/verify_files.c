@@ -12,8 +12,14 @@ void sl_restore_report_failure(struct restore *r, const struct sl_err *cause)
 {
     r->write_failed |= cause->rc == SL_E_SYSTEM;
     r->rebuild_failed |= cause->rc != SL_E_SYSTEM;
-    if (r->args->totals != NULL && sl_meaning_has_kind(&cause->meaning, "disk-full"))
-        r->args->totals->is_disk_full = true;
+    struct sl_restore_totals *totals = r->args->totals;
+    if (totals != NULL) {
+        totals->is_disk_full |= sl_meaning_has_kind(&cause->meaning, "disk-full");
+        totals->unwritten += cause->rc == SL_E_SYSTEM;
+        totals->damaged += sl_meaning_has_kind(&cause->meaning, "cannot-rebuild");
+        if (totals->awaits_parcels && sl_meaning_has_kind(&cause->meaning, "not-in-parcels"))
+            return;
+    }
     if (r->reported_failures++ < REPORTED_FAILURES_MAX)
         sl_reporter_warn(r->args->reporter, SL_CAUSE(cause), "%s", cause->text);
 }

@@ -153,13 +153,13 @@ static sl_rc compose_message(const struct sl_parcels_received *r, bool all, stru
                             (unsigned)r->series[i].count, r->series[i].name));
     }
     if (r->cut.request != NULL) {
-        SL_TRY(add_line(message, err, "%s", _("the cut needs these originals:\n")));
+        SL_TRY(add_line(message, err, "%s ", _("the cut needs these originals:")));
         SL_TRY(sl_buf_put(message, sl_view_of(r->cut.request), err));
     }
     return sl_buf_put(message, (struct sl_view){ (const uint8_t *)"", 1 }, err);
 }
 
-/* `file` is NULL for the screen. */
+/* `file` is NULL for the screen, which also gets the message if the file cannot be written. */
 static sl_rc deliver_message(struct sl_cli *c, const struct sl_parcels_received *r, bool all,
                              const char *file, struct sl_err *err)
 {
@@ -168,8 +168,9 @@ static sl_rc deliver_message(struct sl_cli *c, const struct sl_parcels_received 
 
     SL_TRY(compose_message(r, all, &message, err));
     struct sl_view rest = sl_view_of((const char *)message.at);
-    if (file != NULL) {
-        SL_TRY(sl_parcels_write_message(c->sl, file, (const char *)message.at, err));
+    const sl_rc rc =
+        file != NULL ? sl_parcels_write_message(c->sl, file, (const char *)message.at, err) : SL_OK;
+    if (file != NULL && rc == SL_OK) {
         sl_cli_print(o, _("\nsend this file to the sender: %s\n"), sl_cli_escape(file).text);
         return SL_OK;
     }
@@ -180,7 +181,7 @@ static sl_rc deliver_message(struct sl_cli *c, const struct sl_parcels_received 
         sl_cli_print(o, "%.*s\n", (int)line.len, (const char *)line.at);
         SL_TRY(sl_cli_flush_if_full(o, err));
     }
-    return SL_OK;
+    return rc;
 }
 
 static size_t count_rolls(const struct sl_parcels_received *r, enum sl_arrival state)

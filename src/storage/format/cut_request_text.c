@@ -10,6 +10,7 @@
 #include "format/cut_request.h"
 
 #define MARK       "[CQ"
+#define HEADING    ']' /* shows that a request was there, even if none of its lines is */
 #define FIRST_LINE ':'
 #define NEXT_LINE  '+'
 #define END        "]"
@@ -17,6 +18,7 @@
 
 sl_rc sl_cut_request_write_lines(struct sl_view encoded, struct sl_buf *out, struct sl_err *err)
 {
+    SL_TRY(sl_buf_put(out, sl_view_of(MARK END "\n"), err));
     for (struct sl_cur c = sl_cur_over(encoded); c.left > 0;) {
         char text[1 + SL_BASE64_LEN(LINE_BYTES) + 1] = { c.left == encoded.len ? FIRST_LINE
                                                                                : NEXT_LINE };
@@ -30,7 +32,7 @@ sl_rc sl_cut_request_write_lines(struct sl_view encoded, struct sl_buf *out, str
 }
 
 struct line {
-    bool is_first;
+    uint8_t kind;
     uint8_t bytes[LINE_BYTES + 3];
     size_t count;
 };
@@ -42,7 +44,8 @@ static bool take_next_line(struct sl_view *message, struct line *ret)
     const size_t skip = strlen(MARK) + 1;
     const uint8_t *at = NULL;
 
-    while (at == NULL || (at[skip - 1] != FIRST_LINE && at[skip - 1] != NEXT_LINE)) {
+    while (at == NULL ||
+           (at[skip - 1] != HEADING && at[skip - 1] != FIRST_LINE && at[skip - 1] != NEXT_LINE)) {
         at = message->len > 0 ? memmem(message->at, message->len - 1, MARK, strlen(MARK)) : NULL;
         if (at == NULL)
             return false;
@@ -50,12 +53,12 @@ static bool take_next_line(struct sl_view *message, struct line *ret)
     }
     const size_t max = SL_BASE64_LEN(LINE_BYTES), window = max + 8;
     const uint8_t *end = memchr(message->at, END[0], message->len < window ? message->len : window);
-    *ret = (struct line){ .is_first = at[skip - 1] == FIRST_LINE };
-    if (end == NULL)
+    *ret = (struct line){ .kind = at[skip - 1] };
+    if (end == NULL || ret->kind == HEADING)
         return true;
     const struct sl_view text = { message->at, (size_t)(end - message->at) };
     if (text.len > max || !sl_base64_decode(text, ret->bytes, &ret->count))
-        *ret = (struct line){ .is_first = ret->is_first, .count = LINE_BYTES };
+        *ret = (struct line){ .kind = ret->kind, .count = LINE_BYTES };
     return true;
 }
 
@@ -79,16 +82,18 @@ sl_rc sl_cut_request_find(struct sl_view message, const uint8_t production[SL_PR
 {
     SL_AUTO_CLEAR(buf) encoded = sl_buf_upto(SL_CUT_REQUEST_BYTES_MAX);
     struct line line;
-    bool is_open = false;
+    uint8_t previous = 0;
 
     *ret = (struct sl_cut_request){ 0 };
-    while (take_next_line(&message, &line)) {
-        if (line.is_first == is_open) /* Without its first line, a request is empty. */
+    for (; take_next_line(&message, &line); previous = line.kind) {
+        const bool begins =
+            line.kind == HEADING || (line.kind == FIRST_LINE && previous != HEADING);
+        const bool lacks_start = line.kind == NEXT_LINE && (previous == 0 || previous == HEADING);
+        if ((begins && previous != 0) || lacks_start) /* An empty request is cut off. */
             SL_TRY(keep_if_newest(&encoded, production, ret, err));
-        is_open = true;
         SL_TRY(sl_buf_put(&encoded, (struct sl_view){ line.bytes, line.count }, err));
     }
-    return is_open ? keep_if_newest(&encoded, production, ret, err) : SL_OK;
+    return previous != 0 ? keep_if_newest(&encoded, production, ret, err) : SL_OK;
 }
 
 void sl_cut_request_hide_digits(char *message)
