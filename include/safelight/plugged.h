@@ -38,6 +38,9 @@ struct sl_plugged {
     struct sl_meaning trouble_meaning, warning_meaning;
     const struct sl_meaning *notice_meanings; /* one for each line of `notices` */
     bool own_folders; /* with `card`: its clips are all in folders that no known camera makes */
+    /* Without `card`: the clips that were seen on it. Only the user knows whether it is a card, so
+     * ask. If there are any, `bytes` and `roll` are set too, but the name may not be unique. */
+    uint64_t other_clips;
 };
 typedef sl_rc sl_plugged_each(void *who, const struct sl_plugged *one, struct sl_err *err);
 /* List everything mounted under /media, /run/media and /mnt, except network file systems and RAM

@@ -5,7 +5,8 @@
 import { make } from "../common/dom";
 import { _ } from "../common/language";
 import {
-    cardFacts, cardNotices, cardPicture, hasNotices, type RollChoice, rollFields, typedRoll,
+    cardFacts, cardNotices, cardPicture, clipsOf, hasNotices, type RollChoice, rollFields,
+    typedRoll,
 } from "../ui/backup/card_parts";
 import { cardQuestion, questionForm } from "../ui/backup/card_question";
 import { proxyChoice } from "../ui/backup/proxy_choice";
@@ -66,14 +67,14 @@ export function cardForm(card: Folder, key: Key | undefined, locker: string | un
         // Files that only the handle has shown were not in the list that the user has answered for.
         const stands = reply === "unsure" || card.unlisted?.unreadable.length === 0;
         return result !== "same" ? draw() : done({ ...to, traits: traitsOf(card, shown),
-            answer: stands ? { reply, roll: to.roll, clips: shown.clips ?? 0,
+            answer: stands ? { reply, roll: to.roll, clips: clipsOf(shown),
                 sawNotices: hasNotices(shown.notice_messages) } : undefined });
     };
     const filled = (shown: Description) => {
         const roll = proposedRollName(traitsOf(card, shown), reelOf(shown));
         return questionForm("roll-form", () => answer("yes", shown),
             make("div row wrap", {}, cardPicture(roll), make("h2 title grow", { id: "card-counts" },
-                cardFacts({ clips: shown.clips, bytes: shown.bytes ??
+                cardFacts({ clips: clipsOf(shown), bytes: shown.bytes ??
                     (card.files ?? []).reduce((sum, file) => sum + file.size, 0) })),
             rollFields("roll", key, { roll, locker })),
             cardListing(card), cardNotices(shown.notice_messages),

@@ -6,8 +6,8 @@ import { make } from "../common/dom";
 import { _ } from "../common/language";
 import { showCard } from "../ui/backup/backup";
 import {
-    addNextCard, beginOffload, cardFacts, cardNotices, cardPicture, emptyReader, hasNotices,
-    type RollChoice, rollFields, typedRoll,
+    addNextCard, beginOffload, cardFacts, cardNotices, cardPicture, clipsOf, emptyReader,
+    hasNotices, type RollChoice, rollFields, typedRoll,
 } from "../ui/backup/card_parts";
 import { cardQuestion, questionForm } from "../ui/backup/card_question";
 import { nextCardReader } from "../ui/backup/evening_steps";
@@ -108,7 +108,7 @@ function cardForm(card: Disk, key: Key | undefined, isMain: boolean) {
         world.disks.some((disk) => disk.needs_unplugging && !disk.built_in);
     const start = async (given: CardAnswer["reply"]) => {
         const typed = typedRoll(id, key), to = { ...typed, answer: !isGuided ? undefined
-            : { reply: given, roll: typed.roll, clips: card.clips ?? 0,
+            : { reply: given, roll: typed.roll, clips: clipsOf(card),
                 sawNotices: hasNotices(card.notice_messages) } };
         if (card.card && to.roll !== "")
             forms().choices.set(likeness, typed);
@@ -125,7 +125,7 @@ function cardForm(card: Disk, key: Key | undefined, isMain: boolean) {
                 soft(cardFacts(card))), rollFields(id, key, proposed),
             !isGuided && make(isMain ? "button main large" : "button large", { type: "submit" },
                 _("Back up this card"))),
-            proxyChoice(card.path, [id, world.plugs].join(), Boolean(card.clips)),
+            proxyChoice(card.path, [id, world.plugs].join(), clipsOf(card) > 0),
             card.half_cleared && warning(
                 _("Overwriting this card was interrupted. Footage can still be recovered from it.")),
             wrong(was?.problem?.()), isGuided && cardQuestion(start, isMain)));
@@ -136,12 +136,18 @@ function unrecognisedCards() {
         forms().byPath.set(disk.path, { plugs: world.plugs });
         return guidedRun() ? draw() : showCard();
     };
-    return folded(_("Is a card plugged in but not shown?"),
+    const offer = (disk: Disk) => button("card-" + disk.name, make("span", {},
+        cardFacts({ name: disk.name, built_in: disk.built_in, clips: disk.other_clips })),
+    () => take(disk));
+    const disks = freeDisks()
+        .filter((disk) => !waitingCards().includes(disk) && !disk.trouble && disk.keepers === 0);
+    const withClips = disks.filter((disk) => disk.other_clips);
+    return [withClips.length > 0 && [
+        make("p", {}, _("Is this a card? Choose it only if you want to back up everything on it.")),
+        actions(withClips.map(offer))],
+    folded(_("Is a card plugged in but not shown?"),
         make("p", {}, _("Open the card once in the file manager, or choose it here.")),
-        actions(freeDisks()
-            .filter((disk) => !waitingCards().includes(disk) && !disk.trouble && disk.keepers === 0)
-            .map((disk) => button("card-" + disk.name, make("span", {},
-                cardFacts({ name: disk.name, built_in: disk.built_in })), () => take(disk)))));
+        actions(disks.filter((disk) => !disk.other_clips).map(offer)))];
 }
 
 function newCards(key: Key | undefined, alone: boolean) {
@@ -177,12 +183,12 @@ async function reply(one: Run, given: StepReply) {
 
 /** The card may return under another drive letter. The command checks that it is the same card. */
 function returnedCardChooser(one: Run) {
-    const disks = host.isKnown() ? world.disks : [], cards = disks.filter((disk) => disk.clips);
+    const disks = host.isKnown() ? world.disks : [], cards = disks.filter(clipsOf);
     const offer = (disk: Disk) => replyButton(one, "returned-" + disk.name,
         make("span", {}, cardFacts(disk)), disk, disk === cards[0] ? "main" : "");
     return make("div drop", {}, make("div actions", {}, cards.map(offer)),
         folded(_("Is a card plugged in but not shown?"),
-            actions(disks.filter((disk) => !disk.clips).map(offer))));
+            actions(disks.filter((disk) => !clipsOf(disk)).map(offer))));
 }
 
 export const backupHost: BackupHost = {

@@ -465,11 +465,33 @@ static void maker__remarks_what_is_missing(void)
         look(&cards[i]);
 }
 
-static void maker__says_nothing_of_clips_where_there_is_no_camera(void)
+static void clips__count_by_their_kind_of_file(void)
+{
+    static const struct other cards[] = {
+        { "unknown", 2, { "NINJAV_S001_S001_T001.MOV", "take.Mp4", "._take.Mp4", "take.xml" } },
+        { "unknown", 2, { "RECORD/REC001.WAV", "RECORD/memo.m4a", ".Trashes/501/old.wav" } },
+        { "unknown",
+          3,
+          { "a/a_086400.dng", "a/a_086401.dng", "b/f-000000.DNG", "c/1.dpx", "c/2.dpx" } },
+        { "unknown",
+          0,
+          { "L1000001.DNG", "IMG_20261221_120001.dng", "DCIM/x/I_001500.dng", "a.mov/" } },
+        { "unknown", 1, { "DJI_0001.MP4", "DJI_0001.SRT" } },
+        { "gopro", 2, { "DCIM/100GOPRO/GX010001.MP4", "interview.mov" } },
+    };
+
+    for (size_t i = 0; i < sizeof cards / sizeof *cards; i++) {
+        struct card c = { .id = cards[i].id, .clips = cards[i].clips };
+        memcpy(c.paths, cards[i].paths, sizeof c.paths);
+        look(&c);
+    }
+}
+
+static void maker__remarks_nothing_where_there_is_no_camera(void)
 {
     static const struct card cards[] = {
         { "unknown",
-          0,
+          4,
           { "letters/", "letters/1.txt", "letters/7.txt=0", "C0001.MP4", "C0009.MP4=0",
             "IMG_0001.MOV", "x/GX010001.MP4" },
           0,
@@ -485,24 +507,24 @@ static void maker__remarks_names_that_others_cannot_have(void)
 {
     static const struct card cards[] = {
         { "unknown",
-          0,
+          2,
           { "نمای دور.mxf", "🎬.mov", "-", ".hidden", "console.txt", "COM0" },
           0,
           { NULL } },
         { "unknown",
-          0,
+          1,
           { "bad\xff.mov", "ctrl\x01", "surrogate\xed\xa0\x80" },
           2,
           { "3 file names cannot be written in XML", "1 file name is not allowed on Windows" } },
         { "unknown",
-          0,
+          1,
           { "CON", "con.tar.gz", "aux.mov", "Lpt9.x", "dot.", "blank ", "a:b", "new\nline",
             "fine" },
           1,
           { "8 file names are not allowed on Windows" } },
         { "unknown", 0, { "A/", "A/x", "a/", "B/x", "a/X" }, 1, { "2 file names differ" } },
         { "unknown",
-          0,
+          2,
           { "É/", "é/", "ПЛАН.mov", "план.mov", "Ωx", "ωX" },
           1,
           { "3 file names differ" } },
@@ -687,7 +709,8 @@ int main(void)
         CASE(maker__names_the_reel_where_all_clips_are_of_one),
         CASE(maker__remarks_what_is_missing),
         CASE(maker__remarks_missing_parts_and_frames),
-        CASE(maker__says_nothing_of_clips_where_there_is_no_camera),
+        CASE(clips__count_by_their_kind_of_file),
+        CASE(maker__remarks_nothing_where_there_is_no_camera),
         CASE(maker__remarks_names_that_others_cannot_have),
         CASE(maker__says_so_where_it_cannot_tell_capitals),
         CASE(maker__says_no_more_of_a_name_than_reel_and_number),

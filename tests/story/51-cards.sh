@@ -87,7 +87,7 @@ for t in 1 2 L_R; do
 done
 known zoom 1 "Zoom" ""
 mkdir unknown && echo x >unknown/letter.txt && : >unknown/C0009.MP4
-known unknown 0 "unknown" ""
+known unknown 1 "unknown" ""
 
 # What a Mac, Windows or Linux keeps on a disk for itself is often closed; a clip never is unsaid.
 shut() {

@@ -60,6 +60,21 @@ plug other
 that "cards_and_parcels__agree_on_an_empty_dcim" is_card false DCIM/Camera/.nomedia
 that "cards_and_parcels__agree_on_an_unknown_camera" is_card true DCIM/100OTHER/1.JPG
 that "cards_and_parcels__agree_on_one_loose_clip" is_card true take.braw
+that "cards_and_parcels__agree_on_an_unknown_recorder" is_card true NINJAV_S001_S001_T001.MOV
+that "cards_and_parcels__agree_on_a_folder_of_videos" is_card false Videos/holiday.mp4
+that "parcels__warn_of_those_videos" heard_kind parcels-beside-clips
+touch other/letter.odt other/memo.m4a
+that "courier__carries_no_loose_clip" \
+    with_json 2 abroad send --parcels /media/ana/other/out --courier --dry-run
+that "cards__counts_the_clips_of_an_ordinary_disk" \
+    yields 0 "j.plugged[0].other_clips == 2 and not j.plugged[0].card" \
+    "$SAFELIGHT" cards /media/ana/other
+umount /media/ana/card
+that "offload__takes_no_ordinary_disk_on_enter" asked 3 80 "" -- "$SAFELIGHT" offload
+that "offload__takes_it_after_a_yes" \
+    asked 130 80 yes ^C -- "$SAFELIGHT" --home "$work/here" offload --kit stick/cam.kit
+that "offload__asks_for_its_roll_then" hears "name of the roll"
+plug card
 unplug other
 export SAFELIGHT_HOME="$work/here" # of this machine
 that "offload__without_a_kit" asked 3 80 -- "$SAFELIGHT" offload

@@ -36,8 +36,12 @@ export function cardPicture(label = "") {
         make("span", {}, [...label].length <= 5 && named(label)));
 }
 
+export function clipsOf(card: Partial<Disk>) {
+    return card.clips ?? card.other_clips ?? 0;
+}
+
 export function cardFacts(card: Partial<Disk>) {
-    const { name, maker, clips = 0, bytes = 0 } = card;
+    const { name, maker, bytes = 0 } = card, clips = clipsOf(card);
     return facts(name && named(name), card.built_in && _("built into this computer"),
         maker && named(maker), clips > 0 && say(_("Clips: %s"), clips), bytes > 0 && amount(bytes));
 }

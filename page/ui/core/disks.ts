@@ -29,7 +29,8 @@ export function editingDisks() {
 }
 
 export function holdsClipsNote(disk: Disk) {
-    return disk.card && _("holds clips: do not choose it if it is a camera card");
+    return (disk.card || Boolean(disk.other_clips)) &&
+        _("holds clips: do not choose it if it is a camera card");
 }
 
 /** Says why a disk cannot be carried away. Such a disk is never preselected. */

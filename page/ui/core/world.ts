@@ -34,6 +34,8 @@ export interface Disk {
     needs_unplugging?: boolean;
     /** It counts as a card only because of clips in folders that no camera makes. */
     own_folders?: boolean;
+    /** Its clips, if it is not known to be a card. */
+    other_clips?: number;
     half_cleared?: boolean;
     trouble?: string;
     trouble_message?: Message;

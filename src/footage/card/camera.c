@@ -11,6 +11,9 @@
 
 #include "base/message.h"
 #include "card/camera_internal.h"
+#include "card/clip_kind.h"
+#include "card/notices.h"
+#include "card/proxy_pairs.h"
 
 #define PROBES_MAX 256u /* Only names that were crafted to collide need this many probes. */
 
@@ -184,6 +187,35 @@ static void record_clip(struct sl_camera_scan *scan, size_t vendor_index,
     set_bit(s->used_bits, match->number);
 }
 
+/* A walk lists the frames of a sequence one after another. */
+static bool starts_sequence(struct sl_camera_scan *scan, const char *path)
+{
+    struct sl_view stem = { (const uint8_t *)path, (size_t)(strrchr(path, '.') - path) };
+    const uint64_t previous = scan->sequence_hash;
+
+    while (stem.len > 0 && stem.at[stem.len - 1] >= '0' && stem.at[stem.len - 1] <= '9')
+        stem.len--;
+    scan->sequence_hash = sl_camera_hash_folded_path(stem, scan->locale) | 1;
+    return scan->sequence_hash != previous;
+}
+
+static void record_if_clip_by_kind(struct sl_camera_scan *scan, const struct sl_card_item *item)
+{
+    const enum sl_clip_kind kind = sl_clip_kind_of(item->path);
+    struct sl_camera_match unused;
+
+    if (kind == SL_CLIP_KIND_NONE || item->type != SL_CARD_FILE || item->is_os_file ||
+        sl_notices_is_in_trash(item->path) || sl_proxy_pairs_is_proxy(item->path))
+        return;
+    /* A P2 camera writes each sound channel as an MXF file. */
+    if (kind == SL_CLIP_KIND_SOUND ||
+        sl_camera_match_pattern("CONTENTS/AUDIO/*", sl_card_item_path(item), false, &unused) ||
+        (kind == SL_CLIP_KIND_FRAME && starts_sequence(scan, item->path)))
+        scan->other_sounds_and_sequences++;
+    else if (kind == SL_CLIP_KIND_VIDEO)
+        scan->other_videos++;
+}
+
 static bool match_any_pattern(const char *const *patterns, size_t count, struct sl_view path,
                               bool folder, struct sl_camera_match *ret)
 {
@@ -215,6 +247,7 @@ static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t vendor_
     bool is_sidecar = MATCH(vendor->sidecar);
     if (!is_sidecar && !MATCH(vendor->other_files))
         return false;
+    record_if_clip_by_kind(scan, item); /* "DJI_0001.*" also matches a clip outside its folder. */
     scan->untracked_sidecars[vendor_index] += is_sidecar && match.digits == 0;
     struct series *s = match.digits > 0 && match.number < SL_CAMERA_NUMBER_LIMIT
                            ? find_or_add_clip_series(scan, vendor_index, parent, &match)
@@ -246,6 +279,7 @@ void sl_camera_scan_add_item(void *ctx, const struct sl_card_item *item)
         if (record_if_vendor_matches(scan, vendor_index, item, path,
                                      (struct sl_view){ path.at, from }))
             return;
+    record_if_clip_by_kind(scan, item);
 }
 
 bool sl_camera_is_known_name(const struct sl_card_item *item)

@@ -28,8 +28,9 @@ struct sl_camera_report {
     const char *id; /* stable identifier: "sony-xavc", "mixed", "unknown" */
     /* display name: "Sony XAVC (M4ROOT)"; translated unless it is a proper name */
     char display_name[160];
-    uint64_t clips;   /* a clip in several files (spanned, tracks, frames) counts once */
-    int64_t newest_s; /* modification time of the newest clip; 0 if there is none */
+    uint64_t clips;       /* a clip in several files (spanned, tracks, frames) counts once */
+    uint64_t known_clips; /* those that are named as a known manufacturer names them */
+    int64_t newest_s;     /* modification time of the newest known clip; 0 if there is none */
     /* "A001" if all clips are of one reel whose name begins with a letter; otherwise "" */
     char reel[16];
     unsigned remark_count;

@@ -27,6 +27,8 @@ struct sl_camera_scan {
     uint64_t untracked_clips[SL_CAMERA_VENDORS_MAX];    /* clips without a tracked number */
     uint64_t untracked_sidecars[SL_CAMERA_VENDORS_MAX]; /* sidecars without a tracked number */
     int64_t newest_s;                                   /* time of the newest clip */
+    /* Clips that match no manufacturer's pattern, and a hash of the latest sequence's name. */
+    uint64_t other_videos, other_sounds_and_sequences, sequence_hash;
     size_t series_count;
     struct series *series[SL_CAMERA_SERIES_MAX];
     bool series_overflow; /* some series did not fit */

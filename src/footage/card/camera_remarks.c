@@ -359,5 +359,8 @@ void sl_camera_make_report(const struct sl_camera_scan *scan, struct sl_camera_r
     report_reel_name(scan, &report);
     remark_on_clip_gaps(scan, &report);
     remark_on_unportable_names(scan, &report);
+    report.known_clips = report.clips;
+    /* Beside a known camera's clips, other sound files and frames are parts of those clips. */
+    report.clips += scan->other_videos + (report.clips == 0 ? scan->other_sounds_and_sequences : 0);
     *ret = report;
 }

@@ -13,8 +13,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/system_files.h"
 #include "card/camera.h"
 #include "card/camera_patterns.h"
+#include "card/clip_kind.h"
 #include "card/internal.h"
 
 #define NAMES_AT_ONCE 32u
@@ -233,6 +235,10 @@ bool sl_card_folder_might_be_on_card(const struct sl_os *os, int folder)
     return true;
 }
 
+struct root_counts { /* of what is directly in the root */
+    unsigned known_names, other_clips, other_files, folders;
+};
+
 struct use_search {
     const struct sl_os *os;
     int root;
@@ -240,10 +246,20 @@ struct use_search {
     unsigned depth;
     bool in_dcim;
     int *errnum;
-    unsigned *loose_clips, *other_files; /* directly in the root */
+    struct root_counts *counts;
 };
 
 static bool folder_shows_use(struct use_search search);
+
+static void count_root_file(const struct sl_card_item *item, struct root_counts *counts)
+{
+    if (sl_camera_is_known_name(item))
+        counts->known_names++;
+    else if (sl_clip_kind_of(item->path) != SL_CLIP_KIND_NONE)
+        counts->other_clips++;
+    else
+        counts->other_files++;
+}
 
 /* A phone creates DCIM on any disk, with empty or hidden folders in it. So DCIM counts only with a
  * file, or with a folder like 100CANON. */
@@ -256,8 +272,10 @@ static bool entry_shows_use(void *ctx, const struct sl_os_entry *entry)
         return false;
     (void)snprintf(item.path, sizeof item.path, "%s/%s", below.folder, entry->name);
     item.path_bytes = strlen(item.path);
+    if (below.depth == 0 && entry->type == DT_DIR)
+        below.counts->folders += sl_system_files_find_folder(entry->name) == NULL;
     if (below.depth == 0 && entry->type == DT_REG)
-        ++*(sl_camera_is_known_name(&item) ? below.loose_clips : below.other_files);
+        count_root_file(&item, below.counts);
     else if (below.in_dcim
                  ? item.type == SL_CARD_FILE || sl_card_name_matches("!!!?????", entry->name)
                  : sl_camera_is_known_name(&item))
@@ -285,15 +303,25 @@ static bool folder_shows_use(struct use_search search)
     return found > 0;
 }
 
-/* Some cameras create no folders, but people also leave clips on their desktop. */
+/* Some cameras create no folders, but people also leave clips on their desktop, and among the
+ * documents on a disk. */
+static bool loose_files_show_use(const struct root_counts *counts, bool is_whole_disk)
+{
+    const bool has_only_clips = counts->other_files == 0 && counts->folders == 0;
+
+    if (is_whole_disk)
+        return counts->known_names > 0 || (counts->other_clips > 0 && has_only_clips);
+    return (counts->known_names > 1 && counts->other_clips + counts->other_files == 0) ||
+           (counts->known_names + counts->other_clips > 1 && has_only_clips);
+}
+
 int sl_camera_is_card_root(const struct sl_os *os, int folder, bool is_whole_disk)
 {
-    unsigned clips = 0, others = 0;
+    struct root_counts counts = { 0 };
     int errnum = 0;
 
-    if (folder_shows_use(
-            (struct use_search){ os, folder, ".", 0, false, &errnum, &clips, &others }) ||
-        (is_whole_disk ? clips > 0 : clips > 1 && others == 0))
+    if (folder_shows_use((struct use_search){ os, folder, ".", 0, false, &errnum, &counts }) ||
+        loose_files_show_use(&counts, is_whole_disk))
         return 1;
     errno = errnum;
     return errnum != 0 ? -1 : 0;

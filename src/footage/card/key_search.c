@@ -13,6 +13,7 @@
 #include "base/message.h"
 #include "base/system_files.h"
 #include "card/camera.h"
+#include "card/clip_kind.h"
 #include "card/internal.h"
 #include "card/keeper_folder.h"
 
@@ -86,8 +87,11 @@ static sl_rc search_file(struct sl_key_search *search, int dir, const char *name
                          const struct stat *st, struct sl_err *err)
 {
     const struct sl_os *os = search->os;
+    const bool is_clip = sl_clip_kind_of(search->item.path) != SL_CLIP_KIND_NONE &&
+                         !sl_card_is_os_file(name, (uint64_t)st->st_size);
 
-    search->has_clips = search->has_clips || sl_camera_is_known_name(&search->item);
+    search->has_clips = search->has_clips || is_clip || sl_camera_is_known_name(&search->item);
+    search->has_clips_at_top |= is_clip && strchr(search->item.path, '/') == NULL;
     if (!S_ISREG(st->st_mode) || st->st_size > KEY_FILE_BYTES_MAX)
         return SL_OK;
     SL_AUTO_FD file = { os, os->open(os->self, dir, name, O_RDONLY | O_NONBLOCK, 0, 0) };

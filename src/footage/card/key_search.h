@@ -17,6 +17,7 @@ struct sl_key_search {
     struct sl_reporter reporter;
     uint64_t names_left; /* the search fails after this many files and folders */
     bool has_key, has_clips;
+    bool has_clips_at_top;    /* directly in the searched folder */
     struct sl_card_item item; /* its path is that of the key, or of what could not be read */
 };
 /* Searches an open folder and its subfolders for a key folder, a kit or an age identity. Fails if

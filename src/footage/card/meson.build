@@ -6,6 +6,7 @@ sources = files(
   'camera_remarks.c',
   'card.c',
   'proxy_pairs.c',
+  'clip_kind.c',
   'clip_parts.c',
   'content_hash.c',
   'unread_data.c',

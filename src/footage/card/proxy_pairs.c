@@ -13,6 +13,7 @@
 
 #include "base/extensions.h"
 #include "card/camera_patterns.h"
+#include "card/clip_kind.h"
 
 #define STARS_MAX        3u
 #define AVERAGE_PATH_MAX 128u /* bytes allowed for each path, on average */
@@ -44,10 +45,9 @@ struct captures {
 
 bool sl_proxy_pairs_is_recording(const char *path)
 {
-    const char *dot = strrchr(path, '.');
+    const enum sl_clip_kind kind = sl_clip_kind_of(path);
 
-    return dot != NULL &&
-           (sl_proxy_pairs_is_audio(path) || sl_extensions_include(SL_EXTENSIONS_VIDEO, dot + 1));
+    return kind == SL_CLIP_KIND_VIDEO || kind == SL_CLIP_KIND_SOUND;
 }
 
 static bool is_in_proxy_folder(const char *path, const char *name)
@@ -67,13 +67,14 @@ void sl_proxy_scan_add_if_media(void *ctx, const struct sl_card_item *item)
     if (item->type != SL_CARD_FILE || item->is_os_file || dot == NULL || dot == name ||
         item->stamp.size == 0 || scan->cause.rc != SL_OK)
         return;
-    bool clip = sl_extensions_include(SL_EXTENSIONS_VIDEO, dot + 1);
+    const enum sl_clip_kind kind = sl_clip_kind_of(item->path);
+    bool clip = kind == SL_CLIP_KIND_VIDEO;
     /* Of sound files, only these have a recorder's timecode for the report. */
     bool audio = scan->with_audio && sl_extensions_include("wav|bwf|rf64", dot + 1);
     /* Sound in a folder of proxies could take the path of another file's proxy. */
     audio |= scan->for_proxy_roll && sl_proxy_pairs_is_audio(name) &&
              !is_in_proxy_folder(item->path, name);
-    if (!clip && !audio && !sl_extensions_include(SL_EXTENSIONS_PROXY, dot + 1))
+    if (!clip && !audio && kind != SL_CLIP_KIND_PROXY)
         return;
     if ((scan->with_audio || scan->max_files > 0) &&
         (scan->count >= scan->max_files ||
@@ -286,9 +287,7 @@ bool sl_proxy_pairs_is_proxy(const char *path)
 
 bool sl_proxy_pairs_is_audio(const char *path)
 {
-    const char *dot = strrchr(path, '.');
-
-    return dot != NULL && sl_extensions_include(SL_EXTENSIONS_SOUND, dot + 1);
+    return sl_clip_kind_of(path) == SL_CLIP_KIND_SOUND;
 }
 
 /* ---- choosing each proxy clip's path in the proxy roll ---- */

@@ -207,7 +207,7 @@ static sl_rc append_roll_to_report(struct sl_report_set *s, const struct sl_repo
     if (m->roll.problem == NULL && !m->roll.proxies) {
         SL_TRY(tally_stored_report(s, &section.clips, err));
         section.facts = &s->stored.facts;
-        /* The stored number of clips is 0 if the type of card was not recognised. */
+        /* Earlier releases stored 0 clips if the type of card was not recognised. */
         if (section.facts->clips > 0)
             section.clips = section.facts->clips;
         s->totals.clips += section.clips;

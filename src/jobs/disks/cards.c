@@ -25,8 +25,8 @@
 
 #define DISKS_MAX             64u
 #define DIR_BATCH_SIZE        64u
-/* The scan stops if this many items include no clip. A card has its first clip much earlier, and an
- * ordinary disk may have millions of files. */
+/* The scan stops if this many items show no card with clips. A card has its first clip much
+ * earlier, and an ordinary disk may have millions of files. */
 #define CLIP_SEARCH_ITEMS_MAX UINT64_C(20000)
 
 struct disk_list {
@@ -102,6 +102,7 @@ struct card_scan {
     int64_t newest_s;
     char common_reel[5]; /* of the files that are named like A003C001 */
     bool has_several_reels;
+    bool is_card_root;
 };
 
 /* Many cameras begin a clip's name with its reel, also those whose cards are not recognised. */
@@ -142,7 +143,7 @@ static sl_rc detect_camera_from_file_names(struct sl *sl, struct sl_card *card,
         if (++items == CLIP_SEARCH_ITEMS_MAX) {
             sl_camera_make_report(scan->camera_scan, &scan->report);
             sl_card_walk_get_summary(walk, NULL, &scan->totals);
-            if (scan->report.clips == 0)
+            if ((scan->is_card_root ? scan->report.clips : scan->report.known_clips) == 0)
                 return SL_OK;
         }
         SL_TRY(sl_check_cancelled(sl, err));
@@ -157,7 +158,7 @@ static sl_rc detect_camera_from_file_names(struct sl *sl, struct sl_card *card,
  * used, so that the card gets the same name tomorrow. */
 static void propose_roll_name(const struct card_scan *scan, char ret[SL_PLUGGED_ROLL])
 {
-    time_t t = (time_t)(scan->report.clips > 0 ? scan->report.newest_s : scan->newest_s);
+    time_t t = (time_t)(scan->report.known_clips > 0 ? scan->report.newest_s : scan->newest_s);
     struct tm tm;
 
     if (scan->report.reel[0] != '\0')
@@ -214,21 +215,28 @@ static sl_rc describe_card(struct sl *sl, struct sl_card *card, struct sl_notice
 
     SL_TRY(sl_camera_scan_new(&camera_scan, err));
     scan.camera_scan = camera_scan;
-    SL_TRY(detect_camera_from_file_names(sl, card, &scan, err));
     const int is_root = sl_camera_is_card_root(sl_context_os(sl), sl_card_fd(card), true);
-    if (is_root < 0 && scan.report.clips == 0)
+    const int root_errno = errno;
+    scan.is_card_root = is_root > 0;
+    SL_TRY(detect_camera_from_file_names(sl, card, &scan, err));
+    errno = root_errno;
+    if (is_root < 0 && scan.report.known_clips == 0)
         return sl_fail_errno(err, _("cannot read '%s'"), sl_printable(ret->folder).text);
-    ret->card = is_root > 0 || scan.report.clips > 0;
+    ret->card = is_root > 0 || scan.report.known_clips > 0;
     ret->own_folders = ret->card && is_root == 0;
     ret->half_cleared = scan.totals.fillers > 0;
-    if (!ret->card)
+    if (!ret->card && scan.report.clips == 0)
         return SL_OK;
+    ret->bytes = scan.totals.bytes;
+    propose_roll_name(&scan, ret->roll);
+    if (!ret->card) {
+        ret->other_clips = scan.report.clips;
+        return SL_OK;
+    }
     (void)snprintf(ret->card_type, sizeof ret->card_type, "%s", scan.report.id);
     (void)snprintf(ret->maker, sizeof ret->maker, "%s", scan.report.display_name);
     ret->clips = scan.report.clips;
     ret->files = scan.totals.files;
-    ret->bytes = scan.totals.bytes;
-    propose_roll_name(&scan, ret->roll);
     return SL_OK;
 }
 
@@ -282,7 +290,8 @@ static sl_rc report_mounted_disk(void *ctx, const char *folder, struct sl_err *e
         disk.warning = warning.text;
         disk.warning_meaning = warning.text_meaning;
     }
-    make_roll_name_unique(list, disk.roll);
+    if (disk.card)
+        make_roll_name_unique(list, disk.roll);
     SL_TRY(join_notices(&notices, &lines, &meanings, err));
     disk.notices = (const char *)lines.at;
     disk.notice_meanings = (const struct sl_meaning *)meanings.at;

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "card/clip_parts.h"
+#include "card/clip_kind.h"
 #include "card/notices.h"
 #include "offload/proxies_internal.h"
 
@@ -54,7 +54,7 @@ static void note_card_item(void *ctx, const struct sl_card_item *item)
     if (sl_notices_is_in_trash(item->path))
         return;
     sl_proxy_scan_add_if_media(scan->media, item);
-    if (scan->proxies->mode == SL_PROXY_SHRINK && sl_clip_parts_is_frame(sl_card_item_path(item)))
+    if (scan->proxies->mode == SL_PROXY_SHRINK && sl_clip_kind_of(item->path) == SL_CLIP_KIND_FRAME)
         note_frame_folder(scan, item->path);
 }
 

@@ -111,6 +111,9 @@ static sl_rc reject_keys(const struct sl_packing *run, int dir, struct sl_err *e
                             "  a key must never travel with parcels: choose an empty disk, or an "
                             "empty folder on this computer"),
                           sl_printable(run->job->folder).text, cause.text);
+    if (search.has_clips_at_top && run->job->courier)
+        return fail_unsuitable_parcel_folder(
+            run, _("the courier would also carry clips that are not encrypted"), err);
     if (search.has_clips)
         sl_warn(run->sl, SL_TAG("parcels-beside-clips"),
                 _("the disk for the parcels also holds clips that are not encrypted\n"

@@ -48,6 +48,10 @@ static void print_plugged_disk(struct sl_cli_out *o, const struct sl_plugged *p)
                        "  keeper's disk; free: %s\n"),
                      folder.text,
                      p->all_bytes > 0 ? sl_amount_format_bytes(p->free_bytes).text : "?");
+    else if (p->other_clips > 0)
+        sl_cli_print(o, _("%s\n  disk with clips, perhaps a card; clips %llu; free: %s\n"),
+                     folder.text, (unsigned long long)p->other_clips,
+                     p->all_bytes > 0 ? sl_amount_format_bytes(p->free_bytes).text : "?");
     else
         sl_cli_print(o, _("%s\n  disk without clips; free: %s\n"), folder.text,
                      p->all_bytes > 0 ? sl_amount_format_bytes(p->free_bytes).text : "?");
@@ -88,6 +92,8 @@ static void write_plugged_disk_json(struct sl_json_writer *writer, const struct 
     sl_json_put_bool(writer, "half_cleared", p->half_cleared);
     if (p->own_folders)
         sl_json_put_bool(writer, "own_folders", true);
+    if (p->other_clips > 0)
+        sl_json_put_u64(writer, "other_clips", p->other_clips);
     if (p->trouble[0] != '\0') {
         sl_cli_json_message(writer, "trouble", p->trouble);
         sl_cli_message_put(writer, "trouble_message", p->trouble, &p->trouble_meaning);

@@ -37,6 +37,7 @@ static sl_rc collect_card_from_disk(void *ctx, const struct sl_plugged *disk, st
     struct card_scan *scan = ctx;
     struct sl_cli_found_cards *found = scan->found;
     const struct sl_cli_safe_text shown = sl_cli_escape(disk->folder);
+    const uint64_t clips = disk->card ? disk->clips : disk->other_clips;
 
     (void)err;
     if (disk->half_cleared && disk->clips == 0)
@@ -52,20 +53,47 @@ static sl_rc collect_card_from_disk(void *ctx, const struct sl_plugged *disk, st
     } else if (disk->card && disk->clips == 0 && scan->empty_count < SL_CLI_CARDS_MAX) {
         (void)snprintf(scan->empty_cards[scan->empty_count++], sizeof scan->empty_cards[0], "%s",
                        shown.text);
-    } else if (disk->clips > 0 &&
+    } else if (clips > 0 &&
                (found->count == SL_CLI_CARDS_MAX || strlen(disk->folder) > SL_PATH_MAX)) {
         sl_cli_print_wrapped_stderr(
             scan->out, _("card '%s' is skipped: offload it after the other cards\n"), shown.text);
         found->has_other_cards = true;
-    } else if (disk->clips > 0) {
+    } else if (clips > 0) {
         struct sl_cli_found_card *card = &found->cards[found->count++];
         (void)snprintf(card->folder, sizeof card->folder, "%s", disk->folder);
-        (void)snprintf(card->vendor, sizeof card->vendor, "%s", disk->maker);
+        (void)snprintf(card->vendor, sizeof card->vendor, "%s",
+                       disk->card ? disk->maker : _("unknown"));
         (void)snprintf(card->roll, sizeof card->roll, "%s", disk->roll);
         card->built_in = disk->built_in;
-        card->clips = disk->clips;
+        card->is_doubtful = !disk->card;
+        card->clips = clips;
         card->bytes = disk->bytes;
     }
+    return SL_OK;
+}
+
+/* Enter means no, so that nobody stores a private disk by habit: a roll cannot be deleted. */
+static sl_rc ask_about_doubtful_disks(struct sl_cli *c, struct sl_cli_found_cards *found,
+                                      struct sl_err *err)
+{
+    unsigned kept = 0;
+
+    for (unsigned i = 0; i < found->count; i++) {
+        const struct sl_cli_found_card *card = &found->cards[i];
+        char typed[SL_CLI_ANSWER_BYTES] = "";
+        if (card->is_doubtful) {
+            sl_cli_print_wrapped_stderr(&c->out,
+                                        _("'%s' holds clips, but may be an ordinary disk\n"),
+                                        sl_cli_escape(card->folder).text);
+            SL_TRY(sl_cli_ask(c, _("offload all of it as a card? Type yes, or Enter for no"), NULL,
+                              NULL, NULL, typed, err));
+        }
+        if (card->is_doubtful && sl_cli_parse_yes(typed) == SL_CLI_ANSWER_OTHER)
+            found->has_other_cards = true;
+        else
+            memmove(&found->cards[kept++], card, sizeof *card);
+    }
+    found->count = kept;
     return SL_OK;
 }
 
@@ -75,6 +103,7 @@ static sl_rc scan_for_cards(struct sl_cli *c, struct sl_cli_found_cards *ret, st
 
     SL_TRY(sl_plugged_folders(c->sl, remember_mounted_folder, ret, err));
     SL_TRY(sl_plugged_list(c->sl, collect_card_from_disk, &scan, err));
+    SL_TRY(ask_about_doubtful_disks(c, ret, err));
     if (ret->count == 0 && scan.empty_count > 0)
         return sl_fail(err, SL_E_MISSING,
                        _("the card '%s' has no clips\n"

@@ -15,6 +15,7 @@ struct sl_cli_found_card {
     char folder[SL_PATH_MAX + 1u];
     char vendor[160];
     bool built_in;
+    bool is_doubtful; /* it has clips, but may be an ordinary disk */
     uint64_t clips, bytes;
     char roll[SL_CLI_ANSWER_BYTES];
     bool default_name_used; /* the suggested name was accepted with Enter */

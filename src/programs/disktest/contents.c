@@ -73,7 +73,9 @@ static sl_rc survey_files(struct sl *sl, struct sl_disktest_contents *contents, 
         SL_TRY(sl_card_walk_next(walk, &item, &more, err));
     }
     sl_camera_make_report(camera, &report);
-    contents->has_footage = report.clips > 0 || strcmp(report.id, "unknown") != 0;
+    contents->has_footage =
+        strcmp(report.id, "unknown") != 0 ||
+        (report.clips > 0 && sl_camera_is_card_root(sl->os, sl_card_fd(card), true) != 0);
 
     /* Used space that belongs to no file may be a clip that the camera did not finish, so such a
      * disk does not count as empty. */
