@@ -216,11 +216,15 @@ def what_would_lose_something_is_named(page, world):
     card.add("alone.MXF", f"{picture()} {sound()}")
     card.add("pcm.MTS", f"{picture()} {sound()} {H264} -c:a pcm_bluray -mpegts_m2ts_mode 1")
     card.add("second.mov", f"{picture()} {sound()} -map 0 -map 1 -map 1 {H264} -c:a:1 adpcm_ima_qt")
+    card.add("lenses.360", f"{picture()} -map 0 -map 0 {H264} -f mp4")
     for name, flags in ("no-index.mp4", ""), ("silent.mp4", "-movflags faststart"):
         file = card.add(name, f"{picture()} {H264} {flags}")
         file.write_bytes(file.read_bytes()[:-9000])
     (card.top / "junk.mp4").write_bytes(b"junk" * 999)
-    assert set(card.finish(card.start())) == {file.name for file in card.top.iterdir()}, card.report
+    named = set(card.finish(card.start()))
+    assert named == {file.name for file in card.top.iterdir()} - {"lenses.360"}, card.report
+    assert [(one["path"], one["text_message"]["kind"]) for one in card.report["incomplete"]] \
+        == [("lenses.360", "proxy-lacks-lens")], card.report
 
 
 def grain_does_not_break_the_bit_rate(page, world):

@@ -125,7 +125,7 @@ exec {shutil.which("bwrap")} --ro-bind "$prefix" "$prefix" "$@"
 
 
 def record_unsupported() -> list[Clip]:
-    """Two whole clips with something that no proxy can keep. Returns what their proxies have."""
+    """Whole clips with something that no proxy can keep. Returns what their proxies have."""
     spatial = Clip("spatial.mov", "25", "01:00:00:00", [(2, "stereo"), (4, "")])
     record(spatial)
     path = Path("card/spatial.mov")
@@ -133,7 +133,10 @@ def record_unsupported() -> list[Clip]:
     path.write_bytes(before + box + last_track.replace(b"in24", b"zzzz"))
     ffmpeg("-f", "lavfi", "-i", "testsrc2=s=64x48:r=480:d=0.1", "-i", "card/eight.mov", "-map", "0",
            "-map", "1:d", "-c:d", "copy", "card/fast.mov")
-    return [spatial._replace(tracks=spatial.tracks[:1]), Clip("fast.mov", "480", "", [])]
+    ffmpeg("-f", "lavfi", "-i", "testsrc2=s=64x48:r=25:d=0.2", "-map", "0", "-map", "0",
+           "-f", "mp4", "card/lenses.360")
+    return [Clip("lenses.360", "25", "", []),
+            spatial._replace(tracks=spatial.tracks[:1]), Clip("fast.mov", "480", "", [])]
 
 
 def main(program: str, prefix: str = "") -> int:

@@ -10,6 +10,8 @@ const ROUNDING_S = 1e-5;
 
 export interface Clip {
     video?: Mediabunny.VideoTrack;
+    /** such as a second lens, which the proxy does not show */
+    otherVideos: Mediabunny.VideoTrack[];
     sounds: Mediabunny.AudioTrack[];
     /** only of an MP4 or QuickTime file */
     movie?: MovieFacts;
@@ -37,12 +39,14 @@ export async function openClip(read: ReadBytes, size: number): Promise<Clip> {
         throw new Refusal("format");
     const format = await input.getFormat();
     const movie = format === MP4 || format === QTFF ? await readMovieFacts(read, size) : undefined;
-    const [video] = await input.getVideoTracks(), sounds = await input.getAudioTracks();
+    const [video, ...otherVideos] = await input.getVideoTracks();
+    const sounds = await input.getAudioTracks();
     if (!video && sounds.length === 0)
         throw new Refusal("format");
     const start = Math.max(0, await (video ?? sounds[0]).getFirstTimestamp());
     hidesSound ||= sounds.length < (movie?.soundTracks ?? 0);
-    return { video, sounds, movie, start, hidesSound, isTransportStream: format === MPEG_TS };
+    return { video, otherVideos, sounds, movie, start, hidesSound,
+        isTransportStream: format === MPEG_TS };
 }
 
 /** A clip that was trimmed in the camera or phone still contains what was cut off. */
@@ -69,6 +73,16 @@ export async function measureVideo(clip: Clip, video: Mediabunny.VideoTrack, fra
     return { frames, timescale, frameTicks };
 }
 
+async function hasSeveralFrames(video: Mediabunny.VideoTrack) {
+    const packets = new Mediabunny.EncodedPacketSink(video)
+        .packets(undefined, undefined, { metadataOnly: true });
+    const seen = [];
+    for await (const packet of packets)
+        if (seen.push(packet) > 1)
+            return true;
+    return false;
+}
+
 /** Returns ffprobe's fields for each stream, and then for the file. */
 export async function describeClip(clip: Clip) {
     const { video, sounds, movie } = clip, streams: object[] = [], main = video ?? sounds[0];
@@ -78,6 +92,9 @@ export async function describeClip(clip: Clip) {
             width: await video.getSquarePixelWidth(), height: await video.getSquarePixelHeight(),
             r_frame_rate: `${timescale}/${frameTicks}`, nb_frames: frames });
     }
+    for (const other of clip.otherVideos)
+        if (await hasSeveralFrames(other))
+            streams.push({ codec_type: "video", codec_name: await other.getCodec() ?? "other" });
     for (const sound of sounds)
         streams.push({ codec_type: "audio", codec_name: await sound.getCodec() ?? "other",
             channels: await sound.getNumberOfChannels(),

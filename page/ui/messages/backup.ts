@@ -101,6 +101,9 @@ export const BACKUP_SENTENCES: Sentences = {
     "proxies-unavailable": () => [_("Proxy clips cannot be made on this computer.")],
     "proxy-failed": () => [_("This recording could not be converted. The original is not affected.")],
     "proxy-lacks-track": () => [_("This proxy clip lacks the timecode or some of the sound.")],
+    "proxy-lacks-lens": () => [_("This proxy clip lacks the second lens or video track.")],
+    "proxy-lacks-lens-and-track": () =>
+        [_("This proxy clip lacks the second lens or video track, and also the timecode or some of the sound.")],
     "only-proxies": () => [_("This roll may hold only proxy clips, and not the originals.")],
     "report-incomplete": () =>
         [_("The roll's report is missing, or lacks pictures. The footage is not affected.")],

@@ -30,9 +30,10 @@ struct sl_media_info {
     bool has_video;                  /* it has video that can be decoded here */
     char codec[SL_MEDIA_NAME_BYTES]; /* video codec: "h264" */
     uint32_t width, height;
-    uint64_t frames;      /* 0: the file does not say */
-    bool interlaced;      /* if set, `frames` may count fields, two to a frame */
-    uint64_t duration_ms; /* 0: the file does not say */
+    uint64_t frames;       /* 0: the file does not say */
+    bool interlaced;       /* if set, `frames` may count fields, two to a frame */
+    uint64_t duration_ms;  /* 0: the file does not say */
+    unsigned video_tracks; /* without still pictures; a proxy shows only the first */
     unsigned audio_tracks;
     char timecode[SL_MEDIA_NAME_BYTES]; /* "01:02:03:04", with ';' for drop-frame timecode; or "" */
     bool declares_timecode;             /* it has one, even if ffprobe cannot read it */
@@ -89,5 +90,5 @@ sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *repo
                           const struct sl_media_info *info, const struct sl_media_sink *sink,
                           const struct sl_media_progress *progress, struct sl_err *err);
 /* Returns a translated message that says why the proxy of this clip will lack something, or NULL if
- * it will be complete. */
+ * it will be complete. The caller checks `video_tracks` itself. */
 const char *sl_media_proxy_omission_text(const struct sl_media_info *info);

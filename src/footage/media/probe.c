@@ -121,6 +121,7 @@ static void add_stream_to_info(const struct stream *s, struct sl_media_info *ret
         copy_if_printable(s->codec, ret->audio_codec);
         ret->sample_rate = s->sample_rate <= INT32_MAX ? (uint32_t)s->sample_rate : 0;
     }
+    ret->video_tracks += s->is_video && !s->is_cover_art && s->frames != 1;
     ret->has_unknown_video |= s->is_video && !s->is_cover_art && s->codec.len == 0;
     if (!s->is_video || s->is_cover_art || ret->has_video || s->codec.len == 0 || s->width == 0 ||
         s->height == 0 || s->width > UINT16_MAX || s->height > UINT16_MAX)

@@ -4,6 +4,7 @@
  * plaintext: each stays in the home's encrypted scratch space until its batch is stored.
  */
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -80,17 +81,24 @@ static void report_failed_clip(struct generator *gen, size_t clip, const struct 
 
 static void report_omission(const struct generator *gen, size_t clip)
 {
-    char shown[300];
+    const bool lacks_lens = gen->current.lacks_lens;
+    const char *other = gen->current.omission;
+    char shown[300], text[480];
 
+    (void)snprintf(text, sizeof text, "%s%s%s",
+                   lacks_lens ? _("it lacks the original's second lens or video track") : "",
+                   lacks_lens && other != NULL ? "; " : "", other != NULL ? other : "");
     if (gen->proxies->mode == SL_PROXY_SHRINK)
-        (void)sl_fail_as(&gen->proxies->problems[clip], SL_E_BROKEN, SL_TAG("proxy-lacks-track"),
-                         "%s", gen->current.omission);
+        (void)sl_fail_as(&gen->proxies->problems[clip], SL_E_BROKEN,
+                         !lacks_lens     ? SL_TAG("proxy-lacks-track")
+                         : other == NULL ? SL_TAG("proxy-lacks-lens")
+                                         : SL_TAG("proxy-lacks-lens-and-track"),
+                         "%s", text);
     else
         sl_reporter_warn(
             gen->proxies->reporter, SL_TAG("proxies-incomplete"),
             _("the proxy clip for '%s' is incomplete: %s"),
-            sl_message_escape(sl_view_of(gen->current.pair->path), shown, sizeof shown),
-            gen->current.omission);
+            sl_message_escape(sl_view_of(gen->current.pair->path), shown, sizeof shown), text);
 }
 
 /* ---- storing a batch of proxies ---- */
@@ -163,7 +171,7 @@ static sl_rc generate_proxy(struct generator *gen, size_t clip, struct sl_err *e
                                               .progress = { gen, report_encoding_progress } };
     report_progress(gen, 0);
     SL_TRY(sl_proxy_convert(&gen->current, err));
-    if (gen->current.omission != NULL)
+    if (gen->current.omission != NULL || gen->current.lacks_lens)
         report_omission(gen, clip);
     if (gen->batch_count == 0)
         gen->batch_start_ns = os->monotonic_ns(os->self);

@@ -90,7 +90,8 @@ struct proxy_conversion {
     struct sl_media_progress progress;
     uint64_t frames;            /* of the file that is being converted */
     struct sl_scratch *content; /* the result, which the caller owns */
-    const char *omission;       /* what the result lacks, or NULL */
+    bool lacks_lens;            /* the original has a further video track */
+    const char *omission;       /* what else the result lacks, or NULL */
 };
 sl_rc sl_proxy_convert(struct proxy_conversion *c, struct sl_err *err);
 

@@ -40,6 +40,7 @@ static sl_rc convert_file(struct proxy_conversion *c, int file, const struct sl_
     const struct sl_media_sink sink = { content, append_to_scratch, patch_scratch_start };
     SL_TRY(
         sl_media_make_proxy(args->os, c->proxies->reporter, file, info, &sink, &c->progress, err));
+    c->lacks_lens = !info->is_sound_file && info->video_tracks > 1;
     c->omission = sl_media_proxy_omission_text(info);
     c->content = SL_TAKE(content);
     return SL_OK;
@@ -83,6 +84,17 @@ static void adopt_timecode(struct sl_media_info *proxy, const struct sl_media_in
     proxy->declares_timecode |= original->declares_timecode;
 }
 
+/* A 360-degree camera puts both lenses side by side in its own proxy. One that has the shape of a
+ * single track, within a tenth, is taken to show only that track. */
+static void adopt_video_tracks(struct sl_media_info *proxy, const struct sl_media_info *original)
+{
+    const uint64_t a = (uint64_t)proxy->width * original->height;
+    const uint64_t b = (uint64_t)proxy->height * original->width;
+
+    if (original->video_tracks > 1 && 10 * (a > b ? a - b : b - a) <= b)
+        proxy->video_tracks = original->video_tracks;
+}
+
 static sl_rc convert_best_source(struct proxy_conversion *c, int clip, struct sl_err *err)
 {
     const struct sl_os *os = c->proxies->args.os;
@@ -98,6 +110,7 @@ static sl_rc convert_best_source(struct proxy_conversion *c, int clip, struct sl
         (original.frames > 0 && info.frames != original.frames))
         return convert_original(c, clip, err);
     adopt_timecode(&info, &original);
+    adopt_video_tracks(&info, &original);
     if (sl_proxy_count_channels(&info, 0) >= sl_proxy_count_channels(&original, 1)) {
         rc = convert_file(c, proxy.fd, &info, err);
         return rc == SL_E_BROKEN ? convert_original(c, clip, err) : rc;
