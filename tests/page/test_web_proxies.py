@@ -178,6 +178,13 @@ def without_ffmpeg_the_card_is_backed_up(laptop: Laptop) -> None:
     window.click("card-NOTES")
     window.has(GO)
     assert window.count(".proxy-choice") == 0
+    (videos := laptop.top / "MIXED/Videos").mkdir(parents=True)
+    (videos / "holiday.mp4").write_text("a clip", "ascii")
+    laptop.plug("MIXED")
+    window.reads("Is this a card?")
+    assert window.count(".proxy-choice") == 0
+    window.click("card-MIXED")
+    window.has(".proxy-choice")
 
 
 if __name__ == "__main__":
