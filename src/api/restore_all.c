@@ -24,6 +24,7 @@
 #include "select/proxies.h"
 #include "select/restore_warnings.h"
 #include "select/restored_rolls.h"
+#include "select/saved_folders.h"
 #include "select/selection.h"
 #include "select/untrusted_rolls.h"
 
@@ -50,6 +51,11 @@ static bool is_worth_trying(const struct sl_roll_report *report)
     return report->outcome == SL_ROLL_PENDING || report->outcome == SL_ROLL_PARTLY_ARRIVED;
 }
 
+static bool is_roll_due(const void *result, size_t roll)
+{
+    return is_worth_trying(&((const struct sl_restored_all *)result)->rolls[roll]);
+}
+
 /* Skipped rolls are selected too, so that each roll gets the same folder in every run. */
 static sl_rc select_readable_rolls(struct film_restore *run, struct sl_err *err)
 {
@@ -63,7 +69,9 @@ static sl_rc select_readable_rolls(struct film_restore *run, struct sl_err *err)
         run->totals.all_bytes += is_worth_trying(&run->result->rolls[i]) ? roll.bytes : 0;
     }
     run->selection->in_folders = true;
-    return sl_selection_finish(run->sl, run->prod, run->selection, err);
+    SL_TRY(sl_selection_finish(run->sl, run->prod, run->selection, err));
+    const struct sl_saved_folders_job folders = { run->job->dest, is_roll_due, run->result };
+    return sl_saved_folders_choose(run->sl, run->prod, &folders, run->selection, err);
 }
 
 /* Once a disk is unplugged, its mount point is a folder on this computer's own disk. */
@@ -100,6 +108,18 @@ static enum sl_roll_outcome explain_missing_data(const struct film_restore *run,
     return report->plug_in != 0 ? SL_ROLL_ELSEWHERE : SL_ROLL_DAMAGED;
 }
 
+/* Before their originals come, the proxy clips of two cards may look like those of one. They are
+ * saved again beside the original that gets a folder of its own. */
+static bool must_follow_original(const struct film_restore *run, size_t index)
+{
+    const struct sl_selection_roll r = sl_selection_roll_at(run->selection, index);
+    const struct sl_roll_report *report = &run->result->rolls[r.roll];
+
+    return r.is_left_behind && report->outcome == SL_ROLL_SKIPPED && report->was_restored &&
+           run->job->except_count == 0 && sl_proxies_is_proxy_roll(report->name) &&
+           !sl_proxies_is_proxy_roll(sl_selection_journal_roll(run->selection, index).name);
+}
+
 /* Fails only if the other rolls would fail too. */
 static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_roll_report *report,
                               struct sl_err *err)
@@ -126,7 +146,9 @@ static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_
     sl_revoked_roll_warn_of_namesake(run->sl, run->selection->journal, &item.roll);
     run->totals.awaits_parcels = is_daily_step(run) && report->outcome == SL_ROLL_PARTLY_ARRIVED;
     run->totals.unwritten = run->totals.damaged = 0;
-    const sl_rc rc = sl_proxy_copies_restore(run->copies, &item.args, total, &cause);
+    const sl_rc rc = must_follow_original(run, index)
+                         ? sl_restore_roll(&item.args, total, &cause)
+                         : sl_proxy_copies_restore(run->copies, &item.args, total, &cause);
     sl_restore_advice_record_gaps(run->prod, &item.roll, missing_before, total);
     if (rc == SL_OK) {
         report->outcome = SL_ROLL_RESTORED;
@@ -154,7 +176,9 @@ static sl_rc restore_surveyed_rolls(struct film_restore *run, struct sl_err *err
     for (size_t i = 0; i < run->selection->rolls.count; i++) {
         struct sl_roll_report *report =
             &run->result->rolls[sl_selection_roll_at(run->selection, i).roll];
-        if (!is_worth_trying(report))
+        if (must_follow_original(run, i))
+            run->totals.all_bytes += report->bytes;
+        else if (!is_worth_trying(report))
             continue;
         if (run->totals.is_disk_full)
             report->outcome = SL_ROLL_NO_SPACE;

@@ -12,6 +12,7 @@
 #include "journal/answered.h"
 #include "journal/decisions.h"
 #include "journal/disk_sets.h"
+#include "journal/roll_name.h"
 #include "receive/last_result.h"
 #include "restore/holders.h"
 #include "select/complete_roll.h"
@@ -70,7 +71,7 @@ static bool is_excepted(const struct sl_restore_all *job, const struct sl_roll_r
     for (size_t i = 0; i < job->except_count; i++)
         for (struct sl_view rest = sl_view_of(job->except[i]); rest.len > 0;) {
             const struct sl_view one = sl_view_until(&rest, ',');
-            if (sl_view_is(one, report->number) || sl_view_is(one, report->version))
+            if (sl_roll_name_is_number(one, report->number) || sl_view_is(one, report->version))
                 return true;
         }
     return false;

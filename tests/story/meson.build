@@ -89,6 +89,7 @@ foreach story, suites : {
   '83-bundles': ['long'],
   '83-daily-step': ['main'],
   '83-kits': ['long'],
+  '83-namesakes': ['long'],
   '83-restore-all': ['main'],
   '83-versions': ['main'],
   '83-work-travels': ['long'],

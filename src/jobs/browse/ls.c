@@ -13,6 +13,7 @@
 #include "context/production.h"
 #include "context/received.h"
 #include "journal/later_lockers.h"
+#include "journal/roll_name.h"
 #include "members/revoked_rolls.h"
 #include "restore/restore.h"
 #include "select/find.h"
@@ -20,6 +21,7 @@
 #include "select/misread.h"
 #include "select/plug_in.h"
 #include "select/proxies.h"
+#include "select/proxy_origins.h"
 #include "select/restore_setup.h"
 #include "select/untrusted_rolls.h"
 
@@ -315,6 +317,55 @@ static sl_rc list_proxy_clips(struct sl *sl, struct listing_state *listing, stru
     return rc;
 }
 
+struct numbering {
+    struct sl *sl;
+    const struct sl_production *prod;
+    const struct sl_list_job *job;
+    struct sl_journal *journal;
+    struct sl_err failure;
+};
+
+static bool is_asked_by_number(const struct sl_list_job *job, const struct sl_roll *roll)
+{
+    for (size_t i = 0; i < job->count; i++)
+        if (job->what[i] != NULL && sl_roll_name_is_number_in_path(roll, job->what[i]))
+            return true;
+    return false;
+}
+
+static bool take_originals_number(const struct sl_journal *j, struct sl_roll *roll, void *numbering)
+{
+    struct numbering *n = numbering;
+    size_t index = SL_PROXY_ORIGINS_NONE;
+
+    if (roll->revoked || !sl_proxies_is_proxy_roll(roll->name) || n->failure.rc != SL_OK ||
+        sl_proxy_origins_find(n->sl, n->prod, n->journal, roll, &index, &n->failure) != SL_OK ||
+        index == SL_PROXY_ORIGINS_NONE)
+        return true;
+    const struct sl_roll original = sl_journal_roll_at(j, index);
+    if (is_asked_by_number(n->job, &original))
+        memcpy(roll->number, original.number, sizeof roll->number);
+    return true;
+}
+
+/* An original's number then means its proxy clips, as its name does. */
+static sl_rc reduce_to_proxy_rolls(struct sl *sl, const struct sl_production *prod,
+                                   const struct sl_list_job *job, struct sl_journal *j,
+                                   struct sl_err *err)
+{
+    struct numbering n = { .sl = sl, .prod = prod, .job = job, .journal = j };
+    bool has_number = false;
+
+    for (size_t i = 0; i < j->roll_count && !has_number; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        has_number = is_asked_by_number(job, &roll);
+    }
+    if (has_number)
+        SL_TRY(sl_journal_filter_rolls(j, take_originals_number, &n, err));
+    return n.failure.rc == SL_OK ? sl_proxies_reduce_journal(j, err)
+                                 : sl_fail_from(err, n.failure.rc, &n.failure);
+}
+
 sl_rc sl_list_with_trust(struct sl *sl, const struct sl_list_job *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -329,7 +380,7 @@ sl_rc sl_list_with_trust(struct sl *sl, const struct sl_list_job *job, struct sl
     if (hidden.whole_set)
         sl_hidden_rolls_warn(sl, prod.vault, hidden);
     if (job->proxies)
-        SL_TRY(sl_proxies_reduce_journal(j, err));
+        SL_TRY(reduce_to_proxy_rolls(sl, &prod, job, j, err));
     for (size_t i = 0; i < job->count; i++) {
         struct listing_state listing = { .prod = &prod,
                                          .journal = j,

@@ -12,6 +12,7 @@
 #include "context/production.h"
 #include "home/later_lockers.h"
 #include "journal/later_lockers.h"
+#include "journal/roll_name.h"
 
 static struct sl_view next_path_component(const char **text)
 {
@@ -139,6 +140,74 @@ static sl_rc find_roll_in_any_locker(const struct sl_journal *j, struct sl_view 
                                        printable);
 }
 
+static bool is_in_locker(const struct sl_journal *j, const struct sl_roll *roll, int locker)
+{
+    return locker < 0 || roll->locker == locker ||
+           (roll->locker >= 0 && sl_later_locker_replaces(j->vault, roll->locker, locker));
+}
+
+static const char *locker_of(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    return j->vault->lockers[roll->locker].alias;
+}
+
+/* Sets ret->roll if `typed` is the number of a roll in ret->locker, or in any locker for -1. The
+ * trusted rolls come first, so a thief cannot spoil a number. */
+static sl_rc find_roll_by_number(const struct sl_journal *j, struct sl_view typed,
+                                 struct sl_production_path *ret, struct sl_err *err)
+{
+    char number[SL_ROLL_NUMBER_TEXT];
+    struct sl_roll *found = &ret->roll_storage;
+    bool is_found = false;
+
+    if (!sl_roll_name_parse_number(typed, number))
+        return SL_OK;
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        if (strcmp(roll.number, number) != 0 || !is_in_locker(j, &roll, ret->locker) ||
+            (is_found && (roll.locker < 0 || found->locker < 0 || roll.revoked != found->revoked)))
+            continue;
+        if (is_found && !sl_journal_same_roll_name(found, &roll))
+            return sl_fail(err, SL_E_USAGE,
+                           _("two rolls have the number %s: '%s/%s' and '%s/%s'\n"
+                             "  find out which roll is meant, and give its name"),
+                           number, locker_of(j, found), found->name, locker_of(j, &roll),
+                           roll.name);
+        /* An interrupted offload that had to begin again has two rolls with one number. */
+        if (!is_found || roll.complete)
+            *found = roll;
+        is_found = true;
+    }
+    if (!is_found)
+        return SL_OK;
+    if (found->locker < 0)
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("locker-locked"),
+                          _("this key folder does not have the key of the locker of roll %s"),
+                          number);
+    ret->roll = found;
+    ret->locker = found->locker;
+    return SL_OK;
+}
+
+/* Any writer could name a roll after another roll's number, so that is refused as ambiguous. */
+static sl_rc find_roll_by_name_or_number(const struct sl_journal *j, struct sl_view typed,
+                                         struct sl_production_path *ret, struct sl_err *err)
+{
+    struct sl_production_path named = { .locker = -1 };
+    char text[SL_ESCAPED_BYTES(SL_ALIAS_MAX)];
+
+    SL_TRY(find_roll_by_number(j, typed, ret, err));
+    if (ret->roll == NULL)
+        return find_roll_in_any_locker(j, typed, ret, err);
+    if (find_roll_in_any_locker(j, typed, &named, NULL) == SL_E_MISSING ||
+        (named.roll_storage.revoked && !ret->roll->revoked))
+        return SL_OK;
+    return sl_fail(err, SL_E_USAGE,
+                   _("'%s' is the name of one roll and the number of another\n"
+                     "  give the roll that you mean as LOCKER/ROLL"),
+                   sl_message_escape(typed, text, sizeof text));
+}
+
 static void set_subpath(const char *at, struct sl_production_path *ret)
 {
     ret->subpath = sl_view_of(at);
@@ -163,7 +232,7 @@ static sl_rc resolve_path_components(const struct sl_production *prod, const str
                    (const char *)locker.at);
     ret->locker = sl_vault_find_locker(prod->vault, alias);
     if (ret->locker < 0) {
-        const sl_rc rc = find_roll_in_any_locker(j, locker, ret, err);
+        const sl_rc rc = find_roll_by_name_or_number(j, locker, ret, err);
         /* Rolls are tried first, so that nobody can hide a roll by creating a locker with its
          * name. */
         if (rc == SL_E_MISSING)
@@ -178,6 +247,8 @@ static sl_rc resolve_path_components(const struct sl_production *prod, const str
         sl_journal_find_roll(j, ret->locker, roll, &ret->roll_storage) ? &ret->roll_storage : NULL;
     if (ret->roll == NULL)
         find_roll_in_replacements(j, roll, ret);
+    if (ret->roll == NULL)
+        SL_TRY(find_roll_by_number(j, roll, ret, err));
     /* Without the locker's key its rolls are invisible, so report that the locker is locked. */
     if (ret->roll == NULL)
         SL_TRY(sl_production_require_unlocked(prod, ret->locker, err));

@@ -95,6 +95,9 @@ static sl_rc select_rolls_by_name(struct set_report *r, const char *name, struct
         found = true;
         SL_TRY(select_roll_if_day_matches(r, &roll, err));
     }
+    /* A locked roll that was found by its number has its own row. */
+    if (found && sl_session_parse_roll_number(name, (char[SL_ROLL_NUMBER_TEXT]){ 0 }))
+        *locked = (struct sl_err){ 0 };
     if (found || locker >= 0 || rc == SL_E_REFUSED)
         return SL_OK;
     return sl_fail_as(err, rc, SL_CAUSE(&cause, .code = "no-roll"), "%s", cause.text);

@@ -84,7 +84,8 @@ static bool rename_proxy_roll_to_original(const struct sl_journal *j, struct sl_
     if (!sl_proxies_is_proxy_roll(roll->name))
         return false;
     sl_proxies_original_roll_name(roll->name, name);
-    if (*(const bool *)keeps_originals && !has_original_roll(j, roll, name))
+    /* A trusted roll has its suffix from sl_proxy_origins_match_suffixes(). */
+    if (*(const bool *)keeps_originals && roll->revoked && !has_original_roll(j, roll, name))
         name[strcspn(name, "~")] = '\0';
     memcpy(roll->name, name, strlen(name) + 1);
     return true;

@@ -22,8 +22,8 @@ bool sl_proxies_belong_to_roll(const struct sl_roll *proxy_roll, const struct sl
  * A001 for the proxy clips of A001. */
 sl_rc sl_proxies_reduce_journal(struct sl_journal *j, struct sl_err *err);
 /* Rename the proxy rolls likewise, but keep the originals, so that several rolls share a name and a
- * folder. A001-proxies~2 belongs to A001 unless there is an A001~2. `proxy_rolls` gets the index
- * (size_t) of each proxy roll, under its locker and its new name without "~2". */
+ * folder. `proxy_rolls` gets the index (size_t) of each proxy roll, under its locker and its new
+ * name without "~2". */
 sl_rc sl_proxies_rename_rolls_as_originals(struct sl_journal *j, struct sl_name_index *proxy_rolls,
                                            struct sl_err *err);
 /* Convert an argument for use with such a journal: "camera/A001-proxies/CLIP" becomes

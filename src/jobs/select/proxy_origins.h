@@ -7,7 +7,14 @@
 
 #include "context/production.h"
 
-/* Gives each proxy roll of the loaded journal its original's suffix. A roll whose original cannot
- * be identified keeps its name. Call it before sl_proxies_rename_rolls_as_originals(). */
+#define SL_PROXY_ORIGINS_NONE SIZE_MAX
+
+/* Sets *ret to the index of a trusted proxy roll's original, or to SL_PROXY_ORIGINS_NONE if the
+ * journal does not have it yet. The journal's rolls must have their own names. */
+sl_rc sl_proxy_origins_find(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
+                            const struct sl_roll *proxies, size_t *ret, struct sl_err *err);
+
+/* Gives each trusted proxy roll of the loaded journal its original's suffix, or else one that no
+ * original has. Call it before sl_proxies_rename_rolls_as_originals(). */
 sl_rc sl_proxy_origins_match_suffixes(struct sl *sl, const struct sl_production *prod,
                                       struct sl_journal *j, struct sl_err *err);

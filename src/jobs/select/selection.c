@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "home/later_lockers.h"
+#include "journal/roll_name.h"
 #include "members/revoked_rolls.h"
 #include "select/complete_roll.h"
 #include "select/find.h"
@@ -58,6 +59,7 @@ struct sl_selection sl_selection_empty(struct sl_pager *pager)
                                   .paths =
                                       sl_name_index_new(pager, sizeof(struct sl_selection_path)),
                                   .rolls = sl_table_new(pager, sizeof(struct sl_selection_roll)),
+                                  .folders = sl_table_new(pager, SL_SELECTION_FOLDER_TEXT),
                                   .positions = sl_table_new_numbers(pager) };
 }
 
@@ -67,6 +69,7 @@ static void clear_contents(struct sl_selection *selection)
     sl_name_index_clear(&selection->proxy_rolls);
     sl_name_index_clear(&selection->proxy_versions);
     sl_table_clear(&selection->rolls);
+    sl_table_clear(&selection->folders);
     sl_table_clear(&selection->positions);
 }
 
@@ -225,25 +228,22 @@ static sl_rc add_search_term(struct resolver *resolver, struct sl_view arg,
 
 /* With --proxies, the proxy rolls have been given their original's name, so every roll of that name
  * is selected or searched. */
-static sl_rc select_roll_with_proxies(struct resolver *resolver, const char *arg,
+static sl_rc select_roll_with_proxies(struct resolver *resolver,
                                       const struct sl_production_path *path, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
 
     (void)sl_fail_as(&cause, SL_E_MISSING, SL_TAG("footage-not-found"),
                      _("roll '%s' has no such file or folder"), path->roll->name);
-    if (path->subpath.len > 0 &&
-        (resolver->prod->vault->later[path->locker].depth > 0 || strstr(arg, "~1/") != NULL)) {
-        /* Rebuild the path from the roll's real locker and name, because `arg` may name a locker
-         * that was replaced. */
+    if (path->subpath.len > 0) {
+        /* Rebuild the path from the roll's real locker and name, because the user may have given
+         * its number, or a locker that was replaced. */
         char full_path[SL_PATH_MAX + 2 * SL_ALIAS_MAX + 32];
         (void)snprintf(full_path, sizeof full_path, "%s/%s/%.*s",
                        resolver->prod->vault->lockers[path->locker].alias, path->roll->name,
                        (int)path->subpath.len, (const char *)path->subpath.at);
         return add_search_term(resolver, sl_view_of(full_path), NULL, &cause, err);
     }
-    if (path->subpath.len > 0)
-        return add_search_term(resolver, sl_view_of(arg), NULL, &cause, err);
     SL_TRY(select_whole_roll(resolver->selection, path->roll, true, err));
     for (size_t i = 0; i < sl_journal_total_roll_count(resolver->journal); i++) {
         const struct sl_roll roll = sl_journal_roll_at(resolver->journal, i);
@@ -313,10 +313,10 @@ static sl_rc resolve_argument(struct resolver *resolver, const char *arg, struct
     if (path.roll->revoked && !resolver->job->revoked)
         return sl_revoked_roll_refuse(resolver->journal, path.roll, err);
     SL_TRY(refuse_misread_unless_explicit(resolver, arg, &path, err));
-    if (!has_tilde_suffix(arg, path.subpath))
+    if (!has_tilde_suffix(arg, path.subpath) && !sl_roll_name_is_number_in_path(path.roll, arg))
         SL_TRY(sl_revoked_roll_refuse_bare_name(resolver->journal, path.roll, err));
     if (resolver->selection->proxies)
-        return select_roll_with_proxies(resolver, arg, &path, err);
+        return select_roll_with_proxies(resolver, &path, err);
     if (path.subpath.len == 0)
         return select_whole_roll(resolver->selection, path.roll, true, err);
     (void)sl_fail_as(&cause, SL_E_MISSING, SL_TAG("footage-not-found"),

@@ -8,6 +8,8 @@
 
 #include "select/restore_setup.h"
 
+#define SL_SELECTION_FOLDER_TEXT (SL_ALIAS_MAX + 3 + SL_ROLL_NAME_TEXT)
+
 struct sl_selection_path { /* details of one selected path */
     bool is_file;          /* a file of `bytes` bytes; false: a folder, or unknown */
     uint32_t clip;         /* with --used-in: its clip's index in the report, plus 1 */
@@ -22,7 +24,10 @@ struct sl_selection_roll {
     bool numbered;  /* named as NAME~N, so it is delivered even if it is misread */
     /* another locker has a roll with this name, so its folder is "camera/A001" */
     bool name_is_shared;
-    uint32_t group; /* group number of its paths */
+    bool
+        is_left_behind; /* its card has proxy clips in another card's folder, and none in its own */
+    uint32_t folder;    /* its row in `folders`, plus 1; 0: the folder has the roll's name */
+    uint32_t group;     /* group number of its paths */
     /* number of its paths; without duplicates after sl_selection_finish() */
     size_t count;
     size_t single_row;     /* the row of its path, if there is exactly one */
@@ -38,7 +43,8 @@ struct sl_selection {
     /* by journal index: the roll's position in `rolls`, plus 1; valid until
      * sl_selection_finish() */
     struct sl_table positions;
-    size_t unconfirmed; /* matching rolls that are left out; set by sl_selection_resolve() */
+    struct sl_table folders; /* of SL_SELECTION_FOLDER_TEXT bytes; see saved_folders.h */
+    size_t unconfirmed;      /* matching rolls that are left out; set by sl_selection_resolve() */
     /* a roll whose missing part may list more of what the arguments mean; or "" */
     char lacking_roll[SL_ROLL_NAME_TEXT];
     bool in_folders; /* each roll gets its own folder, even if there is only one */
@@ -97,7 +103,7 @@ struct sl_selection_item {
     /* `subfolder` is the roll's folder inside the destination; NULL: the destination itself. */
     struct sl_restore_args args;
     struct sl_roll roll;
-    char path[SL_NAME_INDEX_NAME_MAX + 1], subfolder[SL_ALIAS_MAX + 3 + SL_ROLL_NAME_TEXT];
+    char path[SL_NAME_INDEX_NAME_MAX + 1], subfolder[SL_SELECTION_FOLDER_TEXT];
 };
 sl_rc sl_selection_get_restore_args(struct sl *sl, const struct sl_production *prod,
                                     const struct sl_selection *selection, size_t index,

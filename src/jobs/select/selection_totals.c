@@ -275,6 +275,8 @@ sl_rc sl_selection_get_restore_args(struct sl *sl, const struct sl_production *p
                    r.name_is_shared ? prod->vault->lockers[ret->roll.locker].alias : "",
                    r.name_is_shared ? "/" : "", ret->roll.name,
                    ret->roll.misread && strchr(ret->roll.name, '~') == NULL ? "~1" : "");
+    if (r.folder > 0)
+        sl_table_get(&selection->folders, r.folder - 1, ret->subfolder);
     args->subfolder = selection->in_folders || selection->rolls.count > 1 ? ret->subfolder : NULL;
     args->renames = selection->renames;
     args->card_only = selection->proxies;
