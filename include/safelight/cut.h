@@ -25,6 +25,8 @@ enum sl_used_reason {
     SL_USED_FAILED,       /* it is stored, but not all of its files were restored */
     /* ambiguous, and restored, but the result is SL_E_MISSING */
     SL_USED_UNKNOWN_CARD, /* its folder or reel, such as C300, may be a card that is not stored */
+    /* ambiguous */
+    SL_USED_PART_MISSING, /* it is a long take, and an earlier one of its files was not found */
 };
 
 struct sl_used_clip { /* a stored clip that was selected */

@@ -1,17 +1,29 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Fuzz target: any bytes as the headers of a picture, an MP4, WAV or Matroska file. The results
- * stay within the bounds that their users rely on.
+ * Fuzz target: any bytes as the headers of a picture, an MP4, MXF, WAV or Matroska file.
+ * The results stay within the bounds that their users rely on.
  */
 #include <stdlib.h>
+#include <string.h>
 
 #include "fuzz/fuzz.h"
 #include "media/headers.h"
 #include "media/take.h"
+#include "media/time_span.h"
+
+static bool read_input(void *ctx, uint64_t at, size_t count, uint8_t *to)
+{
+    const struct sl_view *in = ctx;
+
+    if (at > in->len || count > in->len - at)
+        abort();
+    memcpy(to, in->at + at, count);
+    return true;
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    const struct sl_view in = { data, size };
+    struct sl_view in = { data, size };
     struct media_headers headers = { 0 };
     char start[SL_MEDIA_NAME_BYTES];
     SL_AUTO_CLEAR(take) take = { 0 };
@@ -25,6 +37,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     media_headers_parse_matroska(0x1654ae6b, in, &headers); /* Tracks */
     media_headers_parse_matroska(0x1043a770, in, &headers); /* Chapters */
     if (headers.count > MEDIA_TRACKS_MAX || media_headers_parse_picture(in).orientation > 8)
+        abort();
+    if (sl_time_span_read(&(struct sl_time_span_file){ &in, read_input, size }).start_s >= 86400)
         abort();
     return 0;
 }

@@ -16,6 +16,7 @@ import traceback
 from pathlib import Path
 
 sys.dont_write_bytecode = True
+import cut_files  # noqa: E402
 import sound_takes  # noqa: E402
 
 SAFELIGHT = os.path.abspath(sys.argv[1])
@@ -183,6 +184,26 @@ def a_request_goes_after_the_proxies_and_before_older_originals():
     assert is_identical("A002C003")
 
 
+def the_proxies_timecode_chooses_the_card_to_ask_for():
+    found_film()
+    for hour, roll in enumerate(("A001", "A002", "A003"), 9):
+        Path(roll, "CLIP/Proxy").mkdir(parents=True)
+        for file, size in ("C0001.MP4", 2 * PACK), ("Proxy/C0001.MP4", 100):
+            Path(roll, "CLIP", file).write_bytes(
+                cut_files.movie(hour * 3600 * 25, picture=os.urandom(size)))
+        offload(roll)
+    send("night", f"--budget={send('night', '--dry-run')['early_bytes'] + 3_500_000}")
+    receive("night")
+    Path("cut.edl").write_text(cut_files.event(1, "AX", "C0001.MP4", "10:00:05:00"))
+    request = tell(ask()["message"])["request"]
+    assert request["bytes"] < 4 * PACK, request
+    send("cut", budget(request))
+    receive("cut")
+    conform()
+    assert [file.read_bytes() for file in Path("conform").rglob("*.MP4")] == [
+        Path("A002/CLIP/C0001.MP4").read_bytes()]
+
+
 def no_route_repeats_a_courier_and_a_lost_one_is_named():
     start_with_one_card(1, 3, 1, 2)
     write_cut("A001C002")
@@ -338,6 +359,7 @@ def a_bad_request_gets_one_sentence_and_loses_nothing():
 
 CASES = [three_days_a_cut_and_two_couriers,
          a_request_goes_after_the_proxies_and_before_older_originals,
+         the_proxies_timecode_chooses_the_card_to_ask_for,
          no_route_repeats_a_courier_and_a_lost_one_is_named,
          a_cut_leaves_out_a_roll_that_has_a_code,
          reused_packs_are_asked_for_under_their_first_roll,

@@ -15,7 +15,7 @@ import tempfile
 import traceback
 import unicodedata
 
-from cut_files import WRITERS, event, fcp7, fcpxml
+from cut_files import WRITERS, event, fcp7, fcpxml, mlt, movie, mxf, otio, wave
 
 PROGRAM = os.path.abspath(sys.argv[1])
 SEED = int(os.environ.get("SL_SEED", "1"))
@@ -33,6 +33,25 @@ ROLLS = {
     "SR001": ["12AT01.WAV", "14-2.WAV"],
     "extra": ["S-T001_Tr1.WAV", "S-T001_Tr2.WAV", "wall.jpg", "gate 2.mov", "gate (2).mov"],
     "recorder": ["SR002/20T01.WAV", "ZOOM0001_LR.WAV", "ZOOM0001_Tr1.WAV"],
+}
+HOUR = 3600
+TIMED = {
+    "T001": {"C0001.MP4": movie(9 * HOUR * 25), "C0002.MP4": movie(9 * HOUR * 25, 60),
+             "C0003.MP4": b"no timecode", "C0004.MXF": mxf(9 * HOUR * 25),
+             "C0005.MP4": movie(107892 * 20, rate=30, drops=True), "T01.WAV": wave(9 * HOUR),
+             "C0006.MP4": movie(20 * HOUR * 24, rate=24), "C0007.MP4": movie(9 * HOUR * 25, 60),
+             "CLPR/EX0001_01/EX0001_01.MP4": b"1", "GX010001.MP4": movie(9 * HOUR * 25),
+             "GX010002.MP4": b"1", "GX020003.MP4": b"2", "bm.braw": b"odd"},
+    "T002": {"C0001.MP4": movie(11 * HOUR * 25, sony=True),
+             "C0002.MP4": movie((9 * HOUR + 30) * 25),
+             "C0003.MP4": movie(11 * HOUR * 25), "C0004.MXF": mxf(11 * HOUR * 25),
+             "C0005.MP4": movie(107892 * 20 - 1800, rate=30, drops=True),
+             "C0006.MP4": movie((20 * HOUR + 30) * 24, rate=24), "C0007.MP4": movie(0, 60),
+             "T01.WAV": wave(11 * HOUR), "CLPR/EX0001_02/EX0001_02.MP4": b"2",
+             "GX020001.MP4": movie((9 * HOUR + 10) * 25), "GX010002.MP4": b"other",
+             "GX020002.MP4": b"2", "bm.braw2": b"even"},
+    "T003": {"C0001.MP4": movie((24 * HOUR - 10) * 25, 60), "C0003.MP4": movie(15 * HOUR * 25),
+             "CLPR/EX0001_03/EX0001_03.MP4": b"3", "GX010001.MP4": movie(15 * HOUR * 25)},
 }
 TIMES = "01:00:00:00 01:00:04:00 00:00:00:00 00:00:04:00"
 CAMERA_CLIP = "A021C001_260514_R1AB"
@@ -129,6 +148,62 @@ def two_cards_with_one_name_lose_nothing() -> None:
     expect(fcp7(["/monday/C0001.MP4", "/tuesday/C0001.MP4"]), 0, ["shared", "shared"], 1)
     expect(fcp7(["/x/A001/C0002.MP4", "/x/later/C0002.MP4"]), 0, ["", "several"], 2)
     expect(fcp7(["/x/DCIM/C0002.MP4"]), 0, ["several"], 2)
+
+
+def expect_rolls(cut: str, reason: str, rolls: str) -> None:
+    """`rolls` has the last digit of the roll of each restored file."""
+    answer = restore(cut, locker="timed")
+    found = "".join(sorted(path.parts[1][-1] for path in OUT.rglob("*") if path.is_file()))
+    assert (answer["exit"], [one["reason_kind"] for one in answer["media"]], found) == (
+        0, [reason], rolls), (cut, answer["media"], found)
+
+
+def timecode_breaks_a_tie() -> None:
+    for name, starts, reason, rolls in (
+            ("C0001.MP4", ["11:00:05:00"], "", "2"),
+            ("C0001.MP4", ["09:00:00:00", "11:00:09:00"], "", "12"),
+            ("C0001.MP4", ["00:00:30:00"], "", "3"),  # after midnight
+            ("C0001.MP4", ["09:00:00:00", "13:00:00:00"], "several", "123"),  # one fits nothing
+            ("C0002.MP4", ["09:00:35:00"], "several", "12"),
+            ("C0003.MP4", ["11:00:05:00"], "several", "12"),
+            ("C0004.MXF", ["11:00:05:00"], "", "2"),
+            ("C0005.MP4", ["20:00:05;00"], "", "1"),
+            ("C0007.MP4", ["00:00:05:00"], "several", "12"),  # perhaps counted from zero
+            ("T01.WAV", ["09:00:05:00"], "", "1")):
+        expect_rolls("".join(event(n, "AX", name, start) for n, start in enumerate(starts, 1)),
+                     reason, rolls)
+    dissolve = (event(1, "AX", "", "09:00:05:00")
+                + event(1, "AX", "C0001.MP4", "11:00:05:00").replace(" C  ", " D 010"))
+    expect_rolls(dissolve + "* TO CLIP NAME: C0001.MP4\n", "", "12")
+    expect_rolls(dissolve, "several", "123")
+
+
+def every_format_gives_its_timecode() -> None:
+    paths = ["/library/C0006.MP4"]
+    start = {"start_time": {"value": 20 * HOUR * 24, "rate": 24000 / 1001}}
+    for cut in (
+            fcp7(paths).replace("</file>",
+                                "<timecode><string>20:00:00:00</string></timecode></file>"),
+            fcpxml(paths).replace("<asset ", f'<asset start="{20 * HOUR * 24 * 1001}/24000s" '),
+            otio(paths).replace('"target_url',
+                                f'"available_range": {json.dumps(start)}, "target_url'),
+            otio(paths).replace('"name', f'"source_range": {json.dumps(start)}, "name'),
+            mlt(paths).replace("</producer>", '<property name="meta.attr.0.stream.timecode.markup">'
+                               "20:00:00:00</property></producer>")):
+        expect_rolls(cut, "", "1")
+
+
+def a_take_comes_from_all_of_its_cards() -> None:
+    expect_rolls(fcp7(["/T001/CLPR/EX0001_01/EX0001_01.MP4"]), "", "123")
+    expect_rolls(fcp7(["/T003/CLPR/EX0001_03/EX0001_03.MP4"]), "", "123")
+    expect_rolls(fcp7(["/T001/bm.braw"]), "", "12")
+    expect_rolls(fcp7(["/T001/GX010002.MP4"]), "", "1")
+    expect_rolls(fcp7(["/T002/GX020001.MP4"]), "several", "123")
+    expect_rolls(event(1, "AX", "GX010001.MP4", "09:00:05:00"), "", "12")
+    expect_rolls(fcp7(["/T001/GX020003.MP4"]), "part-missing", "1")
+    offload("timed", "T004-proxies", ["CLPR/EX0001_04/Proxy/EX0001_04.mp4"])
+    answer = restore(fcp7(["/T001/CLPR/EX0001_01/EX0001_01.MP4"]), locker="timed")
+    assert (answer["exit"], answer["media"][0]["reason_kind"]) == (4, "not-uploaded"), answer
 
 
 def another_camera_folder_is_ambiguous() -> None:
@@ -312,6 +387,8 @@ def a_bad_cut_is_refused_with_advice() -> None:
 
 def main() -> int:
     cases = [random_cuts_lose_no_clip, two_cards_with_one_name_lose_nothing,
+             timecode_breaks_a_tie, every_format_gives_its_timecode,
+             a_take_comes_from_all_of_its_cards,
              another_camera_folder_is_ambiguous, one_file_for_two_is_ambiguous,
              a_suffix_marks_another_file, one_file_with_a_suffix_raises_no_doubt,
              a_folder_like_a_roll_withholds_nothing, an_odd_line_hides_no_clip,
@@ -327,10 +404,16 @@ def main() -> int:
         for keeper in "ab":
             os.mkdir(keeper)
         run("init", "night", "--no-passphrase", "--need=1", "--locker=camera", "--locker=random",
-            "--locker=empty", *(f"--keeper={k}={top}/{k},device={k}" for k in "ab")
+            "--locker=empty", "--locker=timed",
+            *(f"--keeper={k}={top}/{k},device={k}" for k in "ab")
             ).check_returncode()
         for roll, files in ROLLS.items():
             offload("camera", roll, files)
+        for roll, clips in TIMED.items():
+            for file, content in clips.items():
+                put(f"cards/{roll}/{file}", "")
+                pathlib.Path(f"cards/{roll}/{file}").write_bytes(content)
+            offload("timed", roll, [])
         for number, case in enumerate(cases, 1):
             try:
                 case()

@@ -24,5 +24,6 @@ sources = files(
   'shown_frames.c',
   'take.c',
   'take_wav.c',
+  'time_span.c',
   'wave.c',
 )

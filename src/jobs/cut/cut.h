@@ -11,6 +11,13 @@
 
 enum sl_cut_kind { SL_CUT_VIDEO, SL_CUT_SOUND, SL_CUT_STILL };
 
+/* The source timecode of one frame of the media. Frames are left out, so that no rate is needed. */
+struct sl_cut_time {
+    uint32_t seconds; /* since midnight; 0: the cut does not say */
+    /* The seconds may be real ones. At 23.976 or 29.97 frames, a second of timecode is longer. */
+    bool is_elapsed;
+};
+
 /* The strings are UTF-8, never NULL, and "" if the cut does not say. They are valid during the
  * call. The same media may be reported more than once. */
 struct sl_cut_media {
@@ -21,6 +28,7 @@ struct sl_cut_media {
     const char *reel; /* never a placeholder such as AX */
     /* The reel may then be a sound roll, while the path or name is that of a camera clip. */
     bool on_edl_sound_track;
+    struct sl_cut_time time;
 };
 typedef sl_rc sl_cut_media_fn(void *ctx, const struct sl_cut_media *media, struct sl_err *err);
 

@@ -19,6 +19,7 @@ struct event_line {
     uint64_t number; /* UINT64_MAX if the line does not start with an event number */
     struct sl_view reel;
     size_t timecodes;
+    struct sl_cut_time source_in; /* unlike the out point, it is in the clip at any speed */
     bool valid, complete, is_audio, transition;
 };
 
@@ -139,6 +140,8 @@ static struct event_line parse_edl_event_line(struct sl_view text)
         else if (type > 0 && is_edl_track(fields[count]) && !is_edl_track(fields[type - 1]))
             type = 0; /* It was a word of the reel, as in "cam C". */
     }
+    if (line.timecodes == 4)
+        line.source_in = sl_cut_parse_timecode(fields[times]);
     if (line.number == UINT64_MAX || type < 2 || (type == 2 && !is_edl_track(fields[1]))) {
         /* Some EDLs have frame numbers instead of timecodes. */
         if (times == 0 && count > 6 && sl_view_number(fields[count - 4]) != UINT64_MAX)
@@ -201,12 +204,16 @@ static sl_rc flush_edl_event(const struct cut_parser *p, struct event *e, struct
     /* If a transition has only one line, the reel on that line belongs to the incoming clip. */
     if (e->lines == 1 && e->transition && to->name.len > 0) {
         to->reel = from->reel;
-        from->reel.len = 0;
+        to->time = from->time;
+        from->reel.len = from->time.seconds = 0;
     }
     for (size_t i = 0; i < e->file_count; i++) {
         struct cut_reference *side = &e->sides[e->file_count == 1 ? guess_clip_of_file(e) : i];
         side->path = sl_cut_first_nonempty(side->path, e->files[i]);
     }
+    /* If a transition names only one clip, that may be the incoming one. */
+    if (e->lines == 2 && to->name.len + to->path.len == 0 && !sl_cut_is_generator_reel(to->reel))
+        from->time.seconds = 0;
     /* An outgoing clip without a name is the clip of the previous event, which was already
      * reported. */
     if (e->transition && e->lines == 2 && from->name.len + from->path.len == 0 &&
@@ -231,6 +238,8 @@ static sl_rc enter_edl_event(const struct cut_parser *p, struct event *e,
 
     if (continues && !line->transition && views_equal(from->reel, line->reel)) {
         from->is_audio &= line->is_audio; /* This line is only another track of the same clip. */
+        if (from->time.seconds != line->source_in.seconds)
+            from->time.seconds = 0;
         return SL_OK;
     }
     if (!continues)
@@ -240,6 +249,7 @@ static sl_rc enter_edl_event(const struct cut_parser *p, struct event *e,
     e->lines++;
     e->transition = line->transition;
     side->reel = line->reel;
+    side->time = line->source_in;
     side->is_audio = e->sides[TO].is_audio = line->is_audio;
     return SL_OK;
 }

@@ -31,13 +31,14 @@ static sl_rc report_media_of_file_element(const struct cut_parser *p, struct cut
         file = use;
     if (!sl_cut_xml_mark_if_unvisited(t, file))
         return SL_OK;
-    const uint32_t media = sl_cut_xml_child(t, file, "media");
+    const uint32_t media = sl_cut_xml_child(t, file, "media"),
+                   timecode = sl_cut_xml_child(t, file, "timecode");
     const struct sl_view url = child_text(t, file, "pathurl"), name = child_text(t, file, "name");
     const struct cut_reference ref = {
         .path = sl_cut_first_nonempty(url, name),
         .name = sl_cut_first_nonempty(clip_item_name(t, item), name),
-        .reel = child_text(t, sl_cut_xml_child(t, sl_cut_xml_child(t, file, "timecode"), "reel"),
-                           "name"),
+        .reel = child_text(t, sl_cut_xml_child(t, timecode, "reel"), "name"),
+        .time = sl_cut_parse_timecode(child_text(t, timecode, "string")),
         .is_url = url.len > 0,
         .is_audio = sl_cut_xml_child(t, media, "video") == 0 &&
                     (sl_cut_xml_child(t, media, "audio") != 0 || is_on_audio_track(t, item)),

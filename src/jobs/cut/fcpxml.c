@@ -8,6 +8,16 @@
 
 #include "cut/xml_tree.h"
 
+/* Parses "3600s" or "86486400/24000s". */
+static struct sl_cut_time parse_rational_time(struct sl_view text)
+{
+    struct sl_view rest = sl_view_until(&text, 's');
+    const uint64_t ticks = sl_view_number(sl_view_until(&rest, '/'));
+
+    return sl_cut_time_from_fraction(ticks != UINT64_MAX ? (double)ticks : 0,
+                                     rest.len > 0 ? (double)sl_view_number(rest) : 1);
+}
+
 static sl_rc report_media_of_asset(const struct cut_parser *p, const struct cut_tree *t,
                                    uint32_t asset, struct sl_err *err)
 {
@@ -20,6 +30,7 @@ static sl_rc report_media_of_asset(const struct cut_parser *p, const struct cut_
                                       sl_cut_xml_attribute(t, asset, "src")),
         .name = sl_cut_xml_attribute(t, asset, "name"),
         .reel = sl_cut_xml_attribute(t, reel, "value"),
+        .time = parse_rational_time(sl_cut_xml_attribute(t, asset, "start")),
         .is_url = true,
         .is_audio = sl_view_is(sl_cut_xml_attribute(t, asset, "hasAudio"), "1") &&
                     !sl_view_is(sl_cut_xml_attribute(t, asset, "hasVideo"), "1"),
@@ -87,8 +98,8 @@ static sl_rc report_fcpxml_media(const struct cut_parser *p, struct cut_tree *t,
     return rc;
 }
 
-static const char *const ATTRIBUTES[] = { "id",  "ref",   "name",     "src",      "kind",
-                                          "key", "value", "hasAudio", "hasVideo", NULL };
+static const char *const ATTRIBUTES[] = { "id",    "ref",      "name",     "src",   "kind", "key",
+                                          "value", "hasAudio", "hasVideo", "start", NULL };
 
 const struct cut_xml_format cut_fcpxml = {
     .name = "fcpxml",

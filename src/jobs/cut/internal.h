@@ -21,6 +21,7 @@ struct cut_reference {
     struct sl_view path, name, reel;
     bool is_url;   /* the path has percent escapes even without "file:" */
     bool is_audio; /* decides the kind if the extension does not */
+    struct sl_cut_time time;
 };
 
 /* ---- cut.c ---- */
@@ -47,6 +48,9 @@ sl_rc sl_cut_append_as_utf8(struct sl_buf *out, struct sl_view text, struct sl_e
 bool sl_cut_has_media_extension(struct sl_view name);
 bool sl_cut_is_generator_reel(struct sl_view reel);
 bool sl_cut_is_placeholder_reel(struct sl_view reel);
+/* Parses "01:02:03:04", with any separators. Other text gives no time. */
+struct sl_cut_time sl_cut_parse_timecode(struct sl_view text);
+struct sl_cut_time sl_cut_time_from_fraction(double ticks, double ticks_per_second);
 /* Decodes the reference and passes it to the caller, unless it is a generator or empty. */
 sl_rc sl_cut_report_media(const struct cut_parser *p, struct cut_reference ref, struct sl_err *err);
 

@@ -11,6 +11,8 @@
 #include "cut/internal.h"
 #include "xml/xml.h"
 
+#define SECONDS_MAX (100 * 3600)
+
 static const char STILL_EXTENSIONS[] =
     "jpg|jpeg|png|tif|tiff|gif|bmp|tga|psd|psb|ai|eps|pdf|svg|webp|heic|"
     "heif|avif|jxl|pct|pict|cr2|cr3|nef|arw|raf|rw2|orf";
@@ -120,6 +122,29 @@ static struct sl_view decode_path(struct sl_view path, bool is_url, uint8_t out[
     return sl_cut_skip_bytes((struct sl_view){ out, len }, drive ? 1 : 0);
 }
 
+struct sl_cut_time sl_cut_parse_timecode(struct sl_view text)
+{
+    uint32_t seconds = 0;
+
+    text = sl_xml_trim(text);
+    for (unsigned i = 0; i < 3; i++) {
+        const size_t digits = sl_cut_count_leading_digits(text);
+        if (digits == 0 || digits > 2)
+            return (struct sl_cut_time){ 0 };
+        seconds = 60 * seconds + (uint32_t)sl_view_number((struct sl_view){ text.at, digits });
+        text = sl_cut_skip_bytes(text, digits + 1);
+    }
+    return (struct sl_cut_time){ .seconds = sl_cut_count_leading_digits(text) > 0 ? seconds : 0 };
+}
+
+struct sl_cut_time sl_cut_time_from_fraction(double ticks, double ticks_per_second)
+{
+    const double seconds = ticks_per_second > 0 ? ticks / ticks_per_second : 0;
+
+    return (struct sl_cut_time){ seconds > 0 && seconds < SECONDS_MAX ? (uint32_t)seconds : 0,
+                                 true };
+}
+
 sl_rc sl_cut_report_media(const struct cut_parser *p, struct cut_reference ref, struct sl_err *err)
 {
     uint8_t decoded[CUT_VALUE_MAX];
@@ -140,9 +165,9 @@ sl_rc sl_cut_report_media(const struct cut_parser *p, struct cut_reference ref, 
         SL_TRY(sl_buf_put(&strings, (struct sl_view){ (const uint8_t *)"", 1 }, err));
     }
     const char *text = (const char *)strings.at;
-    struct sl_cut_media media = { .path = text + start[0],
-                                  .name = text + start[1],
-                                  .reel = text + start[2] };
+    struct sl_cut_media media = {
+        .path = text + start[0], .name = text + start[1], .reel = text + start[2], .time = ref.time
+    };
     media.kind = guess_media_kind(&media, ref.is_audio);
     media.on_edl_sound_track = ref.is_audio && p->format != NULL && strcmp(p->format, "edl") == 0;
     return p->callback(p->ctx, &media, err);

@@ -93,6 +93,15 @@ static struct sl_view resource_file_path(struct sl_view resource, struct sl_view
     return sl_cut_has_media_extension(file) ? file : resource;
 }
 
+/* MLT copies the tags of a file and of its streams: "meta.attr.2.stream.timecode.markup". */
+static struct sl_cut_time find_timecode_tag(const struct cut_tree *t, uint32_t e)
+{
+    for (uint32_t child = e + 1; child < t->elements[e].end; child = t->elements[child].end)
+        if (sl_cut_contains(sl_cut_xml_attribute(t, child, "name"), ".timecode.markup"))
+            return sl_cut_parse_timecode(sl_cut_xml_text(t, child));
+    return (struct sl_cut_time){ 0 };
+}
+
 static sl_rc report_media_of_mlt_producer(const struct cut_parser *p, const struct cut_tree *t,
                                           const struct originals *originals, uint32_t e,
                                           struct sl_err *err)
@@ -124,6 +133,7 @@ static sl_rc report_media_of_mlt_producer(const struct cut_parser *p, const stru
         .name = sl_cut_first_nonempty(get_property(t, e, "kdenlive:clipname"),
                                       get_property(t, e, "shotcut:caption")),
         .is_audio = sl_view_is(get_property(t, e, "video_index"), "-1"),
+        .time = find_timecode_tag(t, e),
     };
     return sl_cut_report_media(p, ref, err);
 }

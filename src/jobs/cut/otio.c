@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Parses OpenTimelineIO with Jansson. A first pass limits the depth, replaces the NaN and Infinity
- * that OpenTimelineIO writes but JSON forbids, and drops times and effects, which would take most
+ * that OpenTimelineIO writes but JSON forbids, and drops markers and effects, which would take most
  * of the memory.
  */
 #include <stdio.h>
@@ -14,7 +14,7 @@
 #define FRAME_MAX  1e15
 #define DIGITS_MAX 20
 
-static const char UNUSED_FIELDS[] = "\"source_range\"|\"start_time\"|\"effects\"|\"markers\"|"
+static const char UNUSED_FIELDS[] = "\"effects\"|\"markers\"|"
                                     "\"available_image_bounds\"";
 
 /* A token is a string, a number, a keyword or one punctuation character. */
@@ -112,6 +112,15 @@ static const struct sl_json *active_media_reference(const struct sl_json *clip)
     return sl_json_lenient_field(all, key[0] != '\0' ? key : "DEFAULT_MEDIA");
 }
 
+static struct sl_cut_time start_of_range(const struct sl_json *object, const char *range)
+{
+    const struct sl_json *start =
+        sl_json_lenient_field(sl_json_lenient_field(object, range), "start_time");
+
+    return sl_cut_time_from_fraction(sl_json_lenient_number(start, "value"),
+                                     sl_json_lenient_number(start, "rate"));
+}
+
 /* This function is not inlined, so that its buffer does not take stack space at every level of its
  * recursive caller. */
 __attribute__((noinline)) static sl_rc report_media_of_otio_clip(const struct cut_parser *p,
@@ -128,8 +137,13 @@ __attribute__((noinline)) static sl_rc report_media_of_otio_clip(const struct cu
         .name = sl_cut_first_nonempty(sl_view_of(sl_json_lenient_string(clip, "name")), media_name),
         .reel = sl_view_of(sl_json_lenient_string(edl, "reel")),
         .is_audio = is_audio,
+        .time = start_of_range(media, "available_range"),
     };
 
+    /* A timeline that was converted from an EDL knows only the part that it uses. */
+    if (sl_json_lenient_field(sl_json_lenient_field(media, "available_range"), "start_time") ==
+        NULL)
+        ref.time = start_of_range(clip, "source_range");
     if (has_schema(media, "ImageSequenceReference."))
         ref.path = format_image_sequence_url(media, url);
     if (ref.path.len == 0 && sl_cut_has_media_extension(media_name))

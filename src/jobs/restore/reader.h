@@ -35,6 +35,9 @@ sl_rc sl_reader_new(const struct sl_reader_args *args, struct sl_reader **ret, s
 void sl_reader_free(struct sl_reader *reader);
 SL_OWNED(reader)
 
+/* Returns the id of a roll's folder. */
+uint64_t sl_reader_id_of_roll(const struct sl_roll *roll);
+
 sl_rc sl_reader_stat(struct sl_reader *reader, uint64_t id, struct sl_look_thing *ret,
                      struct sl_err *err);
 sl_rc sl_reader_lookup_name(struct sl_reader *reader, uint64_t folder, struct sl_view name,

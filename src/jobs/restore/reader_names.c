@@ -27,6 +27,11 @@ static uint64_t make_node_id(const struct sl_roll *roll, size_t node)
     return (uint64_t)(roll->index + 1) << 32 | node;
 }
 
+uint64_t sl_reader_id_of_roll(const struct sl_roll *roll)
+{
+    return make_node_id(roll, 0);
+}
+
 static sl_rc fail_not_found(struct sl_err *err)
 {
     return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),

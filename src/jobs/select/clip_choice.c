@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Chooses among the stored files that match a clip in an edited timeline (a cut): first the card,
- * then the folder on it, then all files of that clip. Where the cut does not decide, every
+ * then the folder on it, then all files of that clip. Where neither the path nor the timecode
+ * decides, every
  * candidate is chosen.
  */
 #include <string.h>
@@ -11,9 +12,7 @@
 #include "select/clip_match.h"
 
 /* A matching roll name gets this score, which beats any number of matching folders. */
-#define ROLL_SCORE    4096u
-/* A name with this many digits probably contains a date, so two cards rarely share it. */
-#define UNIQUE_DIGITS 10u
+#define ROLL_SCORE 4096u
 
 static unsigned max_unsigned(unsigned a, unsigned b)
 {
@@ -46,15 +45,6 @@ static unsigned score_candidates_by_path(struct sl_clip_match *m)
     return best;
 }
 
-static bool is_name_probably_unique(const char *key)
-{
-    size_t digits = 0;
-
-    for (; *key != '\0'; key++)
-        digits += *key >= '0' && *key <= '9' ? 1 : 0;
-    return digits >= UNIQUE_DIGITS;
-}
-
 /* Sets `rank` to 0 in the candidates on cards that the cut does not mean. Returns how strongly the
  * cut's path points to a card other than a candidate's. */
 static enum sl_other_card reject_candidates_on_other_cards(struct sl_clip_match *m,
@@ -76,7 +66,7 @@ static enum sl_other_card reject_candidates_on_other_cards(struct sl_clip_match 
         /* Only video is rejected, because editors often keep sound and stills in a folder named
          * after the video's card. */
         c->doubtful_card = other >= SL_OTHER_CARD_LOOKALIKE && kind == SL_USED_VIDEO &&
-                           !is_name_probably_unique(key);
+                           !sl_clip_match_is_name_unique(key);
         if (other > other_card)
             other_card = other;
     }
@@ -101,14 +91,6 @@ static bool is_in_other_camera_folder(const struct sl_clip_match *m,
         m->hints, sl_clip_index_copy_text(m->index, c->file.card, card), folder, key);
 }
 
-static bool is_other_file_of_split_clip(const struct sl_clip_index_entry *primary,
-                                        const struct sl_clip_index_entry *f)
-{
-    return f->traits.part != primary->traits.part && f->traits.role == primary->traits.role &&
-           f->traits.codec == primary->traits.codec &&
-           strcmp(f->traits.extension, primary->traits.extension) == 0 && !f->in_proxy_roll;
-}
-
 static bool belongs_to_same_clip(const struct sl_clip_candidate *primary,
                                  const struct sl_clip_candidate *other)
 {
@@ -116,7 +98,7 @@ static bool belongs_to_same_clip(const struct sl_clip_candidate *primary,
 
     /* Folders are not compared here, because a camera may start a new folder in the middle of a
      * clip. */
-    if (is_other_file_of_split_clip(&primary->file, &other->file))
+    if (sl_clip_match_is_other_part(&primary->file, &other->file))
         return true;
     if (other->file.folder_id != primary->file.folder_id)
         return false;
@@ -180,47 +162,48 @@ static void drop_duplicate_offloads(struct sl_clip_match *m)
     }
 }
 
-/* A long take may continue on the next card. Only a name that is unlikely to recur shows that it is
- * the same take. */
-static void add_clip_parts_on_other_cards(struct sl_clip_match *m, size_t primary)
-{
-    struct sl_clip_candidate *candidates = m->candidates;
-    char key[SL_NAME_INDEX_NAME_MAX + 1];
-
-    (void)sl_name_index_get_name(&m->index->rows, candidates[primary].row, key);
-    for (size_t k = 0;
-         k < m->count && candidates[primary].file.traits.part > 0 && is_name_probably_unique(key);
-         k++)
-        if (candidates[k].primary == 0 && candidates[k].key_row == candidates[primary].key_row &&
-            candidates[k].file.card_id != candidates[primary].file.card_id &&
-            is_other_file_of_split_clip(&candidates[primary].file, &candidates[k].file))
-            candidates[k].primary = primary + 1;
-}
-
-/* Returns true if one of the best candidates is a proxy clip whose original is not stored. */
-static bool has_proxy_without_original(const struct sl_clip_match *m, unsigned best)
+static enum sl_used_reason complete_and_judge_choice(struct sl_clip_match *m,
+                                                     enum sl_used_kind kind, unsigned best,
+                                                     enum sl_other_card other_card, bool is_decided)
 {
     const struct sl_clip_candidate *candidates = m->candidates;
+    enum sl_used_reason of_parts = SL_USED_CERTAIN;
+    bool has_video = false, is_similar = other_card != SL_OTHER_CARD_NO;
+    size_t clips = 0, doubtful = 0;
 
     for (size_t i = 0; i < m->count; i++) {
-        bool no_original = candidates[i].file.in_proxy_roll && candidates[i].card_score == best;
-        for (size_t k = 0; k < m->count && no_original; k++)
-            no_original = candidates[k].file.in_proxy_roll ||
-                          candidates[k].key_row != candidates[i].key_row ||
-                          candidates[k].file.card_id != candidates[i].file.card_id;
-        if (no_original)
-            return true;
+        has_video |=
+            candidates[i].file.traits.role == SL_CLIP_VIDEO && candidates[i].card_score == best;
+        if (candidates[i].primary != i + 1)
+            continue;
+        const enum sl_used_reason reason = sl_clip_match_add_rest_of_take(m, i);
+        of_parts = reason != SL_USED_CERTAIN ? reason : of_parts;
+        clips++;
+        doubtful += candidates[i].doubtful_card ? 1 : 0;
+        is_similar = is_similar || is_in_other_camera_folder(m, &candidates[i]);
     }
-    return false;
+    for (size_t i = 0; i < m->count; i++)
+        if (candidates[i].awaits_original)
+            return m->index->may_be_incomplete ? SL_USED_NOT_STORED : SL_USED_NOT_UPLOADED;
+    if (clips > 0 && doubtful == clips)
+        return SL_USED_UNKNOWN_CARD;
+    if (clips > 1 && !is_decided)
+        return SL_USED_SEVERAL;
+    if (clips > 0)
+        return is_similar ? SL_USED_SIMILAR : of_parts;
+    if (other_card == SL_OTHER_CARD_YES)
+        return SL_USED_OTHER_CARD;
+    return m->count > 0 && kind == SL_USED_VIDEO && !has_video ? SL_USED_NO_ORIGINAL
+                                                               : SL_USED_NOT_STORED;
 }
 
-enum sl_used_reason sl_clip_match_choose_files(struct sl_clip_match *m, enum sl_used_kind kind)
+sl_rc sl_clip_match_choose_files(struct sl_clip_match *m, const struct sl_cut_reference *ref,
+                                 enum sl_used_reason *ret, struct sl_err *err)
 {
     const struct sl_clip_candidate *candidates = m->candidates;
     const unsigned best = score_candidates_by_path(m);
-    const enum sl_other_card other_card = reject_candidates_on_other_cards(m, kind, best);
-    bool has_video = false;
-    size_t clips = 0, doubtful = 0, last = 0;
+    const enum sl_other_card other_card = reject_candidates_on_other_cards(m, ref->kind, best);
+    bool is_decided = false;
 
     m->card_known = best > 0;
     for (size_t first = 0, end = 0; first < m->count; first = end) {
@@ -230,28 +213,10 @@ enum sl_used_reason sl_clip_match_choose_files(struct sl_clip_match *m, enum sl_
         choose_best_ranked_clips_in_roll(m, first, end);
     }
     drop_duplicate_offloads(m);
-    for (size_t i = 0; i < m->count; i++) {
-        has_video |=
-            candidates[i].file.traits.role == SL_CLIP_VIDEO && candidates[i].card_score == best;
-        if (candidates[i].primary == i + 1) {
-            add_clip_parts_on_other_cards(m, i);
-            clips++;
-            doubtful += candidates[i].doubtful_card ? 1 : 0;
-            last = i;
-        }
-    }
-    if (has_proxy_without_original(m, best))
-        return m->index->may_be_incomplete ? SL_USED_NOT_STORED : SL_USED_NOT_UPLOADED;
-    if (clips > 0 && doubtful == clips)
-        return SL_USED_UNKNOWN_CARD;
-    if (clips > 1)
-        return SL_USED_SEVERAL;
-    if (clips == 1)
-        return other_card == SL_OTHER_CARD_NO && !is_in_other_camera_folder(m, &candidates[last])
-                   ? SL_USED_CERTAIN
-                   : SL_USED_SIMILAR;
-    if (other_card == SL_OTHER_CARD_YES)
-        return SL_USED_OTHER_CARD;
-    return m->count > 0 && kind == SL_USED_VIDEO && !has_video ? SL_USED_NO_ORIGINAL
-                                                               : SL_USED_NOT_STORED;
+    for (size_t i = 0; i < m->count; i++)
+        m->candidates[i].awaits_original =
+            candidates[i].card_score == best && sl_clip_match_lacks_original(m, i);
+    SL_TRY(sl_clip_match_break_tie(m, ref, &is_decided, err));
+    *ret = complete_and_judge_choice(m, ref->kind, best, other_card, is_decided);
+    return SL_OK;
 }

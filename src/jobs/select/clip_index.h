@@ -5,6 +5,7 @@
  */
 #pragma once
 
+#include "media/time_span.h"
 #include "select/clip_name.h"
 #include "select/selection.h"
 
@@ -30,6 +31,8 @@ struct sl_clip_index_entry {
     uint64_t referring_cuts; /* a bit for each cut that has referred to it */
     /* hashes of the latest of those names, and of its two suffixes (sl_clip_suffix); or 0 */
     uint64_t name_in_cut, copy_suffix, proxy_suffix;
+    bool span_was_read; /* see clip_times.h */
+    struct sl_time_span span;
 };
 
 struct sl_clip_index {

@@ -385,8 +385,10 @@ sl_rc sl_clip_match_resolve_reference(struct sl_clip_match *m, const struct sl_c
         m->hints[1] == '\0' ? 0 : sl_clip_index_hash_name(folders[1] != '\0' ? folders : reel);
     SL_TRY(find_stored_files_for_reference(m, ref, reel, err));
     record_referring_cuts(m, ref);
-    const enum sl_used_reason chosen = sl_clip_match_choose_files(m, ref->kind);
-    if (m->reason == SL_USED_CERTAIN || chosen >= SL_USED_NOT_STORED)
+    enum sl_used_reason chosen = SL_USED_CERTAIN;
+    SL_TRY(sl_clip_match_choose_files(m, ref, &chosen, err));
+    if (m->reason == SL_USED_CERTAIN ||
+        (chosen >= SL_USED_NOT_STORED && chosen != SL_USED_PART_MISSING))
         m->reason = chosen;
     /* A clip that only the extra scan finds may be unused, so it must not cause a failure. */
     if (ref->source == SL_FROM_EXTRA_SCAN && m->reason == SL_USED_UNKNOWN_CARD)

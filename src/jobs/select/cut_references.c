@@ -14,7 +14,6 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "context/stream.h"
-#include "cut/cut.h"
 
 #define CUT_BYTES_MAX  (256u << 20)
 #define PATH_BYTES_MAX 4096u /* path, reel and name together must fit in SL_NAME_INDEX_NAME_MAX */
@@ -27,6 +26,7 @@ struct reference_row {
     uint16_t path_bytes, reel_bytes, source;
     uint8_t kind;
     bool sound_track_only;
+    struct sl_cut_time time;
 };
 
 struct cut_reader {
@@ -35,7 +35,9 @@ struct cut_reader {
     struct sl_name_index *list;
     struct sl_used_file *file;
     uint64_t cut_bit;
-    bool on_sound_track; /* of the media that the parser reported last */
+    /* These two describe the media that the parser is reporting. */
+    bool on_sound_track;
+    struct sl_cut_time time;
     struct sl_clip_keys keys;
     /* A file name that no roll has. It is not added as missing yet, because a shorter name made of
      * its last words may still match a clip. */
@@ -54,7 +56,9 @@ static sl_rc add_reference(struct cut_reader *r, enum sl_cut_reference_source so
                                        (uint16_t)strnlen(reel, REEL_BYTES_MAX),
                                        (uint16_t)source,
                                        (uint8_t)kind,
-                                       source == SL_FROM_PARSER && r->on_sound_track };
+                                       source == SL_FROM_PARSER && r->on_sound_track,
+                                       source == SL_FROM_PARSER ? r->time
+                                                                : (struct sl_cut_time){ 0 } };
 
     (void)snprintf(text, sizeof text, "%.*s\n%.*s\n%.*s", (int)PATH_BYTES_MAX, path + skipped,
                    (int)REEL_BYTES_MAX, reel, (int)NAME_BYTES_MAX, name);
@@ -72,6 +76,7 @@ static sl_rc add_media_as_reference(void *ctx, const struct sl_cut_media *m, str
     struct cut_reader *r = ctx;
 
     r->on_sound_track = m->on_edl_sound_track;
+    r->time = m->time;
     return add_reference(r, SL_FROM_PARSER, kind, m->path, m->reel, m->name, err);
 }
 
@@ -295,6 +300,8 @@ bool sl_cut_references_next(const struct sl_name_index *list, size_t *row,
      * checks. */
     if (text.len < first.path_bytes + first.reel_bytes + 2u)
         return false;
+    ret->list = list;
+    ret->first_row = *row;
     while (sl_name_index_row_matches(list, ++*row, first.source, text)) {
         (void)sl_name_index_get_value(list, *row, &repeat);
         first.cuts |= repeat.cuts;
@@ -303,6 +310,7 @@ bool sl_cut_references_next(const struct sl_name_index *list, size_t *row,
         if (repeat.kind < first.kind)
             first.kind = repeat.kind;
     }
+    ret->use_count = *row - ret->first_row;
     ret->source = first.source;
     ret->kind = first.kind;
     ret->cuts = first.cuts;
@@ -313,4 +321,12 @@ bool sl_cut_references_next(const struct sl_name_index *list, size_t *row,
     ret->reel = ret->path + first.path_bytes + 1;
     ret->name = ret->reel + first.reel_bytes + 1;
     return true;
+}
+
+struct sl_cut_time sl_cut_references_time_of_use(const struct sl_cut_reference *ref, size_t use)
+{
+    struct reference_row row = { 0 };
+
+    (void)sl_name_index_get_value(ref->list, ref->first_row + use, &row);
+    return row.time;
 }

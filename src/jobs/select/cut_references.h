@@ -6,6 +6,7 @@
 
 #include <safelight/cut.h>
 
+#include "cut/cut.h"
 #include "select/clip_index.h"
 
 /* How a reference was found. References are resolved in this order, because those from a later
@@ -24,6 +25,9 @@ struct sl_cut_reference { /* must not be moved */
     bool sound_track_only; /* it is used only on sound tracks of EDLs */
     bool is_sound_reel;    /* it was made by sound_reels.c: a camera's roll does not fit */
     bool seeks_take;       /* sound_reels.c only tries whether a recorder's file has this name */
+    /* Each time that a cut has it is one use, with a row in the list. */
+    const struct sl_name_index *list;
+    size_t first_row, use_count;
     const char *path, *reel, *name;
     char text[SL_NAME_INDEX_NAME_MAX + 1];
 };
@@ -40,3 +44,5 @@ sl_rc sl_cut_references_read(struct sl *sl, const struct sl_restore *job,
 /* Reads the reference at *row, and advances *row past its repeats. Returns false at the end. */
 bool sl_cut_references_next(const struct sl_name_index *list, size_t *row,
                             struct sl_cut_reference *ret);
+/* `use` is less than `use_count`. */
+struct sl_cut_time sl_cut_references_time_of_use(const struct sl_cut_reference *ref, size_t use);

@@ -149,6 +149,7 @@ sl_rc sl_sound_reels_report_media(struct sl_sound_reels *s, struct sl_cut_refere
      * doubt is kept, because it may be a card after all. */
     if ((found && !is_other_take) || reason == SL_USED_CERTAIN)
         ref->reel = "";
+    ref->use_count = 0; /* The timecodes are those of the sound roll. */
     SL_TRY(sl_clip_match_resolve_reference(s->match, ref, err));
     /* That doubt must not spread to the video tracks that use the same clip. */
     if (strchr(ref->path, '/') == NULL)

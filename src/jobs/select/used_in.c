@@ -39,6 +39,7 @@ struct selector {
     size_t media_capacity, clip_capacity;
     /* `uses` has a row for each clip of the report, and `origins` one for each piece of media. */
     struct sl_table uses, origins;
+    struct sl_clip_times times;
     struct sl_clip_match match;
     struct sl_cut_reference reference;
 };
@@ -138,7 +139,7 @@ static enum sl_used_result result_for_reason(enum sl_used_reason reason)
 {
     if (reason == SL_USED_CERTAIN)
         return SL_USED_RESTORED;
-    return reason < SL_USED_NOT_STORED || reason == SL_USED_UNKNOWN_CARD ? SL_USED_AMBIGUOUS
+    return reason < SL_USED_NOT_STORED || reason >= SL_USED_UNKNOWN_CARD ? SL_USED_AMBIGUOUS
                                                                          : SL_USED_MISSING;
 }
 
@@ -286,7 +287,10 @@ sl_rc sl_used_in_keep_clips_of_cuts(struct sl *sl, const struct sl_production *p
     s->uses = sl_table_new(selection->pager, sizeof(struct clip_use));
     s->origins = sl_table_new(selection->pager, sizeof(struct media_origin));
     s->match.index = &index;
+    s->times = (struct sl_clip_times){ .sl = sl, .prod = prod, .selection = selection };
+    s->match.times = &s->times;
     const sl_rc rc = select_used_clips(sl, job, s, err);
+    sl_clip_times_clear(&s->times);
     if (rc != SL_OK)
         sl_cut_report_clear(report);
     sl_table_clear(&s->uses);

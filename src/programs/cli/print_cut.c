@@ -23,6 +23,7 @@ static const char *const REASONS[] = {
     [SL_USED_NOT_UPLOADED] = "not-uploaded",
     [SL_USED_FAILED] = "failed",
     [SL_USED_UNKNOWN_CARD] = "unknown-card",
+    [SL_USED_PART_MISSING] = "part-missing",
 };
 
 enum section { FOUND, AMBIGUOUS, MISSING_OTHER, MISSING_VIDEO };
@@ -45,6 +46,8 @@ static const char *describe_clip_match_problem(enum sl_used_reason reason)
     case SL_USED_SIMILAR:
         return _("its name, folder and reel do not all fit, so this may be another clip");
     case SL_USED_UNKNOWN_CARD: return _("its folder or reel may be a card that is not stored");
+    case SL_USED_PART_MISSING:
+        return _("a part of this long take was not found, and may be on another card");
     case SL_USED_OTHER_CARD: return _("only another card has a clip with this name");
     case SL_USED_NO_ORIGINAL:
         return _("only its proxy clip, sound, thumbnail or metadata is stored");
