@@ -38,7 +38,9 @@ that "  and_a_clip_without_one_is_named" \
     says "no proxy clip for 'C2.MXF'" as editor restore --all --new edit
 small blocked/A001/C1.MXF mine && cp -a store intact
 exits 1 "a_file_in_the_way__fails_an_awaited_roll" as editor restore --all --new blocked
-find store -size +4000k -exec sh -c 'printf damaged | dd of="$1" bs=1 seek=9999 conv=notrunc' - {} \; 2>/dev/null
+find store -size +4000k | while read -r shard; do
+    printf damaged | dd of="$shard" bs=1 seek=9999 conv=notrunc 2>/dev/null
+done
 exits 4 "  and_so_does_damage" as editor restore --all --new rotten
 rm -r store && mv intact store
 exits 6 "the_whole_film__still_fails" as editor restore --all edit
