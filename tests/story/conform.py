@@ -191,7 +191,7 @@ def the_proxies_timecode_chooses_the_card_to_ask_for():
         for file, size in ("C0001.MP4", 2 * PACK), ("Proxy/C0001.MP4", 100):
             Path(roll, "CLIP", file).write_bytes(
                 cut_files.movie(hour * 3600 * 25, picture=os.urandom(size)))
-        offload(roll)
+        offload(roll, "--proxies")
     send("night", f"--budget={send('night', '--dry-run')['early_bytes'] + 3_500_000}")
     receive("night")
     Path("cut.edl").write_text(cut_files.event(1, "AX", "C0001.MP4", "10:00:05:00"))
