@@ -60,6 +60,9 @@ that "  which_gets_a_code" confirms "$second" one "$(new_code courier)"
 for phone in '+44 7700 900123:' '+91 98765 43211:' '9123456781:' '+1 415 555 0124'; do
     that "a_telephone_number__blocks_no_code $phone" confirms "$first" one "[21:14] $phone $code"
 done
+that "  in_any_script" confirms "$first" one "Всё пришло $code звони 916 123 4567"
+that "  or_on_a_line_of_its_own" confirms "$first" one "0912 345 6788
+$code"
 that "a_mistyped_code__is_named_in_a_message" fails 3 "$wrong" one send --arrived "codes: $wrong"
 
 # --- the message's lines about parcels

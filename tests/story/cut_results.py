@@ -148,6 +148,10 @@ def two_cards_with_one_name_lose_nothing() -> None:
     expect(fcp7(["/monday/C0001.MP4", "/tuesday/C0001.MP4"]), 0, ["shared", "shared"], 1)
     expect(fcp7(["/x/A001/C0002.MP4", "/x/later/C0002.MP4"]), 0, ["", "several"], 2)
     expect(fcp7(["/x/DCIM/C0002.MP4"]), 0, ["several"], 2)
+    for folder in "ONE", "TWO":
+        offload("camera", "N001", [f"{folder}/C0777.MP4"])
+        shutil.rmtree("cards/N001")
+    expect(fcp7(["/x/N001~2/C0777.MP4"]), 0, ["several"], 2)
 
 
 def expect_rolls(cut: str, reason: str, rolls: str) -> None:

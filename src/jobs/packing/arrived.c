@@ -133,9 +133,11 @@ static sl_rc refuse_if_meant_as_code(const struct sl_packing *run, struct sl_arr
 
     for (size_t roll = 0; roll < run->source->roll_count; roll++)
         is_meant |= sl_arrival_code_is_slip_of(code, report->expected[roll]);
+    if (is_meant)
+        return fail_mistyped(code, err);
     if (!report->stray.is_mistyped)
         report->stray = *code;
-    return is_meant ? fail_mistyped(code, err) : SL_OK;
+    return SL_OK;
 }
 
 static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *report,
@@ -201,6 +203,9 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
     /* A message also lists the rolls that have not come (ARRIVAL-3). */
     if (is_message)
         report->told.count = 0;
+    if (report->stray.is_mistyped && (has_request || run->result->roll_count > 0))
+        sl_log(run->sl, SL_SAY_INFO, _("numbers that are no codes were skipped, such as %s"),
+               report->stray.text);
     if (has_request || (run->result->roll_count > 0 && (is_message || !report->has_unknown_number)))
         return SL_OK;
     if (is_from_receiver) /* No roll has arrived yet, so the receiver has no code to give. */

@@ -40,8 +40,8 @@ sl_rc sl_packing_find_out_if_original(struct sl_packing *run, struct sl_err *err
     uint8_t identity[SL_SHA256_BYTES] = { 0 };
     const bool is_known = identify_key_folder(run, identity);
 
-    SL_TRY(sl_parcel_file_load(run->prod.home, run->prod.vault, &ORIGIN_FILE, &file, err));
-    if (file.state != SL_PARCEL_FILE_ABSENT && run->first > 1) {
+    if (run->first > 1) {
+        SL_TRY(sl_parcel_file_load(run->prod.home, run->prod.vault, &ORIGIN_FILE, &file, err));
         run->is_original = is_known && file.state == SL_PARCEL_FILE_READ &&
                            file.plain.len == sizeof identity &&
                            memcmp(file.plain.at, identity, sizeof identity) == 0;

@@ -20,7 +20,8 @@ static unsigned max_unsigned(unsigned a, unsigned b)
 }
 
 /* Scores how well each candidate's roll and folders match the path in the cut, and returns the best
- * card score. A proxy clip counts too, because it shows which card has the original. */
+ * card score. A proxy clip counts too, because it shows which card has the original. A folder
+ * "A001~2" may hold any of the cards called A001, so they all get the same score. */
 static unsigned score_candidates_by_path(struct sl_clip_match *m)
 {
     char text[SL_PATH_MAX + 1];
@@ -36,10 +37,6 @@ static unsigned score_candidates_by_path(struct sl_clip_match *m)
                             : 0;
         if (sl_card_hints_mention_roll(m->hints, sl_clip_index_copy_text(m->index, f->card, text)))
             c->card_score = ROLL_SCORE;
-        if (f->roll_name.bytes > f->card.bytes && c->rank > 0 &&
-            sl_card_hints_mention_roll(m->hints,
-                                       sl_clip_index_copy_text(m->index, f->roll_name, text)))
-            c->card_score = ROLL_SCORE + 1;
         best = max_unsigned(best, c->card_score);
     }
     return best;

@@ -46,7 +46,9 @@ char sl_arrival_code_classify(uint32_t point)
         return '-';
     if (point == ' ' || point == 0xa0 || point == 0x202f || (point >= 0x2000 && point <= 0x200a))
         return ' ';
-    if (((point | 0x20) >= 'a' && (point | 0x20) <= 'z') || (point >= 0x621 && point <= 0x64a))
+    if (((point | 0x20) >= 'a' && (point | 0x20) <= 'z') || (point >= 0xc0 && point < 0x600) ||
+        (point >= 0x621 && point <= 0x64a) || (point >= 0x900 && point < 0x2000) ||
+        (point >= 0x3040 && point < 0xd800))
         return 'a';
     return point != 0x61c && point != 0xfeff && (point < 0x200b || point > 0x206f) ? '?' : '\0';
 }
@@ -61,7 +63,7 @@ static char read_character(const char **text)
         const uint32_t point = sl_utf8_decode_char(
             (struct sl_view){ (const uint8_t *)*text, strnlen(*text, 4) }, &len);
         *text += len > 0 ? len : 1;
-        class = len > 0 ? sl_arrival_code_classify(point) : '?';
+        class = sl_arrival_code_classify(len > 0 ? point : '?');
     }
     return class;
 }
@@ -69,7 +71,10 @@ static char read_character(const char **text)
 /* A chat may have only a time and a telephone number before the codes. */
 bool sl_arrival_code_is_message(const char *text)
 {
-    if (strpbrk(text, ":+") != NULL)
+    const char *line_end = strchr(text, '\n');
+
+    if (strpbrk(text, ":+") != NULL ||
+        (line_end != NULL && strpbrk(line_end, "0123456789") != NULL))
         return true;
     while (*text != '\0')
         if (read_character(&text) == 'a')

@@ -21,10 +21,10 @@ struct sl_typed_arrival_code {
 bool sl_arrival_code_is_slip_of(const struct sl_typed_arrival_code *typed, const char *code);
 
 /* Returns a character as an ASCII digit, '-' for any dash or dot, ' ' for any space, 'a' for a
- * Latin or Arabic letter, NUL if it is invisible, or '?' for anything else. */
+ * letter of any script, NUL if it is invisible, or '?' for anything else. */
 char sl_arrival_code_classify(uint32_t point);
 
-/* Returns whether the text has words, a time or a telephone number. Otherwise all of its digits
+/* Returns whether the text has words, several lines, a colon or a plus sign. Otherwise all of its digits
  * are meant as codes. */
 bool sl_arrival_code_is_message(const char *text);
 
