@@ -24,8 +24,8 @@ bool sl_arrival_code_is_slip_of(const struct sl_typed_arrival_code *typed, const
  * letter of any script, NUL if it is invisible, or '?' for anything else. */
 char sl_arrival_code_classify(uint32_t point);
 
-/* Returns whether the text has words, several lines, a colon or a plus sign. Otherwise all of its digits
- * are meant as codes. */
+/* Returns whether the text has words, several lines, a colon or a plus sign.
+ * Otherwise all of its digits are meant as codes. */
 bool sl_arrival_code_is_message(const char *text);
 
 /* Finds the next code in what a person typed or pasted, from *offset, and advances *offset.
