@@ -91,8 +91,8 @@ int64_t sl_filestore_modified_at(const struct sl_filestore *store, const char *p
 {
     struct stat st;
 
-    return store->os->fstatat(store->os->self, store->dir, path, &st) == 0 && st.st_mtime > 0
-               ? (int64_t)st.st_mtime
+    return store->os->fstatat(store->os->self, store->dir, path, &st) == 0 && st.st_mtim.tv_sec > 0
+               ? (int64_t)st.st_mtim.tv_sec
                : 0;
 }
 

@@ -171,7 +171,8 @@ static sl_rc examine_file(struct walk *w, const char *path, const struct stat *s
     for (size_t at = 0; next_of_size(w, bytes, &at, &file) && with_time < 2;) {
         has_size = true;
         may_be_generated |= file.is_generated;
-        if (file.mtime_s < st->st_mtime - TIME_STEP_S || file.mtime_s > st->st_mtime + TIME_STEP_S)
+        if (file.mtime_s < st->st_mtim.tv_sec - TIME_STEP_S ||
+            file.mtime_s > st->st_mtim.tv_sec + TIME_STEP_S)
             continue;
         with_time += with_time == 0 || file.hash_prefix != hash_prefix;
         hash_prefix = file.hash_prefix;

@@ -50,12 +50,18 @@ bool sl_roll_name_is_number_in_path(const struct sl_roll *roll, const char *path
            (rest.len > 0 && sl_roll_name_is_number(sl_view_until(&rest, '/'), roll->number));
 }
 
-static bool is_locker_and_number(const char *query, const char *locker, const char *number)
+/* A roll that has this number as its name comes first. */
+static bool is_locker_and_number(const struct sl_journal *j, int locker, const char *query,
+                                 const char *number)
 {
-    const size_t len = strlen(locker);
+    const char *alias = j->vault->lockers[locker].alias;
+    const size_t len = strlen(alias);
 
-    return strncmp(query, locker, len) == 0 && query[len] == '/' &&
-           sl_roll_name_is_number(sl_view_of(query + len + 1), number);
+    if (strncmp(query, alias, len) != 0 || query[len] != '/')
+        return false;
+    const struct sl_view typed = sl_view_of(query + len + 1);
+    return sl_roll_name_is_number(typed, number) &&
+           !sl_journal_find_roll(j, locker, typed, &(struct sl_roll){ 0 });
 }
 
 /* The query is "camera/A001", "camera/NUMBER", "A001", or the number of a locked roll.
@@ -72,8 +78,7 @@ bool sl_roll_name_matches(const struct sl_journal *j, const struct sl_roll *roll
         if (i != roll->locker && !sl_later_locker_replaces(j->vault, roll->locker, i))
             continue;
         (void)snprintf(path, sizeof path, "%s/%s", j->vault->lockers[i].alias, roll->name);
-        if (matches_with_any_suffix(path, query) ||
-            is_locker_and_number(query, j->vault->lockers[i].alias, roll->number))
+        if (matches_with_any_suffix(path, query) || is_locker_and_number(j, i, query, roll->number))
             return true;
     }
     sl_id_text(&roll->id, id);
