@@ -24,7 +24,7 @@ import { cardListing, chooseCardAgain, noteChosenCard } from "./backup_card";
 import { type Folder } from "./folders";
 import { addJobs } from "./job_table";
 
-addJobs({ "describe-card": { is: ["KEYLESS"], words: ["cards", "--", "{disk}"] } });
+addJobs({ "describe-card": { is: ["KEYLESS"], words: ["cards", "--only={disk}"] } });
 
 type Description = Partial<Disk>;
 

@@ -131,11 +131,11 @@ that "a_card_abroad__survives_a_raid" yields 0 "j.copies.after_raid == 'abroad' 
     j.rotation.cards.at_risk.count == 0 < j.rotation.at_risk.count" kit status
 
 that "cards__describes_one_folder" yields 0 "[(one.clips, one.files) for one in j.plugged] ==
-    [(1, 2)]" "$SAFELIGHT" cards A001
+    [(1, 2)]" "$SAFELIGHT" cards --only A001
 mkdir -p odd/DCIM/100MEDIA &&
     echo x | tee odd/DCIM/100MEDIA/B007C001.MOV >odd/DCIM/100MEDIA/B007C002.MOV
-that "  named_after_its_clips" yields 0 "j.plugged[0].roll == 'B007'" "$SAFELIGHT" cards odd
-that "  and_fails_without_it" yields 3 "not j.plugged" "$SAFELIGHT" cards nowhere
+that "  named_after_its_clips" yields 0 "j.plugged[0].roll == 'B007'" "$SAFELIGHT" cards --only odd
+that "  and_fails_without_it" yields 3 "not j.plugged" "$SAFELIGHT" cards --only nowhere
 
 # --- PLIST-1
 looks_like_sound() {

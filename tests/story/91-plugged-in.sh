@@ -68,7 +68,7 @@ that "courier__carries_no_loose_clip" \
     with_json 2 abroad send --parcels /media/ana/other/out --courier --dry-run
 that "cards__counts_the_clips_of_an_ordinary_disk" \
     yields 0 "j.plugged[0].other_clips == 2 and not j.plugged[0].card" \
-    "$SAFELIGHT" cards /media/ana/other
+    "$SAFELIGHT" cards --only /media/ana/other
 umount /media/ana/card
 that "offload__takes_no_ordinary_disk_on_enter" asked 3 80 "" -- "$SAFELIGHT" offload
 that "offload__takes_it_after_a_yes" \

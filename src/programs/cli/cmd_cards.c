@@ -20,12 +20,13 @@ const char *sl_cmd_cards_help(void)
              "\n"
              "example: safelight cards --test /media/a\n"
              "\n"
-             "usage: safelight cards [FOLDER | --test FOLDER]\n"
+             "usage: safelight cards [--only FOLDER | --test FOLDER]\n"
              "\n"
              "Looks in /media, /run/media and /mnt. Reads only file names, writes nothing and\n"
              "needs no production. Also lists disks that are plugged in but not mounted, with\n"
-             "the likely reason. With FOLDER, lists only that. Exit 3: nothing is mounted.\n"
+             "the likely reason. Exit 3: nothing is mounted.\n"
              "\n"
+             "      --only FOLDER  list only this folder\n"
              "      --test FOLDER  list nothing; test whether a keeper could store footage in\n"
              "                     FOLDER, by writing one file and removing it\n");
 }
@@ -157,10 +158,14 @@ static sl_rc test_folder_for_storage(struct sl_cli *c, const char *folder, struc
 sl_rc sl_cmd_cards(struct sl_cli *c, struct sl_err *err)
 {
     const char *folder_to_test = NULL, *only = NULL;
-    const struct sl_cli_option options[] = { { "test", .text = &folder_to_test }, { 0 } };
+    const struct sl_cli_option options[] = { { "test", .text = &folder_to_test },
+                                             { "only", .text = &only },
+                                             { 0 } };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
-    SL_TRY(sl_cli_get_args(c, 0, folder_to_test == NULL ? 1 : 0, "[FOLDER]", &only, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+    if (only != NULL && folder_to_test != NULL)
+        return sl_fail(err, SL_E_USAGE, _("--only cannot be used with --test"));
     if (folder_to_test != NULL)
         return test_folder_for_storage(c, folder_to_test, err);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "cards");
