@@ -145,10 +145,11 @@ export function resultView(one: Run, key?: Key) {
     const isRed = colourOf(one) === "red", [busy] = offloads().filter(isMakingProxies);
     const remarks = remarksByCard([...red, ...safe], false);
     const proxies = safe.reduce((sum, { answer }) => sum + (answer.proxies?.made ?? 0), 0);
+    const hasAll = safe.every(({ answer }) => !answer.proxies?.without?.length);
     if (key && sharedStatus(key).fresh)
         startDueUpdate(tonight.keys);
     return [pageHead(_("Tonight"), facts(safe.length + red.length === 1 && runFacts(one),
-        proxies > 0 && !busy && say(_("Proxy clips made: %s"), proxies)),
+        proxies > 0 && hasAll && !busy && say(_("Proxy clips made: %s"), proxies)),
         waitingCount(one),
         key && safe.length > 0 && !busy && !hasReceiver(tonight) &&
             button("send-abroad", _("Send abroad"), () => goTo("backup", sendAbroad)),
