@@ -11,10 +11,10 @@ import { BACK, draw, go, type View, within } from "../ui/core/screen";
 import { session, sessionState } from "../ui/core/session";
 import { named, say } from "../ui/core/text";
 import { world } from "../ui/core/world";
-import { writeDiskSize } from "./disk_space";
+import { SIZE_FILE } from "./disk_space";
 import { measureDisk, type PresentKeeper, presentKeepers } from "./disk_watch";
 import { allowWriting } from "./offline";
-import { mayWrite } from "./runner";
+import { writeInWorker } from "./runner";
 
 /** French labels say "Go" and "To". */
 const SIZE = /^(\d{1,5}(?:\.\d{1,2})?)\s*([MGT])[BO]?$/i;
@@ -50,7 +50,7 @@ async function saveSizes(stated: PresentKeeper[]) {
         const { disk, handle, size } = keeper;
         if (size === undefined || await allowWriting(disk) === BACK)
             break;
-        if (!await within(writeDiskSize(handle, size, mayWrite).catch(() => false)))
+        if (!await within(writeInWorker(handle, SIZE_FILE, `${size} bytes\n`).catch(() => false)))
             answering().problem = () =>
                 say(_("The size of %s was not saved. Check the disk, and try again."), nameOf(keeper));
         await within(measureDisk(disk));

@@ -6,7 +6,8 @@
 
 import { type PageAnswers, type ToPage } from "./engine/messages";
 
-const SIZE_FILE = "DISK-SIZE.txt", SIZE_FILE_BYTES_MAX = 32;
+export const SIZE_FILE = "DISK-SIZE.txt";
+const SIZE_FILE_BYTES_MAX = 32;
 const SHARD_BYTES = 4 << 20;
 /** A stored entry for every 64 shards, in a large cluster of exFAT. */
 const ENTRY_BYTES_PER_SHARD = (256 << 10) / 64;
@@ -27,16 +28,6 @@ export async function readDiskSize(keeper: FileSystemDirectoryHandle) {
     const text = await keeper.getFileHandle(SIZE_FILE).then((handle) => handle.getFile())
         .then((file) => file.slice(0, SIZE_FILE_BYTES_MAX).text()).catch(() => "");
     return /^[1-9]\d{0,14} bytes\n$/.test(text) ? parseInt(text, 10) : undefined;
-}
-
-/** Chrome reports a file when it is closed, so `mayWrite` is asked then (engine/write_gate.ts). */
-export async function writeDiskSize(keeper: FileSystemDirectoryHandle, bytes: number,
-    mayWrite: () => boolean) {
-    const stream = await (await keeper.getFileHandle(SIZE_FILE, { create: true })).createWritable();
-    await stream.write(new TextEncoder().encode(`${bytes} bytes\n`));
-    const allowed = mayWrite();
-    await (allowed ? stream.close() : stream.abort());
-    return allowed;
 }
 
 async function subfoldersOf(folder: FileSystemDirectoryHandle) {

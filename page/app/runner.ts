@@ -244,6 +244,17 @@ async function runScrypt(request: Uint8Array) {
     }).finally(() => worker.terminate());
 }
 
+/** The page must never write a file itself (engine/small_file.ts). Returns whether it worked. */
+export async function writeInWorker(folder: FileSystemDirectoryHandle, name: string, text: string) {
+    const { script } = await (engine.loaded ??= loadEngine());
+    const worker = new Worker(script), mayBeOnline = engine.safeBrowsingOff;
+    return new Promise<boolean>((resolve) => {
+        worker.onmessage = ({ data }) => resolve(data === true);
+        worker.onerror = () => resolve(false);
+        worker.postMessage({ type: "smallFile", folder, name, text, mayBeOnline });
+    }).finally(() => worker.terminate());
+}
+
 /** Bytes are moved, so that no copy of a key stays in the page. */
 async function sendAnswer(worker: Worker, question: number, pending: unknown) {
     const answer = await pending;

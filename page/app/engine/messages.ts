@@ -31,6 +31,10 @@ export interface ToWorker {
     stop: unknown;
     /** Instead of `start`: the worker only computes this struct scrypt_request (scrypt.c). */
     scrypt: { module: WebAssembly.Module, request: Uint8Array };
+    /** Instead of `start`: the worker only writes this file, and answers whether it has. */
+    smallFile: {
+        folder: FileSystemDirectoryHandle, name: string, text: string, mayBeOnline: boolean,
+    };
 }
 
 export interface ToPage {

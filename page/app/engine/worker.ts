@@ -11,6 +11,7 @@ import { MemoryFile } from "./memory_volume";
 import { type Handlers, type InputFiles, type ToWorker } from "./messages";
 import { fileInPage, mounts } from "./mounts";
 import { askPage, takeAnswer, tellPage } from "./page_link";
+import { writeSmallFile } from "./small_file";
 import { standardInput } from "./standard_streams";
 import { type EngineExports, Threads } from "./threads";
 import { writeGate } from "./write_gate";
@@ -131,6 +132,7 @@ async function runCommand({ module, args, folders, files }: ToWorker["start"]) {
 const MESSAGES: Handlers<ToWorker> = {
     start: runCommand,
     scrypt: runScrypt,
+    smallFile: (file) => writeSmallFile(file).catch(() => false).then((done) => postMessage(done)),
     folders: ({ folders }) => mounts.set(folders),
     input: ({ text, ends }) => standardInput.add(text, ends),
     confirm: () => writeGate.confirm(),
