@@ -42,4 +42,22 @@ void sl_shrink_clear(struct sl_shrink *shrink);
 sl_rc sl_shrink_preview(struct sl *sl, const struct sl_offload *job, const char *card,
                         struct sl_shrink *ret, struct sl_err *err);
 
+struct sl_shrink_trial {
+    bool tried; /* false: the card has no video clip */
+    bool works; /* if not, `why` has the reason */
+    struct sl_err why;
+    uint64_t clip_bytes;
+    bool has_camera_proxy;
+    /* These describe the file that was read, which may be the camera's proxy. 0 or "": unknown. */
+    char codec[32];
+    uint32_t width, height;
+    uint64_t frames, duration_ms;
+    uint64_t frames_made, work_ms;
+};
+
+/* Like sl_shrink_preview(). If `trial` is not NULL, it also shrinks the card's largest video clip
+ * for about 15 seconds, and discards the result. */
+sl_rc sl_shrink_measure(struct sl *sl, const struct sl_offload *job, const char *card,
+                        struct sl_shrink *ret, struct sl_shrink_trial *trial, struct sl_err *err);
+
 #endif

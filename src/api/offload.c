@@ -220,6 +220,12 @@ sl_rc sl_offload_card(struct sl *sl, const struct sl_offload *job, struct sl_ver
 sl_rc sl_shrink_preview(struct sl *sl, const struct sl_offload *job, const char *card,
                         struct sl_shrink *ret, struct sl_err *err)
 {
+    return sl_shrink_measure(sl, job, card, ret, NULL, err);
+}
+
+sl_rc sl_shrink_measure(struct sl *sl, const struct sl_offload *job, const char *card,
+                        struct sl_shrink *ret, struct sl_shrink_trial *trial, struct sl_err *err)
+{
     const struct sl_reporter reporter = sl_production_reporter(sl);
     const struct sl_offload_args args = { .os = sl_context_os(sl),
                                           .reporter = &reporter,
@@ -228,7 +234,7 @@ sl_rc sl_shrink_preview(struct sl *sl, const struct sl_offload *job, const char 
                                           .leave_out_count = job->leave_out_count,
                                           .dry_run = true };
 
-    return sl_proxy_roll_estimate(&args, ret, err);
+    return sl_proxy_roll_estimate(&args, ret, trial, err);
 }
 
 /* Deletes the saved state of an unfinished roll, so that its offload is not resumed. */

@@ -67,6 +67,16 @@ estimate() {
         is "$(result "*j['shrink'].values()")" "0 1 1 60001 True"
 }
 that "the_estimate__needs_no_key" estimate
+measured() { # CARD
+    "$SAFELIGHT" --home none offload "$1" --shrink --dry-run --measure --json >result &&
+        [ ! -e none ] &&
+        result "*map(j['trial'].get, 'works has_camera_proxy width frames_made'.split())"
+}
+that "measure__shrinks_the_source_that_a_backup_would_use" is "$(measured two)" "True True 64 20"
+mkdir unreadable && cp mixed/$clips/C0006.MP4 unreadable/
+that "measure__says_that_a_clip_cannot_be_shrunk" is "$(measured unreadable)" "False False 0 0"
+refuses_a_backup() { shrink two A009 --measure; is $? 2; }
+that "measure__is_refused_with_a_real_backup" refuses_a_backup
 
 names_the_rest() {
     shrink mixed A001 && is "$(summary)" "True 4 False C0005.MP4+ C0006.MP4" &&

@@ -306,7 +306,7 @@ sl_rc sl_proxy_roll_new_if_needed(const struct sl_offload_args *args, enum sl_pr
 }
 
 sl_rc sl_proxy_roll_estimate(const struct sl_offload_args *args, struct sl_shrink *ret,
-                             struct sl_err *err)
+                             struct sl_shrink_trial *trial, struct sl_err *err)
 {
     SL_AUTO_FREE(proxy_roll) *proxies = calloc(1, sizeof *proxies);
 
@@ -316,7 +316,7 @@ sl_rc sl_proxy_roll_estimate(const struct sl_offload_args *args, struct sl_shrin
     derive_proxy_offload_args(proxies, args);
     SL_TRY(sl_proxy_roll_scan_card(proxies, err));
     sl_shrink_estimate(proxies);
-    return SL_OK;
+    return trial != NULL ? sl_shrink_run_trial(proxies, trial, err) : SL_OK;
 }
 
 void sl_proxy_roll_free(struct sl_proxy_roll *proxies)

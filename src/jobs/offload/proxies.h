@@ -45,9 +45,10 @@ uint64_t sl_proxy_roll_unsent_bytes(const struct sl_proxy_roll *proxies);
 /* For a card that was misread: makes no proxies, and lets its next offload send all of them. */
 void sl_proxy_roll_abandon(struct sl_proxy_roll *proxies);
 
-/* Estimates the work of shrinking. Of `args`, it needs only what is used to list the card. */
+/* Estimates the work of shrinking. Of `args`, it needs only what is used to list the card. With
+ * `trial`, it also tries one clip. */
 sl_rc sl_proxy_roll_estimate(const struct sl_offload_args *args, struct sl_shrink *ret,
-                             struct sl_err *err);
+                             struct sl_shrink_trial *trial, struct sl_err *err);
 /* Whether sl_proxy_roll_shrink() will use the card or the disks. `proxies` may be NULL. */
 bool sl_proxy_roll_will_shrink(const struct sl_proxy_roll *proxies);
 /* Call this after the verdict on the roll `number` was reported. Makes the small proxies until the

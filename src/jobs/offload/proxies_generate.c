@@ -53,7 +53,7 @@ static void report_progress(const struct generator *gen, uint64_t clip_done_byte
 static void report_encoding_progress(void *ctx, uint64_t frames)
 {
     const struct generator *gen = ctx;
-    const uint64_t all = gen->current.frames;
+    const uint64_t all = gen->current.source.frames;
     double fraction = all > frames ? (double)frames / (double)all : 1.0;
 
     report_progress(gen, all > 0 ? (uint64_t)(fraction * (double)gen->current.pair->bytes) : 0);

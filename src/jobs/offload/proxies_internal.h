@@ -88,12 +88,21 @@ struct proxy_conversion {
     const struct sl_proxy_roll *proxies;
     const struct sl_proxy_pair *pair;
     struct sl_media_progress progress;
-    uint64_t frames;            /* of the file that is being converted */
+    /* if set, it takes the result instead of `content` */
+    const struct sl_media_sink *sink;
+    /* the file that is being converted */
+    struct sl_media_info source;
     struct sl_scratch *content; /* the result, which the caller owns */
     bool lacks_lens;            /* the original has a further video track */
     const char *omission;       /* what else the result lacks, or NULL */
 };
 sl_rc sl_proxy_convert(struct proxy_conversion *c, struct sl_err *err);
+
+/* ---- shrink_trial.c ---- */
+
+/* The card must be open. A clip that cannot be shrunk is a result, and not an error. */
+sl_rc sl_shrink_run_trial(struct sl_proxy_roll *proxies, struct sl_shrink_trial *ret,
+                          struct sl_err *err);
 
 /* ---- shrink_estimate.c ---- */
 

@@ -35,11 +35,13 @@ static sl_rc convert_file(struct proxy_conversion *c, int file, const struct sl_
     const struct sl_offload_args *args = &c->proxies->args;
     SL_AUTO_FREE(scratch) *content = NULL;
 
-    SL_TRY(sl_scratch_new(args->home, args->vault, &content, err));
-    c->frames = info->frames;
-    const struct sl_media_sink sink = { content, append_to_scratch, patch_scratch_start };
-    SL_TRY(
-        sl_media_make_proxy(args->os, c->proxies->reporter, file, info, &sink, &c->progress, err));
+    if (c->sink == NULL)
+        SL_TRY(sl_scratch_new(args->home, args->vault, &content, err));
+    c->source = *info;
+    c->source.take = NULL; /* It ends with the caller. */
+    const struct sl_media_sink scratch = { content, append_to_scratch, patch_scratch_start };
+    SL_TRY(sl_media_make_proxy(args->os, c->proxies->reporter, file, info,
+                               c->sink != NULL ? c->sink : &scratch, &c->progress, err));
     c->lacks_lens = !info->is_sound_file && info->video_tracks > 1;
     c->omission = sl_media_proxy_omission_text(info);
     c->content = SL_TAKE(content);

@@ -61,6 +61,7 @@ const char *sl_cmd_offload_help(void)
              "                        that have none, as the roll NAME-proxies.\n"
              "      --shrink          after the verdict, make a small proxy of every clip and\n"
              "                        sound file, to send abroad. The card must stay in\n"
+             "      --measure         with only CARD --shrink --dry-run: time one proxy\n"
              "      --send-all        also send clips that earlier rolls already hold\n"
              "      --unplug          guide you through unplugging the card and each disk,\n"
              "                        then read everything back. For systems whose cache\n"
@@ -130,6 +131,7 @@ struct offload_args {
     const char *roll_to_forget;
     struct sl_cli_found_cards *detected;
     bool more_cards;
+    bool measure;
 };
 
 /* A warning alone would come too late, because hidden files are copied first. A guided offload
@@ -238,6 +240,7 @@ static sl_rc parse_offload_options(struct sl_cli *c, struct sl_offload *job,
         { "clear", .flag = &job->clear },
         { "proxies", .flag = &job->proxies },
         { "shrink", .flag = &job->shrink },
+        { "measure", .flag = &args->measure },
         { "unplug", .flag = &unplug },
         { "more-cards", .flag = &args->more_cards },
         { "mhl-hash", .text = &hash },
@@ -323,6 +326,11 @@ sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
 
     sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
     SL_TRY(parse_offload_options(c, &job, &args, err));
+    const bool is_shrink_preview = job.shrink && job.dry_run && optind + 1 == c->argc &&
+                                   job.locker == NULL && args.roll_count == 0;
+    if (args.measure && !is_shrink_preview)
+        return sl_fail(err, SL_E_USAGE,
+                       _("--measure works only as: offload CARD --shrink --dry-run --measure"));
     if (args.roll_to_forget != NULL) {
         SL_TRY(sl_cli_check_option_allowed(args.roll_count > 0, false, "--roll", "--forget", err));
         return forget_unfinished_roll(c, &job, args.roll_to_forget, err);
@@ -340,9 +348,8 @@ sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
     if (job.clear && !job.dry_run && args.card_count == 1 && job.locker == NULL &&
         args.roll_count == 0)
         return resume_overwriting_card(c, args.cards[0], err);
-    if (job.shrink && job.dry_run && args.card_count == 1 && job.locker == NULL &&
-        args.roll_count == 0)
-        return sl_cli_offload_shrink_preview(c, &job, args.cards[0], err);
+    if (is_shrink_preview)
+        return sl_cli_offload_shrink_preview(c, &job, args.cards[0], args.measure, err);
     SL_TRY(check_offload_args(&job, &args, err));
     return offload_cards(c, &job, &args, err);
 }

@@ -49,15 +49,50 @@ void sl_cli_offload_shrink_json(struct sl_json_writer *writer, const struct sl_s
     sl_json_end(writer);
 }
 
+static void write_trial_json(struct sl_json_writer *writer, const struct sl_shrink_trial *trial)
+{
+    sl_json_begin_object(writer, "trial");
+    sl_json_put_bool(writer, "works", trial->works);
+    if (!trial->works)
+        sl_cli_json_message(writer, "text", trial->why.text);
+    sl_json_put_u64(writer, "clip_bytes", trial->clip_bytes);
+    sl_json_put_bool(writer, "has_camera_proxy", trial->has_camera_proxy);
+    sl_cli_json_message(writer, "codec", trial->codec);
+    sl_json_put_u64(writer, "width", trial->width);
+    sl_json_put_u64(writer, "height", trial->height);
+    sl_json_put_u64(writer, "frames", trial->frames);
+    sl_json_put_u64(writer, "duration_ms", trial->duration_ms);
+    sl_json_put_u64(writer, "frames_made", trial->frames_made);
+    sl_json_put_u64(writer, "work_ms", trial->work_ms);
+    sl_json_end(writer);
+}
+
+static void print_trial(struct sl_cli_out *o, const struct sl_shrink_trial *trial)
+{
+    if (!trial->tried)
+        sl_cli_print_wrapped(o, _("this card has no video clip to measure\n"));
+    else if (trial->works)
+        sl_cli_print_wrapped(
+            o, _("measured with the largest clip: %llu frames a second\n"),
+            (unsigned long long)(trial->frames_made * 1000 / (trial->work_ms + 1)));
+    else
+        sl_cli_print_wrapped(o, _("the largest clip cannot be shrunk here: %s\n"), trial->why.text);
+}
+
 sl_rc sl_cli_offload_shrink_preview(struct sl_cli *c, const struct sl_offload *job,
-                                    const char *card, struct sl_err *err)
+                                    const char *card, bool measure, struct sl_err *err)
 {
     struct sl_shrink estimate = { 0 };
+    struct sl_shrink_trial trial = { 0 };
 
-    SL_TRY(sl_shrink_preview(c->sl, job, card, &estimate, err));
+    SL_TRY(sl_shrink_measure(c->sl, job, card, &estimate, measure ? &trial : NULL, err));
+    if (measure)
+        print_trial(&c->out, &trial);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "offload");
     sl_json_put_bool(writer, "dry_run", true);
     sl_cli_offload_shrink_json(writer, &estimate);
+    if (trial.tried)
+        write_trial_json(writer, &trial);
     return SL_OK;
 }
 
