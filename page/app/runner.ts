@@ -274,13 +274,13 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
     const done: Promise<CommandResult> = new Promise((given) => { resolve = given; });
     let stopped = false;
 
-    function end({ exit = -1, kept = {}, removed = [], crash }: Partial<CommandResult>) {
+    function end({ exit = -1, kept = {}, removed = [], crash, diskWork }: Partial<CommandResult>) {
         engine.commands.delete(send);
         started.then((worker) => worker.terminate(), () => {});
         [...locks.held.keys()].forEach((path) => locks.release(path));
         listings.end();
         converter.end();
-        resolve({ exit, kept, removed, crash, stdout: output.stdout.text,
+        resolve({ exit, kept, removed, crash, diskWork, stdout: output.stdout.text,
             stderr: output.stderr.text });
     }
 

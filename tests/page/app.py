@@ -109,6 +109,7 @@ class Running:
         got = self.page.run(f"({RESULT})({self.name})")
         if crash := got.pop("crash", None):
             raise RuntimeError(f"{crash}\n{got['stderr']}")
+        got.pop("diskWork", None)
         got["kept"] = {path: base64.b64decode(text) for path, text in got["kept"].items()}
         return Result(**got)
 

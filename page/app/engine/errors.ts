@@ -2,6 +2,8 @@
 //
 // Error numbers for the C, and which of them each error of the browser means.
 
+import { noteBrowserError } from "./disk_meter";
+
 /** As emscripten's errno.h has them. */
 export const ERRNO = {
     EAGAIN: 6, EBADF: 8, EBUSY: 10, EEXIST: 20, EFBIG: 22, EINTR: 27, EINVAL: 28, EIO: 29,
@@ -38,7 +40,8 @@ export function isNamed(error: unknown, name: string) {
 export function errnoOf(error: unknown) {
     if (error instanceof SystemError)
         return error.errno;
-    if (error instanceof DOMException)
-        return BROWSER_ERRORS[error.name] || ERRNO.EIO;
-    throw error;
+    if (!(error instanceof DOMException))
+        throw error;
+    noteBrowserError(error);
+    return BROWSER_ERRORS[error.name] || ERRNO.EIO;
 }

@@ -11,6 +11,15 @@ import { type Chosen, type EntryListing, type SimulatedCalls } from "./volume";
  */
 export type InputFiles = Record<string, Blob | string | Uint8Array | number>;
 
+/** The times are sums over all files, also where those were written at once. */
+export interface DiskWork {
+    closes: number;
+    closeMs: number;
+    writeMs: number;
+    /** The names of the browser's errors, also of those that a retry has cured. */
+    errors: string[];
+}
+
 export interface Ending {
     /** -1 if the command was killed or has crashed. */
     exit: number;
@@ -20,6 +29,7 @@ export interface Ending {
     removed: string[];
     /** What went wrong, for a bug report. */
     crash?: string;
+    diskWork?: DiskWork;
 }
 
 export interface ToWorker {

@@ -3,6 +3,8 @@
 // Repeats a call of the browser while another program holds the file. On Windows a virus scanner or
 // an indexer opens each new file for a moment, and the browser does not wait for it.
 
+import { noteBrowserError } from "./disk_meter";
+
 const FIRST_PAUSE_MS = 20, PAUSE_MS_MAX = 1000;
 const RETRY_MS = 10000;
 const TRIES_MIN = 3; // One try can outlast RETRY_MS, as when the laptop sleeps.
@@ -15,7 +17,7 @@ const NO_RETRY_MS = 60000;
 const ERRORS_OF_HELD_FILES =
     ["InvalidStateError", "NoModificationAllowedError", "NotReadableError", "AbortError"];
 
-export function mayBeHeld(error: unknown) {
+export function mayBeHeld(error: unknown): error is DOMException {
     return error instanceof DOMException && ERRORS_OF_HELD_FILES.includes(error.name);
 }
 
@@ -35,6 +37,7 @@ export class Retrier {
                 const now = performance.now();
                 if (!mayBeHeld(error) || now - this.gaveUpAt < NO_RETRY_MS)
                     throw error;
+                noteBrowserError(error);
                 firstFailure ??= now;
                 if (tries >= TRIES_MIN && now - firstFailure >= RETRY_MS) {
                     this.gaveUpAt = now;

@@ -4,6 +4,7 @@
 // held. The scripts know files and threads, and nothing of Safelight's formats.
 
 import { converterCalls } from "./converter_calls";
+import { diskWork } from "./disk_meter";
 import { errnoOf } from "./errors";
 import { fileCalls } from "./file_calls";
 import { heap } from "./heap";
@@ -90,7 +91,7 @@ async function finish(exit: number, given: string[]) {
     const kept = [...files].filter(([, file]) => file.changed)
         .map(([path, file]) => ([path, file.bytes.take()] as [string, Uint8Array]));
     tellPage("end", {
-        exit, kept: Object.fromEntries(kept),
+        exit, diskWork, kept: Object.fromEntries(kept),
         removed: given.filter((path) => !path.endsWith("/") && !files.has(path)),
     }, kept.map(([, bytes]) => bytes.buffer));
 }
