@@ -18,6 +18,7 @@ import { onActivity, startShell } from "../ui/shell/shell";
 import { isAndroid } from "./android";
 import { backupHost, readKitStatus } from "./backup";
 import { findUnlisted } from "./backup_card";
+import { testComputer } from "./computer_test/journey";
 import { watchKeeperDisks } from "./disk_watch";
 import { unpacked } from "./embedded";
 import { askKeepers, takeDrop } from "./folder_screens";
@@ -54,6 +55,7 @@ const appHost: Host = {
     isAndroid,
     banner: isPractice ? practiceBar : onlineBanner,
     openPractice: enterPractice,
+    testComputer: isPractice ? undefined : testComputer,
     chooseKey: askKey,
     chooseKeepers: askKeepers,
     allowWriting: () => allowWriting(),

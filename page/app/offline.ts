@@ -35,10 +35,14 @@ function offlineAdvice() {
             button("reports-off", _("I have turned the reports off"), confirmOff))];
 }
 
-/** Above every screen, while a command waits. */
-export function onlineBanner() {
-    return isPausedOnline() && make("section box alert", { id: "online", role: "alert" },
+export function pausedBanner() {
+    return make("section box alert", { id: "online", role: "alert" },
         heading(_("Paused: this computer is online")), big(_("Nothing is lost.")), offlineAdvice());
+}
+
+/** Above every screen, while a job waits. */
+export function onlineBanner() {
+    return isPausedOnline() && pausedBanner();
 }
 
 export async function askOffline(): Promise<true | Back> {

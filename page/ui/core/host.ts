@@ -42,6 +42,8 @@ export interface Host {
     banner: View;
     /** Opens a throwaway production on simulated disks. */
     openPractice(): void;
+    /** A journey. Only the app has it, because Linux has `rehearse --disks`. */
+    testComputer?(): unknown;
     /** Only practice has them. */
     hands?: Hands;
     /** Lets the user find and unlock a key. */

@@ -33,6 +33,12 @@ export function noRushes() {
     return _("You will not see the rushes: to watch them, you must ask to unlock the film.");
 }
 
+function testComputerLink() {
+    const { testComputer } = host;
+    return testComputer && button("test-computer", _("First, test this computer: ten minutes"),
+        () => go(testComputer), "link");
+}
+
 function askSituation() {
     return question<Situation>("situation", (done) => {
         const offer = (name: Situation, sign: Icon, title: string, ...lines: string[]) =>
@@ -51,7 +57,7 @@ function askSituation() {
                     _("A raid on you, or on one trustee, finds no key that unlocks the film."),
                     _("If one person is arrested, the film stays locked, and the others carry on."),
                     noRushes()),
-                actions(continueSetupLink())), whatToBring())];
+                actions(continueSetupLink(), testComputerLink())), whatToBring())];
     });
 }
 

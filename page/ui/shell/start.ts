@@ -72,6 +72,8 @@ export function startView() {
         choice("raided", "shield", _("Our equipment is gone"),
             _("Get the film back, step by step."), startRaidPath),
         actions(
+            host.testComputer && button("test-computer", _("Test this computer"),
+                writing(host.testComputer), "link"),
             world.hasPractice && button("practice", _("No disks yet? Try it with sample footage"),
                 host.openPractice, "link"),
             button("lost-or-taken", _("Lost or taken?"), () => goOutside(showLostOrTaken), "link")),
