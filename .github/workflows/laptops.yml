@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Runs safelight.exe on Windows, and app.html in Chrome on macOS. It has never run on GitHub.
+# Runs safelight.exe on Windows, and app.html in Chrome on Windows and macOS, on exFAT.
+# It has never run on GitHub.
 name: laptops
 on:
   push:
@@ -33,6 +34,7 @@ jobs:
           path: |
             build-page/app.html
             build-windows/safelight.exe
+            page/app/practice/clips/dawn.mp4
             tests/page/*.py
             tests/windows/*.py
   windows:
@@ -48,6 +50,28 @@ jobs:
         with:
           name: laptop-tests
       - run: python tests/windows/test_laptop.py ${{ matrix.option }}
+  windows-app:
+    needs: build
+    runs-on: windows-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          name: laptop-tests
+      - name: Make a virtual exFAT disk
+        run: |
+          Set-Content disk.txt @"
+          create vdisk file="$env:RUNNER_TEMP\exfat.vhdx" maximum=4096 type=expandable
+          attach vdisk
+          create partition primary
+          format fs=exfat quick
+          assign letter=X
+          "@
+          diskpart /s disk.txt
+      - run: python tests/page/test_app_laptop.py
+        env:
+          SL_DISK: X:\
+          PYTHONUTF8: "1"
   macos:
     needs: build
     runs-on: macos-latest
@@ -56,4 +80,8 @@ jobs:
       - uses: actions/download-artifact@v7
         with:
           name: laptop-tests
+      - name: Make a virtual exFAT disk
+        run: hdiutil create -size 4g -type SPARSE -fs ExFAT -volname EXFAT -attach exfat
       - run: python3 tests/page/test_app_laptop.py
+        env:
+          SL_DISK: /Volumes/EXFAT

@@ -16,10 +16,29 @@ from typing import Any
 
 from short_form import SHORT_FORM
 
-ON_MAC = sys.platform == "darwin"
-PROGRAM = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome" if ON_MAC else "chromium"
+PROGRAM = {"darwin": "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+           "win32": r"C:\Program Files\Google\Chrome\Application\chrome.exe",
+           }.get(sys.platform, "chromium")
 # Chromium preloads the popups of its address bar, which takes two processor seconds.
 QUICK_START = ["--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup"] if SHORT_FORM else []
+
+
+def pass_pipes(*ends: int) -> tuple[list[str], dict[str, Any]]:
+    """The flags, and the options of Popen, that give Chromium its two ends of the pipes."""
+    if sys.platform == "win32":
+        import msvcrt
+        handles = [msvcrt.get_osfhandle(fd) for fd in ends]
+        for handle in handles:
+            os.set_handle_inheritable(handle, True)
+        return ["--remote-debugging-io-pipes=" + ",".join(map(str, handles))], {
+            "startupinfo": subprocess.STARTUPINFO(lpAttributeList={"handle_list": handles})}
+
+    def place() -> None:
+        high = [os.dup2(fd, fd + 100) for fd in ends]
+        os.dup2(high[0], 3)
+        os.dup2(high[1], 4)
+
+    return [], {"preexec_fn": place, "close_fds": False}
 
 
 class Browser:
@@ -33,22 +52,17 @@ class Browser:
         (theirs_in, self.to), (self.back, theirs_out) = os.pipe(), os.pipe()
         self.stderr = tempfile.TemporaryFile()
         # macOS finds the keychain by HOME, and shows a dialog if there is none.
-        env = None if ON_MAC else {**os.environ, "HOME": self.profile, "TMPDIR": self.profile}
-
-        def place() -> None:
-            high = [os.dup2(fd, fd + 100) for fd in (theirs_in, theirs_out)]
-            os.dup2(high[0], 3)
-            os.dup2(high[1], 4)
-
+        env = ({**os.environ, "HOME": self.profile, "TMPDIR": self.profile}
+               if sys.platform == "linux" else None)
+        pipe_flags, passing = pass_pipes(theirs_in, theirs_out)
         # The sandbox wants rights that a test's user may lack; only our own page is opened.
         self.process = subprocess.Popen(
             [PROGRAM, "--headless", "--remote-debugging-pipe", "--no-sandbox", "--disable-gpu",
              "--disable-dev-shm-usage", "--no-first-run", "--disable-background-networking",
              "--disable-component-update", "--disable-sync", "--use-mock-keychain",
              "--host-resolver-rules=MAP * ~NOTFOUND", *QUICK_START,
-             f"--user-data-dir={self.profile}", *flags, "about:blank"],
-            preexec_fn=place, close_fds=False, env=env, stdout=subprocess.DEVNULL,
-            stderr=self.stderr)
+             f"--user-data-dir={self.profile}", *pipe_flags, *flags, "about:blank"],
+            env=env, stdout=subprocess.DEVNULL, stderr=self.stderr, **passing)
         os.close(theirs_in)
         os.close(theirs_out)
         self.rest, self.number, self.session = b"", 0, ""
