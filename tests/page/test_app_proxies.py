@@ -300,6 +300,41 @@ def a_hung_decoder_can_be_stopped_and_fails_only_its_clip(page, world):
     assert list(without) == ["hangs.mp4"] and "progress" in without["hangs.mp4"], without
 
 
+# The width of a clip chooses its fault. Those below 300 have no software decoder, like HEVC.
+GRAPHICS_CARD = """const Real = VideoDecoder, supports = Real.isConfigSupported.bind(Real);
+    const inCard = (config) => config.hardwareAcceleration !== "prefer-software";
+    let isFirstTry;
+    const { set } = Object.getOwnPropertyDescriptor(MessagePort.prototype, "onmessage");
+    Object.defineProperty(MessagePort.prototype, "onmessage", { set(take) {
+        set.call(this, (event) => { isFirstTry ??= !event.data.job.isSecondTry; take(event); }); }});
+    self.VideoDecoder = class extends Real {
+        static async isConfigSupported(config) {
+            return config.codedWidth < 300 && !inCard(config) ? {} : supports(config); }
+        constructor(calls) { super(calls); Object.assign(this, { calls, count: 0 }); }
+        configure(config) {
+            this.fault = inCard(config) ? config.codedWidth : config.codedWidth < 300 && 256;
+            super.configure(config); }
+        decode(chunk) {
+            if (!this.fault || ++this.count < 120 || (this.fault === 288 && !isFirstTry))
+                return super.decode(chunk);
+            if (this.fault === 352) // It silently loses the last frames.
+                return;
+            this.close();
+            this.calls.error(new DOMException("", "EncodingError")); } };"""
+
+
+def a_failing_graphics_card_costs_one_more_try(page, world):
+    card = Card(page, world, "A012")
+    for name, width in ("fails", 320), ("drops", 352), ("hevc-once", 288), ("hevc-always", 256):
+        card.add(f"{name}.mp4", f"{picture(f'{width}x64', seconds=5)} {sound(seconds=5)} {H264}")
+    with changed_workers(page, GRAPHICS_CARD):
+        without = card.finish(card.start())
+    assert list(without) == ["hevc-always.mp4"], without
+    assert "graphics card" in without["hevc-always.mp4"], without
+    found = {name: (one.frames, one.tones_begin()) for name, one in card.restored().items()}
+    assert found == dict.fromkeys(["fails", "drops", "hevc-once"], (125, [10, 20])), found
+
+
 def an_older_encoder_gets_ten_bits_through_a_canvas(page, world):
     card = Card(page, world, "A009")
     card.add("deep.mov", f"{picture()} {H264} -pix_fmt yuv422p10le")
@@ -326,6 +361,7 @@ CASES = [proxies_lead_back_to_their_originals, a_cameras_proxy_gets_the_timecode
          grain_does_not_break_the_bit_rate, a_long_proxy_waits_encrypted_on_the_disk,
          a_full_key_disk_leaves_the_proxy_in_memory,
          a_removed_card_ends_the_work, a_hung_decoder_can_be_stopped_and_fails_only_its_clip,
+         a_failing_graphics_card_costs_one_more_try,
          an_older_encoder_gets_ten_bits_through_a_canvas, a_page_without_the_library_says_so]
 
 

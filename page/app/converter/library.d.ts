@@ -22,6 +22,7 @@ declare namespace Mediabunny {
     interface VideoTrack extends Track {
         getSquarePixelWidth(): Promise<number>;
         getSquarePixelHeight(): Promise<number>;
+        getDecoderConfig(): Promise<object | null>;
         getRotation(): Promise<number>;
         getFlip(): Promise<boolean>;
     }
@@ -50,7 +51,7 @@ declare namespace Mediabunny {
         packets(from: undefined, to: undefined, how: { metadataOnly: true }): AsyncIterable<Timed>;
     }
     const VideoSampleSink: {
-        new(track: VideoTrack): VideoSampleSink;
+        new(track: VideoTrack, decoder: object): VideoSampleSink;
     };
     interface VideoSampleSink {
         samples(): AsyncIterable<Timed & { toVideoFrame(): VideoFrame, close(): void }>;
@@ -132,6 +133,8 @@ interface VideoFrame {
 }
 
 interface EncodedVideoChunk { timestamp: number, byteLength: number }
+
+declare const VideoDecoder: { isConfigSupported(config: object): Promise<{ supported: boolean }> };
 
 declare const VideoEncoder: {
     isConfigSupported(config: object): Promise<{ supported: boolean }>;

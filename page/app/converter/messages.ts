@@ -15,10 +15,13 @@ export interface Job {
     channelRate: number;
     sampleRate: number;
     channels: number;
+    /** The first try has failed, so this one avoids the graphics card if it can. */
+    isSecondTry?: boolean;
 }
 
 /** In the order of enum outcome in engine/converter.c. */
-export const OUTCOMES = ["done", "format", "video", "sound", "encoder", "failed", "hung"] as const;
+export const OUTCOMES = ["done", "format", "video", "sound", "encoder", "failed", "hung",
+    "graphics"] as const;
 export type Outcome = typeof OUTCOMES[number];
 
 /** The engine answers a read or write, and only then does the converter send the next. */

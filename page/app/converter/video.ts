@@ -12,6 +12,13 @@ const QUEUED_FRAMES_MAX = 2, MEASURED_FRAMES = 300;
 /** The software encoder behaves alike on all computers. Neither of these reorders frames. */
 const ENCODERS = [{ codec: "avc1.640028", hardwareAcceleration: "prefer-software" },
     { codec: "avc1.42e028" }];
+const IN_SOFTWARE = { hardwareAcceleration: "prefer-software" };
+
+/** Chrome has none for HEVC. */
+export async function hasSoftwareDecoder(video: Mediabunny.VideoTrack) {
+    return VideoDecoder.isConfigSupported({ ...await video.getDecoderConfig(), ...IN_SOFTWARE })
+        .then(({ supported }) => supported, () => false);
+}
 
 async function encoderConfig(job: Job, video: Mediabunny.VideoTrack, framerate: number) {
     const lines = await video.getSquarePixelHeight(), height = Math.min(LINES, lines) & ~1;
@@ -53,7 +60,8 @@ export class VideoCopy {
 
     private constructor(private readonly clip: Clip, private readonly video: Mediabunny.VideoTrack,
         readonly rate: { timescale: number, frameTicks: number },
-        private readonly config: { width: number, height: number, bitrate: number }) {
+        private readonly config: { width: number, height: number, bitrate: number },
+        private readonly decoder: object) {
         this.softening = new Softening(config);
     }
 
@@ -63,7 +71,8 @@ export class VideoCopy {
             throw new Refusal("video");
         const rate = await measureVideo(clip, video, MEASURED_FRAMES);
         const copy = new VideoCopy(clip, video, rate,
-            await encoderConfig(job, video, rate.timescale / rate.frameTicks));
+            await encoderConfig(job, video, rate.timescale / rate.frameTicks),
+            job.isSecondTry && await hasSoftwareDecoder(video) ? IN_SOFTWARE : {});
         // The library uses `frameRate` as the track's timescale, so each frame keeps its time.
         output.addVideoTrack(copy.target, { rotation: await video.getRotation(),
             flip: await video.getFlip(), frameRate: rate.timescale });
@@ -95,7 +104,8 @@ export class VideoCopy {
             error: (error) => { throw error; } });
         let nextKeyFrame = 0, start: number | undefined;
         encoder.configure(this.config);
-        for await (const sample of new Mediabunny.VideoSampleSink(this.video).samples()) {
+        const sink = new Mediabunny.VideoSampleSink(this.video, this.decoder);
+        for await (const sample of sink.samples()) {
             if (isShown(this.clip, this.video, sample)) {
                 const frame =
                     await this.softening.apply(await this.encodable(sample.toVideoFrame()));

@@ -9,11 +9,14 @@ import { type Job, type Outcome, Refusal, type ToEngine } from "./messages";
 import { describeMxf } from "./mxf_facts";
 import { makeProxy } from "./proxy";
 import { decodeTake } from "./take_samples";
+import { hasSoftwareDecoder } from "./video";
 
 const READ_BYTES = 1 << 20;
 
 let port: MessagePort, lastAnswer = Promise.resolve(new Uint8Array(0));
 const readAhead = { at: 0, bytes: new Uint8Array(0) };
+/** The outcome after an unexpected error. */
+let failure: Outcome = "failed";
 
 function askEngine(message: ToEngine) {
     return lastAnswer = lastAnswer.then(() => new Promise<Uint8Array>((resolve) => {
@@ -46,8 +49,13 @@ function probeOutput(streams: object[]) {
 }
 
 async function run(job: Job, size: number) {
-    if (job.task === "proxy")
-        return makeProxy(await openClip(read, size), job, write);
+    if (job.task === "proxy") {
+        const clip = await openClip(read, size);
+        // Only a software decoder's failure says something about the clip.
+        if (clip.video && !job.isSoundFile && !await hasSoftwareDecoder(clip.video))
+            failure = "graphics";
+        return makeProxy(clip, job, write);
+    }
     if (job.task === "samples")
         return decodeTake(await openClip(read, size), job, write);
     const streams = await describeMxf(read) ?? await describeClip(await openClip(read, size));
@@ -58,11 +66,11 @@ async function run(job: Job, size: number) {
 for (const type of ["error", "unhandledrejection"])
     addEventListener(type, (event) => {
         event.preventDefault();
-        end("failed");
+        end(failure);
     });
 
 onmessage = ({ ports }) => {
     [port] = ports;
     port.onmessage = ({ data }) => run(data.job, data.size).then(() => end("done"),
-        (error) => end(error instanceof Refusal ? error.outcome : "failed"));
+        (error) => end(error instanceof Refusal ? error.outcome : failure));
 };

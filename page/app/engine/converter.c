@@ -15,7 +15,16 @@
 #define PIECE_BYTES (64u << 10)
 
 /* In the order of OUTCOMES in converter/messages.ts. */
-enum outcome { DONE, UNKNOWN_FORMAT, NO_VIDEO_DECODER, NO_SOUND_DECODER, NO_ENCODER, FAILED, HUNG };
+enum outcome {
+    DONE,
+    UNKNOWN_FORMAT,
+    NO_VIDEO_DECODER,
+    NO_SOUND_DECODER,
+    NO_ENCODER,
+    FAILED,
+    HUNG,
+    GRAPHICS_CARD
+};
 
 static sl_rc check_outcome(enum outcome outcome, struct sl_err *err)
 {
@@ -28,13 +37,23 @@ static sl_rc check_outcome(enum outcome outcome, struct sl_err *err)
     case NO_SOUND_DECODER: text = "this browser cannot decode the sound of this file"; break;
     case NO_ENCODER: text = "this browser has no encoder for this proxy clip"; break;
     case HUNG: text = "the browser has stopped making progress with this file"; break;
+    case GRAPHICS_CARD:
+        text = "the graphics card failed with this file, and the browser has no other decoder";
+        break;
     case FAILED: break;
     }
     return sl_fail(err, SL_E_BROKEN, "%s", text);
 }
 
+/* Such an outcome follows from the format, so another try would end in the same way. */
+static bool is_refusal(enum outcome outcome)
+{
+    return outcome >= UNKNOWN_FORMAT && outcome <= NO_ENCODER;
+}
+
 static sl_rc run_converter(const struct sl_reporter *reporter, int clip, const char *job,
-                           const struct sl_media_sink *output, struct sl_err *err)
+                           const struct sl_media_sink *output, enum outcome *ret,
+                           struct sl_err *err)
 {
     uint8_t piece[PIECE_BYTES];
     sl_rc rc = SL_OK;
@@ -52,8 +71,10 @@ static sl_rc run_converter(const struct sl_reporter *reporter, int clip, const c
             rc = sl_reporter_check_cancelled(reporter, err);
     }
     sl_wipe(piece, sizeof piece);
-    const int outcome = (int)page_call(CALL_CONVERTER_END, 0, 0, 0, 0, 0);
-    return rc == SL_OK ? check_outcome((enum outcome)outcome, err) : rc;
+    const enum outcome outcome = (enum outcome)page_call(CALL_CONVERTER_END, 0, 0, 0, 0, 0);
+    if (ret != NULL)
+        *ret = outcome;
+    return rc == SL_OK ? check_outcome(outcome, err) : rc;
 }
 
 const char *sl_media_converter_problem_text(const struct sl_os *)
@@ -74,7 +95,7 @@ sl_rc sl_media_probe(const struct sl_os *, const struct sl_reporter *reporter, i
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MEDIA_OUTPUT_MAX);
     const struct sl_media_sink output = { .ctx = &text, .put = append_to_buffer };
 
-    SL_TRY(run_converter(reporter, clip, "{\"task\":\"probe\"}", &output, err));
+    SL_TRY(run_converter(reporter, clip, "{\"task\":\"probe\"}", &output, NULL, err));
     sl_media_parse_probe_output(sl_buf_view(&text), ret);
     return SL_OK;
 }
@@ -87,7 +108,7 @@ sl_rc sl_take_decode_proxy(const struct sl_os *, const struct sl_reporter *repor
 
     (void)snprintf(job, sizeof job, "{\"task\":\"samples\",\"channels\":%u,\"sampleRate\":%u}",
                    take->channels, take->sample_rate);
-    return run_converter(reporter, proxy, job, sink, err);
+    return run_converter(reporter, proxy, job, sink, NULL, err);
 }
 
 static sl_rc append_to_mp4(void *ctx, struct sl_view bytes, struct sl_err *err)
@@ -105,18 +126,26 @@ sl_rc sl_media_make_proxy(const struct sl_os *, const struct sl_reporter *report
                                                 .progress = progress };
     SL_AUTO_CLEAR(mp4_stream) stream = { 0 };
     const struct sl_media_sink output = { .ctx = &stream, .put = append_to_mp4 };
+    enum outcome outcome = FAILED;
     char job[256];
 
     if (!info->has_video && !info->is_sound_file)
         return check_outcome(NO_VIDEO_DECODER, err);
     /* A parsed timecode has only digits and separators. */
     (void)snprintf(job, sizeof job,
-                   "{\"task\":\"proxy\",\"timecode\":\"%s\",\"isSoundFile\":%s,"
+                   "{\"task\":\"proxy\",\"timecode\":\"%s\",\"isSoundFile\":%s,\"isSecondTry\":%s,"
                    "\"timeReference\":%llu,\"videoRate\":%u,\"channelRate\":%u,\"sampleRate\":%u}",
                    sl_media_proxy_timecode(info), info->is_sound_file ? "true" : "false",
-                   (unsigned long long)info->time_reference, SL_MEDIA_PROXY_VIDEO_BITS_S,
-                   SL_MEDIA_PROXY_CHANNEL_BITS_S, SL_MEDIA_PROXY_SAMPLE_RATE);
+                   info->is_second_try ? "true" : "false", (unsigned long long)info->time_reference,
+                   SL_MEDIA_PROXY_VIDEO_BITS_S, SL_MEDIA_PROXY_CHANNEL_BITS_S,
+                   SL_MEDIA_PROXY_SAMPLE_RATE);
     SL_TRY(sl_mp4_stream_start(&stream, &args, err));
-    SL_TRY(run_converter(reporter, clip, job, &output, err));
-    return sl_mp4_stream_finish(&stream, info, err);
+    sl_rc rc = run_converter(reporter, clip, job, &output, &outcome, err);
+    if (rc == SL_OK)
+        rc = sl_mp4_stream_finish(&stream, info, err);
+    /* A decoder in the graphics card can fail, hang or lose frames, and the browser can take any
+     * codec from a hidden tab. The browser never changes to another decoder by itself. */
+    return rc == SL_E_BROKEN && !is_refusal(outcome) && !info->is_second_try
+               ? sl_fail(err, SL_E_RETRY, "the browser's first try with this file has failed")
+               : rc;
 }

@@ -49,6 +49,7 @@ struct sl_media_info {
 
     /* The caller of sl_media_make_proxy() sets the remaining members. */
     bool is_sound_file; /* the proxy gets no video */
+    bool is_second_try; /* the first one returned SL_E_RETRY */
     /* a recorder's samples since midnight, at SL_MEDIA_PROXY_SAMPLE_RATE; 0: none */
     uint64_t time_reference;
     struct sl_media_timecode take_start; /* the frame in which that sample is */
@@ -85,7 +86,8 @@ struct sl_media_progress { /* progress callback for a copy */
  * sound channels, timecode and reel name. Returns SL_E_BROKEN if ffmpeg failed or a frame is
  * missing; then discard everything that was written to the sink. Returns SL_E_CANCELLED as soon as
  * `reporter` asks to stop. The timecode and reel name come from `info`, because `clip` may be a
- * camera's proxy that lacks them. A sound file gives an M4A with a timecode track. */
+ * camera's proxy that lacks them. A sound file gives an M4A with a timecode track. After
+ * SL_E_RETRY, a second try with an empty sink may succeed. */
 sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
                           const struct sl_media_info *info, const struct sl_media_sink *sink,
                           const struct sl_media_progress *progress, struct sl_err *err);

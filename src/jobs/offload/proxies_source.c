@@ -29,8 +29,8 @@ static void patch_scratch_start(void *ctx, struct sl_view first_bytes)
     sl_scratch_overwrite_start(ctx, first_bytes);
 }
 
-static sl_rc convert_file(struct proxy_conversion *c, int file, const struct sl_media_info *info,
-                          struct sl_err *err)
+static sl_rc try_conversion(struct proxy_conversion *c, int file, const struct sl_media_info *info,
+                            struct sl_err *err)
 {
     const struct sl_offload_args *args = &c->proxies->args;
     SL_AUTO_FREE(scratch) *content = NULL;
@@ -46,6 +46,17 @@ static sl_rc convert_file(struct proxy_conversion *c, int file, const struct sl_
     c->omission = sl_media_proxy_omission_text(info);
     c->content = SL_TAKE(content);
     return SL_OK;
+}
+
+static sl_rc convert_file(struct proxy_conversion *c, int file, struct sl_media_info *info,
+                          struct sl_err *err)
+{
+    const sl_rc rc = try_conversion(c, file, info, err);
+
+    if (rc != SL_E_RETRY)
+        return rc;
+    info->is_second_try = true;
+    return try_conversion(c, file, info, err);
 }
 
 static sl_rc convert_original(struct proxy_conversion *c, int file, struct sl_err *err)
