@@ -345,11 +345,14 @@ def an_older_encoder_gets_ten_bits_through_a_canvas(page, world):
     assert card.restored()["deep"].frames == 25
 
 
-def a_page_without_the_library_says_so(page, world):
+def the_estimate_knows_the_encoder_and_a_missing_library(page, world):
+    """Windows encodes AAC at 96 kbit/s or more, so eight mono tracks take 768 kbit/s."""
     card = Card(page, world, "A010")
-    card.add("clip.mp4", f"{picture()} {H264}")
-    with changed_workers(page, ""):
-        assert card.start("--dry-run").finish().json["shrink"]["available"]
+    card.add("clip.mp4", f"{picture()} {sound(8)} {H264} -c:a pcm_s16le -f mov")
+    with changed_workers(page, """AudioEncoder.isConfigSupported =
+            async ({ bitrate }) => ({ supported: bitrate >= 96000 });"""):
+        estimate = card.start("--dry-run").finish().json["shrink"]
+        assert estimate["available"] and estimate["bytes"] // 1000 == (900 + 768) // 8, estimate
         page.run("part('converter-worker').remove()")
         assert not card.start("--dry-run").finish().json["shrink"]["available"]
         assert "mediabunny" in card.finish(card.start())["clip.mp4"]
@@ -362,7 +365,8 @@ CASES = [proxies_lead_back_to_their_originals, a_cameras_proxy_gets_the_timecode
          a_full_key_disk_leaves_the_proxy_in_memory,
          a_removed_card_ends_the_work, a_hung_decoder_can_be_stopped_and_fails_only_its_clip,
          a_failing_graphics_card_costs_one_more_try,
-         an_older_encoder_gets_ten_bits_through_a_canvas, a_page_without_the_library_says_so]
+         an_older_encoder_gets_ten_bits_through_a_canvas,
+         the_estimate_knows_the_encoder_and_a_missing_library]
 
 
 def main():

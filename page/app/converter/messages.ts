@@ -2,7 +2,7 @@
 //
 // The messages between the engine (engine/converter_calls.ts) and the converter (worker.ts).
 
-/** As engine/converter.c writes it. A probe has only `task`; "samples" adds the last two. */
+/** As engine/converter.c writes it. Only "proxy" gets the fields that describe the clip. */
 export interface Job {
     task: "probe" | "proxy" | "samples";
     /** for the proxy's timecode track; "" for none */

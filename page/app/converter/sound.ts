@@ -27,6 +27,21 @@ async function chooseCodec({ channelRate, sampleRate, isSoundFile }: Job,
     throw new Refusal("encoder");
 }
 
+function channelsPerTarget(channels: number) {
+    return channels === 2 ? 2 : 1;
+}
+
+/** Of all sound in the clip's proxy, in bits per second. 0 if there is no encoder. */
+export async function proxySoundRate(clip: Clip, job: Job) {
+    let sum = 0;
+    for (const sound of clip.sounds) {
+        const channels = await sound.getNumberOfChannels(), perTarget = channelsPerTarget(channels);
+        sum += await chooseCodec({ ...job, isSoundFile: !clip.video }, perTarget)
+            .then(({ bitrate }) => bitrate * channels / perTarget, () => 0);
+    }
+    return sum;
+}
+
 export class SoundCopy {
     private readonly targets: Mediabunny.AudioSampleSource[] = [];
     /** the samples of each channel that are not yet encoded */
@@ -45,7 +60,7 @@ export class SoundCopy {
         sound: Mediabunny.AudioTrack) {
         if (!await sound.canDecode())
             throw new Refusal("sound");
-        const channels = await sound.getNumberOfChannels(), perTarget = channels === 2 ? 2 : 1;
+        const channels = await sound.getNumberOfChannels(), perTarget = channelsPerTarget(channels);
         const copy = new SoundCopy(clip, sound, channels, await sound.getSampleRate());
         const options = { ...await chooseCodec(job, perTarget),
             transform: copy.sampleRate === job.sampleRate ? {} : { sampleRate: job.sampleRate },

@@ -8,6 +8,7 @@ import { describeClip, openClip } from "./clip";
 import { type Job, type Outcome, Refusal, type ToEngine } from "./messages";
 import { describeMxf } from "./mxf_facts";
 import { makeProxy } from "./proxy";
+import { proxySoundRate } from "./sound";
 import { decodeTake } from "./take_samples";
 import { hasSoftwareDecoder } from "./video";
 
@@ -48,6 +49,11 @@ function probeOutput(streams: object[]) {
         .map(([name, value]) => `${name}=${String(value).replace(/\n/g, " ")}\n`).join("");
 }
 
+async function describeWithRate(job: Job, size: number) {
+    const clip = await openClip(read, size);
+    return [...await describeClip(clip), { proxy_sound_rate: await proxySoundRate(clip, job) }];
+}
+
 async function run(job: Job, size: number) {
     if (job.task === "proxy") {
         const clip = await openClip(read, size);
@@ -58,7 +64,7 @@ async function run(job: Job, size: number) {
     }
     if (job.task === "samples")
         return decodeTake(await openClip(read, size), job, write);
-    const streams = await describeMxf(read) ?? await describeClip(await openClip(read, size));
+    const streams = await describeMxf(read) ?? await describeWithRate(job, size);
     await write(new TextEncoder().encode(probeOutput(streams)));
 }
 

@@ -89,13 +89,29 @@ static sl_rc append_to_buffer(void *ctx, struct sl_view bytes, struct sl_err *er
     return sl_buf_put(ctx, bytes, err);
 }
 
+struct job {
+    char text[256];
+};
+
+/* `fields` is empty, or ends with a comma. */
+static struct job job_with_rates(const char *task, const char *fields)
+{
+    struct job job;
+
+    (void)snprintf(job.text, sizeof job.text,
+                   "{\"task\":\"%s\",%s\"videoRate\":%u,\"channelRate\":%u,\"sampleRate\":%u}",
+                   task, fields, SL_MEDIA_PROXY_VIDEO_BITS_S, SL_MEDIA_PROXY_CHANNEL_BITS_S,
+                   SL_MEDIA_PROXY_SAMPLE_RATE);
+    return job;
+}
+
 sl_rc sl_media_probe(const struct sl_os *, const struct sl_reporter *reporter, int clip,
                      struct sl_media_info *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MEDIA_OUTPUT_MAX);
     const struct sl_media_sink output = { .ctx = &text, .put = append_to_buffer };
 
-    SL_TRY(run_converter(reporter, clip, "{\"task\":\"probe\"}", &output, NULL, err));
+    SL_TRY(run_converter(reporter, clip, job_with_rates("probe", "").text, &output, NULL, err));
     sl_media_parse_probe_output(sl_buf_view(&text), ret);
     return SL_OK;
 }
@@ -127,20 +143,19 @@ sl_rc sl_media_make_proxy(const struct sl_os *, const struct sl_reporter *report
     SL_AUTO_CLEAR(mp4_stream) stream = { 0 };
     const struct sl_media_sink output = { .ctx = &stream, .put = append_to_mp4 };
     enum outcome outcome = FAILED;
-    char job[256];
+    char fields[144];
 
     if (!info->has_video && !info->is_sound_file)
         return check_outcome(NO_VIDEO_DECODER, err);
     /* A parsed timecode has only digits and separators. */
-    (void)snprintf(job, sizeof job,
-                   "{\"task\":\"proxy\",\"timecode\":\"%s\",\"isSoundFile\":%s,\"isSecondTry\":%s,"
-                   "\"timeReference\":%llu,\"videoRate\":%u,\"channelRate\":%u,\"sampleRate\":%u}",
-                   sl_media_proxy_timecode(info), info->is_sound_file ? "true" : "false",
-                   info->is_second_try ? "true" : "false", (unsigned long long)info->time_reference,
-                   SL_MEDIA_PROXY_VIDEO_BITS_S, SL_MEDIA_PROXY_CHANNEL_BITS_S,
-                   SL_MEDIA_PROXY_SAMPLE_RATE);
+    (void)snprintf(
+        fields, sizeof fields,
+        "\"timecode\":\"%s\",\"isSoundFile\":%s,\"isSecondTry\":%s,\"timeReference\":%llu,",
+        sl_media_proxy_timecode(info), info->is_sound_file ? "true" : "false",
+        info->is_second_try ? "true" : "false", (unsigned long long)info->time_reference);
     SL_TRY(sl_mp4_stream_start(&stream, &args, err));
-    sl_rc rc = run_converter(reporter, clip, job, &output, &outcome, err);
+    sl_rc rc =
+        run_converter(reporter, clip, job_with_rates("proxy", fields).text, &output, &outcome, err);
     if (rc == SL_OK)
         rc = sl_mp4_stream_finish(&stream, info, err);
     /* A decoder in the graphics card can fail, hang or lose frames, and the browser can take any

@@ -46,6 +46,8 @@ struct sl_media_info {
     uint8_t channels[SL_MEDIA_AUDIO_TRACKS_MAX]; /* of each sound track; 0: unknown format */
     uint32_t sample_rate;                        /* of the first sound track */
     char reel[SL_MEDIA_REEL_BYTES];              /* not safe to print; or "" */
+    /* of all sound in its proxy; 0: SL_MEDIA_PROXY_CHANNEL_BITS_S for each channel */
+    uint64_t proxy_sound_bits_s;
 
     /* The caller of sl_media_make_proxy() sets the remaining members. */
     bool is_sound_file; /* the proxy gets no video */

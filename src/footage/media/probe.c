@@ -179,6 +179,8 @@ static void parse_probe_field(struct sl_view name, struct sl_view value, struct 
         s->channels = parse_number_or_zero(value);
     else if (sl_view_is(name, "sample_rate"))
         s->sample_rate = parse_number_or_zero(value);
+    else if (sl_view_is(name, "proxy_sound_rate")) /* Only the app's converter gives it. */
+        ret->proxy_sound_bits_s = parse_number_or_zero(value);
     else if (sl_view_is(name, "duration"))
         ret->duration_ms = parse_duration_ms(value);
 }

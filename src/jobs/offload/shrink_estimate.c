@@ -88,6 +88,9 @@ static void add_sample(struct sampling *s, const struct sl_proxy_pair *pair, str
     const double seconds = (double)info->duration_ms / 1000,
                  channels = sl_proxy_count_channels(info, 0);
     const double pixels = (double)info->width * info->height;
+    const double sound_bits_s = info->proxy_sound_bits_s > 0
+                                    ? (double)info->proxy_sound_bits_s
+                                    : channels * SL_MEDIA_PROXY_CHANNEL_BITS_S;
 
     if (info->duration_ms == 0 || has_sampling_ended(s))
         return;
@@ -95,9 +98,8 @@ static void add_sample(struct sampling *s, const struct sl_proxy_pair *pair, str
     sum->seconds +=
         (double)info->frames * (pixels > PIXELS_MIN ? pixels : PIXELS_MIN) * WORK_PER_PIXEL +
         seconds * channels * WORK_PER_CHANNEL_SECOND;
-    sum->proxy_bytes += seconds / 8 *
-                        (channels * SL_MEDIA_PROXY_CHANNEL_BITS_S +
-                         (pair->is_sound ? 0 : SL_MEDIA_PROXY_VIDEO_BITS_S));
+    sum->proxy_bytes +=
+        seconds / 8 * (sound_bits_s + (pair->is_sound ? 0 : SL_MEDIA_PROXY_VIDEO_BITS_S));
 }
 
 /* A damaged header can claim any number. */
