@@ -26,6 +26,10 @@ struct sl_shrink { /* for one card; starts as zeros */
     bool available;          /* this machine can make proxies */
     uint64_t clips, sounds;  /* files to shrink */
     uint64_t seconds, bytes; /* estimates of the working time, and of the proxies' size */
+    /* Paths of clips that have no camera's proxy, and whose format cannot be converted here.
+     * The estimates leave them out. Only a dry run examines every clip. Not safe to print. */
+    char **unsupported;
+    size_t unsupported_count;
 
     bool card_in_use; /* set before the verdict is reported: the card is read again afterwards */
 
@@ -38,7 +42,8 @@ struct sl_shrink { /* for one card; starts as zeros */
 };
 void sl_shrink_clear(struct sl_shrink *shrink);
 
-/* Gives only the estimate for `card`. It needs no key and no keeper, and writes nothing. */
+/* Gives only the estimate for `card`. It needs no key and no keeper, and writes nothing. The
+ * caller clears *ret. */
 sl_rc sl_shrink_preview(struct sl *sl, const struct sl_offload *job, const char *card,
                         struct sl_shrink *ret, struct sl_err *err);
 

@@ -367,10 +367,12 @@ def proxies_follow_the_verdict_and_continue_after_a_stop(laptop: Laptop) -> None
     subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc=s=320x180:r=25:d=1",
                     "-pix_fmt", "yuv420p", desk.card("G001", 5000) / CLIP / "G001C002.MP4"],
                    check=True)
+    (desk.places["G001"] / CLIP / "G001C003.MXF").write_text("no browser reads this", "ascii")
 
     def back_up_card() -> None:
         page.list_folder(desk.places["G001"])
         page.reads("for about 1 minute", ".proxy-choice")
+        assert page.text("#unsupported-clips ul") == "G001C003.MXF"
         page.see("roll", "roll-proxies")
         name_card(page, desk.places["G001"], "G001")
         page.pull("pull-card", "G001")

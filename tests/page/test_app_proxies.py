@@ -85,6 +85,10 @@ class Card:
         assert not self.scratch_files()
         return {one["path"]: one["text"] for one in self.report["without"]}
 
+    def unsupported(self):
+        estimate = self.start("--dry-run").finish().json["shrink"]
+        return [one["path"] for one in estimate.get("unsupported", [])]
+
     def scratch_files(self):
         return list((self.world.top / "stick").rglob("scratch-part-*"))
 
@@ -127,6 +131,7 @@ def proxies_lead_back_to_their_originals(page, world):
     card.add("prores.mov", f"{picture()} -c:v prores")
     card.add("avchd.MTS", f"{picture()} {sound()} {H264} -c:a ac3 -mpegts_m2ts_mode 1")
     (card.top / "cut.mp4").write_bytes(whole.read_bytes()[:-9000])
+    assert card.unsupported() == ["avchd.MTS", "prores.mov"]
     without = card.finish(card.start())
     assert sorted(without) == ["avchd.MTS", "cut.mp4", "prores.mov"], without
     assert "the sound" in without["avchd.MTS"] and "the video" in without["prores.mov"], without
@@ -180,6 +185,7 @@ def a_cameras_proxy_gets_the_timecode_of_its_original(page, world):
     sample = sony.index(b"mdat") + 4
     sony[sample + 13:sample + 18] = [10, 0, 0, 0, 7]
     file.write_bytes(sony)
+    assert not card.unsupported()
     assert not card.finish(card.start()) and not card.report["incomplete"], card.report
     found = {name: (one.frames, one.tags.get("timecode")) for name, one in card.restored().items()}
     assert found == {name[:5]: (25, "10:00:00:07") for name in originals}, found
@@ -225,6 +231,26 @@ def what_would_lose_something_is_named(page, world):
     assert named == {file.name for file in card.top.iterdir()} - {"lenses.360"}, card.report
     assert [(one["path"], one["text_message"]["kind"]) for one in card.report["incomplete"]] \
         == [("lenses.360", "proxy-lacks-lens")], card.report
+
+
+def the_estimate_asks_once_about_each_format(page, world):
+    """The bit rates differ within a format. A damaged clip says nothing about the others."""
+    card, both = Card(page, world, "A013"), f"{picture()} {sound()}"
+    for name, args in {"C1.MP4": H264, "C2.MP4": f"{H264} -crf 40 -b:a 50k", "C3.MP4": "-c:v mpeg4",
+                       "C4.MP4": f"{H264} -c:a ac3", "C5.MP4": f"{H264} -pix_fmt yuv422p10le",
+                       "1.MTS": f"{H264} -c:a aac", "2.MTS": f"{H264} -c:a ac3"}.items():
+        card.add(name, f"{both} {args}")
+    for number in range(100):
+        shutil.copy(card.top / "C1.MP4", card.top / f"C1-{number}.MP4")
+    for name in "C0.MP4", "raw.braw", "sony.MXF":
+        (card.top / name).write_bytes(b"junk" * 999)
+    with changed_workers(page, """const supports = VideoDecoder.isConfigSupported;
+            VideoDecoder.isConfigSupported = async (config) =>
+                /^avc1.7a/.test(config.codec) ? {} : supports.call(VideoDecoder, config);"""):
+        page.run("""window.started = 0; window.Worker = class extends Worker {
+            constructor(...values) { super(...values); started++; } }; true""")
+        assert card.unsupported() == ["2.MTS", "C3.MP4", "C4.MP4", "C5.MP4", "raw.braw", "sony.MXF"]
+        assert page.run("started") <= 1 + 6 + 2  # the engine, the formats, the samples
 
 
 def grain_does_not_break_the_bit_rate(page, world):
@@ -306,7 +332,8 @@ GRAPHICS_CARD = """const Real = VideoDecoder, supports = Real.isConfigSupported.
     let isFirstTry;
     const { set } = Object.getOwnPropertyDescriptor(MessagePort.prototype, "onmessage");
     Object.defineProperty(MessagePort.prototype, "onmessage", { set(take) {
-        set.call(this, (event) => { isFirstTry ??= !event.data.job.isSecondTry; take(event); }); }});
+        set.call(this, (event) => {
+            isFirstTry ??= !event.data.job.isSecondTry; take(event); }); } });
     self.VideoDecoder = class extends Real {
         static async isConfigSupported(config) {
             return config.codedWidth < 300 && !inCard(config) ? {} : supports(config); }
@@ -361,6 +388,7 @@ def the_estimate_knows_the_encoder_and_a_missing_library(page, world):
 CASES = [proxies_lead_back_to_their_originals, a_cameras_proxy_gets_the_timecode_of_its_original,
          sound_stays_in_sync_with_each_maker_and_saver,
          unusual_clips_keep_their_frames, what_would_lose_something_is_named,
+         the_estimate_asks_once_about_each_format,
          grain_does_not_break_the_bit_rate, a_long_proxy_waits_encrypted_on_the_disk,
          a_full_key_disk_leaves_the_proxy_in_memory,
          a_removed_card_ends_the_work, a_hung_decoder_can_be_stopped_and_fails_only_its_clip,

@@ -77,6 +77,13 @@ mkdir unreadable && cp mixed/$clips/C0006.MP4 unreadable/
 that "measure__says_that_a_clip_cannot_be_shrunk" is "$(measured unreadable)" "False False 0 0"
 refuses_a_backup() { shrink two A009 --measure; is $? 2; }
 that "measure__is_refused_with_a_real_backup" refuses_a_backup
+unsupported() {
+    mkdir raw && cp mixed/$clips/C0001.MP4 mixed/$clips/C0006.MP4 raw && echo raw >raw/A.braw &&
+        LC_ALL=C sed 's/mp4v/aprn/; s/esds/free/' raw/C0001.MP4 >raw/C0002.MP4 &&
+        "$SAFELIGHT" --home none offload raw --shrink --dry-run --json >result &&
+        is "$(result "*[c['path'] for c in j['shrink']['unsupported']]")" "A.braw C0002.MP4"
+}
+that "the_estimate__names_raw_clips_but_not_damaged_ones" unsupported
 
 names_the_rest() {
     shrink mixed A001 && is "$(summary)" "True 4 False C0005.MP4+ C0006.MP4" &&

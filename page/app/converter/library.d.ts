@@ -103,7 +103,7 @@ declare namespace Mediabunny {
 
     const NullTarget: new () => object;
     const Mp4OutputFormat: {
-        new(options: { fastStart: "fragmented", metadataFormat: "mdta" } &
+        new(options?: { fastStart: "fragmented", metadataFormat: "mdta" } &
             Record<"onFtyp" | "onMoov" | "onMoof" | "onMdat", (box: Uint8Array) => void>): object;
     };
     const Output: {

@@ -4,7 +4,7 @@
 
 /** As engine/converter.c writes it. Only "proxy" gets the fields that describe the clip. */
 export interface Job {
-    task: "probe" | "proxy" | "samples";
+    task: "probe" | "check" | "proxy" | "samples";
     /** for the proxy's timecode track; "" for none */
     timecode: string;
     isSoundFile: boolean;

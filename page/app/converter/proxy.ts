@@ -22,11 +22,30 @@ async function interleave(copies: (VideoCopy | SoundCopy)[], written: () => Prom
     }
 }
 
+async function addTracks(output: Mediabunny.Output, job: Job, clip: Clip) {
+    if (clip.hidesSound)
+        throw new Refusal("sound");
+    const video = !job.isSoundFile && clip.video &&
+        await VideoCopy.addTo(output, job, clip, clip.video);
+    const copies: (VideoCopy | SoundCopy)[] = video ? [video] : [];
+    for (const sound of clip.sounds)
+        copies.push(await SoundCopy.addTo(output, job, clip, sound));
+    return { video, copies };
+}
+
+/** Refuses a clip as makeProxy() would, if a decoder or an encoder is missing. */
+export async function checkFormat(clip: Clip, job: Job) {
+    if (!clip.video)
+        throw new Refusal("video");
+    await addTracks(new Mediabunny.Output({ target: new Mediabunny.NullTarget(),
+        format: new Mediabunny.Mp4OutputFormat() }), job, clip);
+}
+
 /** @param write keeps the order of its calls, and resolves when the engine has taken the bytes */
 export async function makeProxy(clip: Clip, job: Job,
     write: (bytes: Uint8Array) => Promise<unknown>) {
-    if (clip.hidesSound || clip.movie?.hasComplexEdits)
-        throw new Refusal(clip.hidesSound ? "sound" : "format");
+    if (clip.movie?.hasComplexEdits)
+        throw new Refusal("format");
     if (clip.movie?.isTruncated)
         throw new Refusal("failed");
     let written: Promise<unknown> = Promise.resolve();
@@ -35,11 +54,7 @@ export async function makeProxy(clip: Clip, job: Job,
         format: new Mediabunny.Mp4OutputFormat({ fastStart: "fragmented", metadataFormat: "mdta",
             onFtyp: send, onMoof: send, onMdat: send,
             onMoov: (box) => send(timecode?.addToMovie(box) ?? box) }) });
-    const video = !job.isSoundFile && clip.video &&
-        await VideoCopy.addTo(output, job, clip, clip.video);
-    const copies: (VideoCopy | SoundCopy)[] = video ? [video] : [];
-    for (const sound of clip.sounds)
-        copies.push(await SoundCopy.addTo(output, job, clip, sound));
+    const { video, copies } = await addTracks(output, job, clip);
     const timecode: TimecodeTrack | undefined = video && job.timecode !== ""
         ? new TimecodeTrack(job.timecode, video.rate.timescale, video.rate.frameTicks) : undefined;
     output.setMetadataTags({ creationTime: null,

@@ -7,7 +7,7 @@
 import { describeClip, openClip } from "./clip";
 import { type Job, type Outcome, Refusal, type ToEngine } from "./messages";
 import { describeMxf } from "./mxf_facts";
-import { makeProxy } from "./proxy";
+import { checkFormat, makeProxy } from "./proxy";
 import { proxySoundRate } from "./sound";
 import { decodeTake } from "./take_samples";
 import { hasSoftwareDecoder } from "./video";
@@ -62,6 +62,8 @@ async function run(job: Job, size: number) {
             failure = "graphics";
         return makeProxy(clip, job, write);
     }
+    if (job.task === "check")
+        return checkFormat(await openClip(read, size), job);
     if (job.task === "samples")
         return decodeTake(await openClip(read, size), job, write);
     const streams = await describeMxf(read) ?? await describeWithRate(job, size);

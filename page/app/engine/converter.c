@@ -116,6 +116,27 @@ sl_rc sl_media_probe(const struct sl_os *, const struct sl_reporter *reporter, i
     return SL_OK;
 }
 
+const char *sl_media_convertible_extensions(void)
+{
+    return "360|3g2|3gp|insv|m2t|m2ts|m4v|mkv|mov|mp4|mts|webm";
+}
+
+sl_rc sl_media_check_format(const struct sl_os *, const struct sl_reporter *reporter, int clip,
+                            bool *is_supported, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) nothing = sl_buf_upto(1);
+    const struct sl_media_sink output = { .ctx = &nothing, .put = append_to_buffer };
+    enum outcome outcome = FAILED;
+    struct sl_err cause = { 0 };
+    const sl_rc rc =
+        run_converter(reporter, clip, job_with_rates("check", "").text, &output, &outcome, &cause);
+
+    if (rc != SL_OK && !is_refusal(outcome))
+        return sl_fail_from(err, rc, &cause);
+    *is_supported = rc == SL_OK;
+    return SL_OK;
+}
+
 sl_rc sl_take_decode_proxy(const struct sl_os *, const struct sl_reporter *reporter, int proxy,
                            const struct sl_take *take, const struct sl_media_sink *sink,
                            struct sl_err *err)

@@ -6,11 +6,12 @@ import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { host } from "../core/host";
 import { begin, ending } from "../core/jobs";
+import { isLocked } from "../core/messages";
 import { type ProxyEstimate } from "../core/offload";
 import { small } from "../core/parts";
 import { draw } from "../core/screen";
 import { session, sessionState } from "../core/session";
-import { amount, say } from "../core/text";
+import { amount, named, say } from "../core/text";
 import { world } from "../core/world";
 import { duration } from "./pace";
 
@@ -45,14 +46,14 @@ function isAvailable(estimate?: ProxyEstimate) {
     return !world.guided && estimate?.available !== false;
 }
 
-function hasFootage(estimate: ProxyEstimate) {
-    return estimate.clips + estimate.sounds > 0;
+function hasWork(estimate: ProxyEstimate) {
+    return estimate.bytes > 0;
 }
 
 /** A backup never waits for the estimate. */
 export function shouldMakeProxies(path: string) {
     const estimate = estimates().get(path)?.estimate;
-    return wantsProxies() && isAvailable(estimate) && (!estimate || hasFootage(estimate));
+    return wantsProxies() && isAvailable(estimate) && (!estimate || hasWork(estimate));
 }
 
 function estimateOnce(path: string, identity: unknown) {
@@ -76,6 +77,15 @@ function costText({ estimate, ended }: Estimating) {
         : _("Calculating the time.");
 }
 
+function unsupportedNote({ unsupported = [] }: Partial<ProxyEstimate> = {}) {
+    return wantsProxies() && unsupported.length > 0 && make("div", { id: "unsupported-clips" },
+        make("p", {}, say(
+            _("Clips that this computer cannot shrink: %s. Set the camera to record proxy clips."),
+            unsupported.length)),
+        !isLocked() && make("ul card-names", { tabindex: 0, "aria-label": _("Names on the card") },
+            unsupported.map(({ path }) => make("li", {}, named(path.replace(/.*\//, ""))))));
+}
+
 /**
  * @param identity changes when another card may be at this path
  * @param hasClips a guess, so that no button moves when the estimate comes
@@ -83,14 +93,14 @@ function costText({ estimate, ended }: Estimating) {
 export function proxyChoice(path: string, identity: unknown, hasClips: boolean) {
     const state = estimateOnce(path, identity), { estimate } = state;
     const onchange = ({ target }: { target: HTMLInputElement }) => setWantsProxies(target.checked);
-    if (!(estimate ? hasFootage(estimate) : hasClips))
-        return false;
+    if (!(estimate ? hasWork(estimate) : hasClips))
+        return unsupportedNote(estimate);
     if (!isAvailable(estimate))
         return make("p proxy-choice", {},
             make("b", {}, _("Proxy clips for sending abroad cannot be made here")),
             small(host.backup.proxyRemedy()));
-    return make("label check proxy-choice", {},
+    return [make("label check proxy-choice", {},
         make("input", { type: "checkbox", autocomplete: "off", checked: wantsProxies(), onchange }),
         make("span", {}, make("b", {}, _("Also make small proxy clips to send abroad")),
-            small(costText(state))));
+            small(costText(state)))), unsupportedNote(estimate)];
 }

@@ -13,6 +13,8 @@ export interface ProxyEstimate {
     seconds: number;
     bytes: number;
     available: boolean;
+    /** Clips that would get no proxy. `seconds` and `bytes` leave them out. */
+    unsupported?: { path: string }[];
 }
 
 export interface ProxyProblem {

@@ -22,6 +22,7 @@ struct sl_proxy_pair {
     /* These are set only after sl_proxy_scan_for_proxy_roll(). */
     char *small_path; /* like `roll_path`, for a generated proxy, which may have another format */
     bool is_sound;    /* `roll_path` is its own path, because it serves as its own proxy */
+    bool is_unsupported; /* the estimate has found that its format cannot be converted */
 };
 
 struct sl_proxy_pairs {

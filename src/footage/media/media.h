@@ -61,6 +61,13 @@ struct sl_media_info {
 /* Returns why no proxy can be made on this computer, or NULL. */
 const char *sl_media_converter_problem_text(const struct sl_os *os);
 
+/* For sl_extensions_include(): the video files whose container the converter can read. */
+const char *sl_media_convertible_extensions(void);
+/* Finds out whether a clip of this format could get a proxy, without decoding it or reading it in
+ * full. A damaged clip may give an error. */
+sl_rc sl_media_check_format(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
+                            bool *is_supported, struct sl_err *err);
+
 /* Gets the properties of a clip or sound file. For `clip`, O_PATH is enough. SL_E_BROKEN: the file
  * cannot be read. A file that does not state its number of frames is read in full, so this returns
  * SL_E_CANCELLED as soon as `reporter` asks to stop. */

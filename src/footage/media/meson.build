@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'format_hash.c',
   'headers.c',
   'headers_matroska.c',
   'headers_mp4.c',

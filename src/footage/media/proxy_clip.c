@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "media/internal.h"
+#include "media/preview.h"
 #include "media/take.h"
 
 #define ARGS_PER_TRACK 6u
@@ -174,6 +175,21 @@ sl_rc sl_media_probe(const struct sl_os *os, const struct sl_reporter *reporter,
                      struct sl_media_info *ret, struct sl_err *err)
 {
     return sl_media_probe_formats(os, reporter, clip, SL_MEDIA_ALL_FORMATS, NULL, ret, err);
+}
+
+const char *sl_media_convertible_extensions(void)
+{
+    return "360|3g2|3gp|avi|insv|m2t|m2ts|m4v|mkv|mov|mp4|mpeg|mpg|mts|mxf|webm";
+}
+
+sl_rc sl_media_check_format(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
+                            bool *is_supported, struct sl_err *err)
+{
+    struct sl_media_info info;
+
+    SL_TRY(sl_preview_probe_clip_info(os, reporter, clip, &info, err));
+    *is_supported = info.has_video;
+    return SL_OK;
 }
 
 const char *sl_media_converter_problem_text(const struct sl_os *os)

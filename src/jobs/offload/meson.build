@@ -45,6 +45,7 @@ sources = files(
   'send.c',
   'shrink.c',
   'shrink_estimate.c',
+  'shrink_formats.c',
   'shrink_trial.c',
   'spooled_objects.c',
   'thumbnails.c',

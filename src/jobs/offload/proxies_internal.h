@@ -81,6 +81,8 @@ sl_rc sl_proxy_roll_generate(struct sl_proxy_roll *proxies, struct sl_err *err);
 
 /* Fails if this machine cannot make proxies. */
 sl_rc sl_proxy_check_converter(const struct sl_os *os, struct sl_err *err);
+/* A P2 camera writes each sound channel as an MXF file. */
+bool sl_proxy_is_p2_sound(const char *path);
 /* A track in an unknown format counts as `unknown` channels. */
 unsigned sl_proxy_count_channels(const struct sl_media_info *info, unsigned unknown);
 
@@ -103,6 +105,14 @@ sl_rc sl_proxy_convert(struct proxy_conversion *c, struct sl_err *err);
 /* The card must be open. A clip that cannot be shrunk is a result, and not an error. */
 sl_rc sl_shrink_run_trial(struct sl_proxy_roll *proxies, struct sl_shrink_trial *ret,
                           struct sl_err *err);
+
+/* ---- shrink_formats.c ---- */
+
+/* Fills in shrunk->unsupported, and marks those clips. The card must be open. Once `limit` asks to
+ * stop, or if it is NULL, only the names of the files decide. */
+sl_rc sl_shrink_find_unsupported(struct sl_proxy_roll *proxies, const struct sl_reporter *limit,
+                                 struct sl_err *err);
+void sl_shrink_report_unsupported(const struct sl_proxy_roll *proxies);
 
 /* ---- shrink_estimate.c ---- */
 

@@ -59,6 +59,11 @@ static sl_rc convert_file(struct proxy_conversion *c, int file, struct sl_media_
     return try_conversion(c, file, info, err);
 }
 
+bool sl_proxy_is_p2_sound(const char *path)
+{
+    return strstr(path, "CONTENTS/AUDIO/") != NULL;
+}
+
 static sl_rc convert_original(struct proxy_conversion *c, int file, struct sl_err *err)
 {
     const struct sl_os *os = c->proxies->args.os;
@@ -66,10 +71,9 @@ static sl_rc convert_original(struct proxy_conversion *c, int file, struct sl_er
     SL_AUTO_CLEAR(take) take = { 0 };
 
     SL_TRY(sl_media_probe(os, c->proxies->reporter, file, &info, err));
-    /* A P2 camera writes each sound channel as an MXF file. */
     info.is_sound_file =
         c->pair->is_sound || (c->proxies->mode == SL_PROXY_SHRINK && !info.has_video &&
-                              strstr(c->pair->path, "CONTENTS/AUDIO/") != NULL);
+                              sl_proxy_is_p2_sound(c->pair->path));
     if (info.is_sound_file)
         SL_TRY(sl_wave_read_start(os, file, &info, err));
     if (c->pair->is_sound && info.audio_tracks == 1) {

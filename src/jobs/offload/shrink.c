@@ -17,6 +17,9 @@ void sl_shrink_clear(struct sl_shrink *shrink)
     for (size_t i = 0; i < shrink->problem_count; i++)
         free(shrink->problems[i].path);
     free(shrink->problems);
+    for (size_t i = 0; i < shrink->unsupported_count; i++)
+        free(shrink->unsupported[i]);
+    free(shrink->unsupported);
     *shrink = (struct sl_shrink){ 0 };
 }
 

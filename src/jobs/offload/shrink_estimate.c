@@ -36,6 +36,7 @@ static const struct cost TYPICAL[SOURCE_KINDS] = {
 struct sampling {
     const struct sl_proxy_roll *proxies;
     uint64_t start_ns;
+    bool reads_files;
 };
 
 static bool has_sampling_ended(void *ctx)
@@ -54,7 +55,7 @@ static bool is_waiting_source(const struct sl_proxy_roll *proxies, size_t clip,
     const struct sl_proxy_pair *pair = &proxies->clips.at[clip];
     const enum source_kind video = pair->proxy != NULL ? FROM_CAMERA_PROXY : FROM_ORIGINAL;
 
-    return sl_proxy_roll_needs_generating(proxies, clip) &&
+    return sl_proxy_roll_needs_generating(proxies, clip) && !pair->is_unsupported &&
            kind == (pair->is_sound ? FROM_SOUND : video);
 }
 
@@ -115,8 +116,6 @@ static void estimate_kind(struct sampling *s, enum source_kind kind)
     struct sl_shrink *shrunk = proxies->shrunk;
     struct cost sum = { 0 };
     uint64_t bytes = 0, files = 0, passed = 0;
-    /* A screen has had its estimate from a dry run, and must not wait for a decoder again. */
-    const bool takes_samples = shrunk->available && (proxies->args.dry_run || !proxies->guided);
 
     for (size_t i = 0; i < proxies->clips.count; i++)
         bytes += is_waiting_source(proxies, i, kind) ? proxies->clips.at[i].bytes : 0;
@@ -127,7 +126,7 @@ static void estimate_kind(struct sampling *s, enum source_kind kind)
         const uint64_t samples_before = (passed + step / 2) / step;
         passed += proxies->clips.at[i].bytes;
         files++;
-        if (takes_samples && (passed + step / 2) / step > samples_before)
+        if (s->reads_files && (passed + step / 2) / step > samples_before)
             add_sample(s, &proxies->clips.at[i], &sum);
     }
     if (files == 0)
@@ -144,13 +143,23 @@ void sl_shrink_estimate(struct sl_proxy_roll *proxies)
     struct sl_shrink *shrunk = proxies->shrunk;
     struct sl_err *obstacle = &proxies->obstacle;
 
-    *shrunk = (struct sl_shrink){ .estimated = true };
+    sl_shrink_clear(shrunk);
+    shrunk->estimated = true;
     shrunk->available =
         !proxies->has_no_name && sl_proxy_check_converter(proxies->args.os, obstacle) == SL_OK;
-    struct sampling s = { proxies, proxies->args.os->monotonic_ns(proxies->args.os->self) };
+    /* A screen has had its estimate from a dry run, and must not wait for a decoder again. */
+    struct sampling s = { proxies, proxies->args.os->monotonic_ns(proxies->args.os->self),
+                          shrunk->available && (proxies->args.dry_run || !proxies->guided) };
+    const struct sl_reporter limit = { .ctx = &s, .is_cancelled = has_sampling_ended };
+    /* Without enough memory, the list is shorter. */
+    if (shrunk->available)
+        (void)sl_shrink_find_unsupported(proxies, s.reads_files ? &limit : NULL, NULL);
+    sl_shrink_report_unsupported(proxies);
     for (enum source_kind kind = 0; kind < SOURCE_KINDS; kind++)
         estimate_kind(&s, kind);
     const size_t files = (size_t)(shrunk->clips + shrunk->sounds);
+    for (size_t i = 0; i < proxies->clips.count; i++)
+        shrunk->clips += proxies->clips.at[i].is_unsupported;
     if (files == 0)
         return;
     if (shrunk->available)

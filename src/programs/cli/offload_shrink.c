@@ -24,6 +24,17 @@ static void write_shrink_problems(struct sl_json_writer *writer, const struct sl
     }
 }
 
+static void write_unsupported_clips(struct sl_json_writer *writer, const struct sl_shrink *shrunk)
+{
+    sl_json_begin_array(writer, "unsupported");
+    for (size_t i = 0; i < shrunk->unsupported_count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "path", "path64", shrunk->unsupported[i]);
+        sl_json_end(writer);
+    }
+    sl_json_end(writer);
+}
+
 void sl_cli_offload_shrink_json(struct sl_json_writer *writer, const struct sl_shrink *shrunk)
 {
     if (!shrunk->estimated)
@@ -34,6 +45,8 @@ void sl_cli_offload_shrink_json(struct sl_json_writer *writer, const struct sl_s
     sl_json_put_u64(writer, "seconds", shrunk->seconds);
     sl_json_put_u64(writer, "bytes", shrunk->bytes);
     sl_json_put_bool(writer, "available", shrunk->available);
+    if (shrunk->unsupported_count > 0)
+        write_unsupported_clips(writer, shrunk);
     sl_json_end(writer);
     if (!shrunk->tried)
         return;
@@ -93,6 +106,7 @@ sl_rc sl_cli_offload_shrink_preview(struct sl_cli *c, const struct sl_offload *j
     sl_cli_offload_shrink_json(writer, &estimate);
     if (trial.tried)
         write_trial_json(writer, &trial);
+    sl_shrink_clear(&estimate);
     return SL_OK;
 }
 
