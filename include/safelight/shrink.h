@@ -26,10 +26,6 @@ struct sl_shrink { /* for one card; starts as zeros */
     bool available;          /* this machine can make proxies */
     uint64_t clips, sounds;  /* files to shrink */
     uint64_t seconds, bytes; /* estimates of the working time, and of the proxies' size */
-    /* Paths of clips that have no camera's proxy, and whose format cannot be converted here.
-     * The estimates leave them out. Only a dry run examines every clip. Not safe to print. */
-    char **unsupported;
-    size_t unsupported_count;
 
     bool card_in_use; /* set before the verdict is reported: the card is read again afterwards */
 
@@ -39,6 +35,11 @@ struct sl_shrink { /* for one card; starts as zeros */
     uint64_t made; /* small proxies that are stored, also by earlier runs of the same offload */
     struct sl_shrink_problem *problems;
     size_t problem_count;
+
+    /* Set with the estimates, which leave them out: the paths of clips that have no camera's proxy,
+     * and cannot be converted here. Only a dry run examines every clip. Not safe to print. */
+    char **unsupported;
+    size_t unsupported_count;
 };
 void sl_shrink_clear(struct sl_shrink *shrink);
 

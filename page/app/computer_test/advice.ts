@@ -89,14 +89,14 @@ function proxyAdvice({ card }: Measurements): Advice | false {
         return { change: "browser",
             text: [_("Proxy clips for sending abroad cannot be made here"), ". ",
                 host.backup.proxyRemedy()] };
-    if (trial.has_camera_proxy)
-        return !trial.works && { change: "camera",
+    if (!trial.works && trial.has_camera_proxy)
+        return { change: "camera",
             text: _("This computer cannot shrink the camera's proxy clips. In the camera, set the proxy format to H.264.") };
-    if (!trial.works)
+    if (!trial.works || shrink.unsupported)
         return { change: "camera",
             text: _("This computer cannot shrink this camera's clips. Switch on proxy recording in the camera.") };
-    return trial.work_ms > TRIAL_MS_MIN && msForClip(trial) > trial.duration_ms && {
-        change: "camera",
+    const isSlow = trial.work_ms > TRIAL_MS_MIN && msForClip(trial) > trial.duration_ms;
+    return isSlow && !trial.has_camera_proxy && { change: "camera",
         text: _("Shrinking these clips takes longer than filming them. Switch on proxy recording in the camera.") };
 }
 

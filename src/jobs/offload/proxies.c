@@ -316,7 +316,10 @@ sl_rc sl_proxy_roll_estimate(const struct sl_offload_args *args, struct sl_shrin
     derive_proxy_offload_args(proxies, args);
     SL_TRY(sl_proxy_roll_scan_card(proxies, err));
     sl_shrink_estimate(proxies);
-    return trial != NULL ? sl_shrink_run_trial(proxies, trial, err) : SL_OK;
+    const sl_rc rc = trial != NULL ? sl_shrink_run_trial(proxies, trial, err) : SL_OK;
+    if (rc != SL_OK)
+        sl_shrink_clear(ret);
+    return rc;
 }
 
 void sl_proxy_roll_free(struct sl_proxy_roll *proxies)
