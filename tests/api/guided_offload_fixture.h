@@ -302,6 +302,10 @@ static inline void desk_found(void)
                                      .new_from.fd = -1,
                                      .new_no_passphrase = true };
     CHECK_EQ(world_finish(&desk.w, sl, sl_kit_make_one(sl, &job, &made, &desk.w.err)), SL_OK);
+    for (unsigned i = 0; i < KEEPERS; i++) { /* Each world would otherwise write 16 MiB a disk. */
+        struct disk *d = &desk.m.disks[i];
+        disk_file(d, d->nodes[0].names.at[0].text, "RESERVE", 0, 8);
+    }
     for (unsigned i = 0; i < DISKS; i++) {
         disk_sync_all(&desk.m.disks[i]);
         disk_copy(&desk.founded[i], &desk.m.disks[i]);

@@ -504,6 +504,37 @@ static void put__makes_all_folders_for_whoever_brings_many_shards(void)
     folder_remove(folder);
 }
 
+static int space_in_browser(void *, int, struct sl_os_space *ret)
+{
+    *ret = (struct sl_os_space){ .free_bytes = UINT64_MAX, .in_browser = true };
+    return 0;
+}
+
+/* SHOOT-10 */
+static void put__gives_a_browsers_reserve_only_to_entries(void)
+{
+    char folder[FOLDER_TEXT];
+    struct os_fault f;
+
+    folder_new(NULL, folder);
+    os_fault_start(&f, FAULT_BIT(CALL_PWRITEV), FAULT_ERRNO, 0, ENOSPC);
+    f.os.space = space_in_browser;
+    struct sl_keeper *k = reach(&f.os, folder);
+    for (unsigned i = 0; i < 2; i++) {
+        const struct sl_object first = object_named(SL_OBJECT_SHARD, i);
+        const struct sl_object last = object_named(i == 0 ? SL_OBJECT_SHARD : SL_OBJECT_ENTRY, 9);
+        CHECK_EQ(object_put(k, &first, 0, NULL), SL_OK);
+        CHECK_EQ(access(folder_path(folder, INNER("RESERVE")), F_OK), 0);
+        f.at = 1 + atomic_load(&f.calls);
+        f.how = i == 0 ? FAULT_EVER : FAULT_ERRNO;
+        CHECK_EQ(object_put(k, &last, 0, NULL), i == 0 ? SL_E_SYSTEM : SL_OK);
+        f.at = 0;
+        CHECK_EQ(access(folder_path(folder, INNER("RESERVE")), F_OK), -1);
+    }
+    sl_keeper_free(k);
+    folder_remove(folder);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -516,6 +547,7 @@ int main(void)
         CASE(put__lays_objects_out_as_the_format_says),
         CASE(put__makes_all_folders_for_whoever_brings_many_shards),
         CASE(put__says_that_the_disk_is_full_or_gone),
+        CASE(put__gives_a_browsers_reserve_only_to_entries),
         CASE(put__names_the_cause_of_a_disks_error_in_its_first_line),
         CASE(open__takes_an_abandoned_mount_point_for_an_absent_disk),
         CASE(put__says_when_the_folder_was_wiped_under_it),

@@ -447,6 +447,8 @@ def an_assistant_with_a_kit_needs_14_clicks(laptop: Laptop) -> None:
         assert page.result("not-safe", "full")["reason_kinds"] == ["keepers-away"]
         assert "The disk is full: blue." in page.text(".verdict") and not page.filled()
         assert page.text().count("is full") == 1 and "blue\nFull" in page.details()
+        space = os.statvfs(filler.parent)
+        assert space.f_bfree * space.f_frsize > 8 << 20  # SHOOT-10: a revocation still fits.
         filler.unlink()
         page.click("again")
         page.choose_card("E002", "E002")

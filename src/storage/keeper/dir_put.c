@@ -5,6 +5,7 @@
  */
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -13,6 +14,42 @@
 
 #define PREFIX_COUNT           256u
 #define PRECREATE_AFTER_SHARDS 32u
+#define RESERVE_FILE           "RESERVE"
+/* On a Mac, with clusters of 1 MiB, an entry and its folder take up to 4 MiB. */
+#define RESERVE_FILE_MIB       16u
+#define MIB                    ((size_t)1 << 20)
+
+/* ---- the reserve file (SHOOT-10) ---- */
+
+/* A browser only estimates the free space, so a file holds the reserve there. It is looked for
+ * before each shard, because another handle may have released it. */
+static sl_rc keep_reserve_file(struct dir_keeper *k, struct sl_err *err)
+{
+    struct sl_view pieces[RESERVE_FILE_MIB];
+    uint64_t bytes = 0;
+
+    if (!k->in_browser || k->keeper.is_received ||
+        sl_filestore_file_size(k->store, RESERVE_FILE, &bytes, NULL) == SL_OK)
+        return SL_OK;
+    uint8_t *zeros = calloc(1, MIB);
+    SL_TRY(sl_check_alloc(zeros, err));
+    for (size_t i = 0; i < RESERVE_FILE_MIB; i++)
+        pieces[i] = (struct sl_view){ zeros, MIB };
+    const sl_rc rc =
+        sl_filestore_put_if_absent(k->store, RESERVE_FILE, pieces, RESERVE_FILE_MIB, err);
+    free(zeros);
+    return rc;
+}
+
+/* Returns true if `cause` is a full disk, and the reserve file's space is now free. It is released
+ * even if only a shard did not fit, so that earlier releases can store their entries too. */
+static bool release_reserve_file(struct dir_keeper *k, sl_rc rc, const struct sl_err *cause)
+{
+    return rc != SL_OK && cause->system_error == ENOSPC &&
+           sl_filestore_remove_without_sync(k->store, RESERVE_FILE, NULL) == SL_OK;
+}
+
+/* ---- folders and objects ---- */
 
 /* Durably creates the subfolders for those `names` that are of this kind. If `names` is NULL, it
  * creates all 256. */
@@ -49,8 +86,12 @@ sl_rc sl_keeper_dir_create_folders(struct sl_keeper *k, const struct sl_object *
                                    struct sl_err *err)
 {
     struct dir_keeper *dir = (struct dir_keeper *)k;
-    sl_rc rc = make_prefix_folders(dir, SL_OBJECT_ENTRY, names, count, err);
+    struct sl_err unused = { 0 };
 
+    err = err != NULL ? err : &unused;
+    sl_rc rc = make_prefix_folders(dir, SL_OBJECT_ENTRY, names, count, err);
+    if (release_reserve_file(dir, rc, err))
+        rc = make_prefix_folders(dir, SL_OBJECT_ENTRY, names, count, err);
     if (rc == SL_OK)
         rc = make_prefix_folders(dir, SL_OBJECT_SHARD, names, count, err);
     return sl_keeper_dir_explain_write_error(dir, rc, err);
@@ -58,7 +99,7 @@ sl_rc sl_keeper_dir_create_folders(struct sl_keeper *k, const struct sl_object *
 
 /* SHOOT-10: no shard may use the reserve for entries. Asking for the free space is slow, so a
  * handle asks again only after it has used a small share of it; other handles may be writing too. A
- * browser only estimates the free space, and a received copy needs no reserve. */
+ * browser has the reserve file instead, and a received copy needs no reserve. */
 static sl_rc check_shard_fits(struct dir_keeper *k, const struct sl_object *name,
                               struct sl_err *err)
 {
@@ -86,14 +127,20 @@ static sl_rc put_object(struct dir_keeper *k, const struct sl_object *name,
                         struct sl_err *err)
 {
     char text[SL_OBJECT_TEXT];
+    struct sl_err unused = { 0 };
 
+    err = err != NULL ? err : &unused;
     SL_TRY(check_shard_fits(k, name, err));
     sl_object_name_text(name, text);
     flags |= name->kind == SL_OBJECT_SHARD ? SL_FILESTORE_FILL_EMPTY : 0;
-    sl_rc rc = precreate_folders_if_due(k, name, err);
+    sl_rc rc = name->kind == SL_OBJECT_SHARD ? keep_reserve_file(k, err) : SL_OK;
+    if (rc == SL_OK)
+        rc = precreate_folders_if_due(k, name, err);
     if (rc == SL_OK)
         rc = in_place ? sl_filestore_put_in_place(k->store, text, pieces, count, err)
                       : sl_filestore_put_with_flags(k->store, text, pieces, count, flags, err);
+    if (release_reserve_file(k, rc, err) && name->kind == SL_OBJECT_ENTRY)
+        rc = sl_filestore_put_with_flags(k->store, text, pieces, count, flags, err);
     /* The open folder is gone: its disk was unplugged, or somebody deleted it. */
     if (rc == SL_E_MISSING)
         rc = sl_fail_as(err, SL_E_RETRY, SL_TAG("disk-gone"),
