@@ -11,12 +11,17 @@ const SIZE_FILE_BYTES_MAX = 32;
 const SHARD_BYTES = 4 << 20;
 /** A stored entry for every 64 shards, in a large cluster of exFAT. */
 const ENTRY_BYTES_PER_SHARD = (256 << 10) / 64;
+/**
+ * On exFAT a Mac adds a "._" file to each shard and entry. It takes a whole cluster, whose size a
+ * page cannot see: 1 MiB on some large disks. The entry then takes that much too.
+ */
+const SIDECAR_BYTES_PER_SHARD = (1 << 20) * (1 + 2 / 64);
 /** The names of shards are random, so a sample of this size is typically 2 % off. */
 const SAMPLE_SHARDS = 2500;
 
 interface KeeperSpace {
     /** Absent if nobody has stated the size, or the disk could not be read. */
-    measured: Promise<{ size: number, shards: number } | undefined>;
+    measured: Promise<{ size: number, used: number, bytesPerShard: number } | undefined>;
     shardsAdded: number;
 }
 
@@ -30,29 +35,39 @@ export async function readDiskSize(keeper: FileSystemDirectoryHandle) {
     return /^[1-9]\d{0,14} bytes\n$/.test(text) ? parseInt(text, 10) : undefined;
 }
 
-async function subfoldersOf(folder: FileSystemDirectoryHandle) {
-    const all: FileSystemDirectoryHandle[] = [];
+async function contentOf(folder: FileSystemDirectoryHandle) {
+    const all = [];
     for await (const handle of folder.values())
-        if (handle.kind === "directory")
-            all.push(handle);
+        all.push(handle);
     return all.sort((a, b) => a.name < b.name ? -1 : 1);
 }
 
+function isSidecar({ name }: { name: string }) {
+    return name.startsWith("._");
+}
+
 /** Counts whole subfolders of f/ until the sample is large enough. All shards have one size. */
-async function estimateShards(keeper: FileSystemDirectoryHandle) {
-    const top = (await subfoldersOf(keeper)).find((folder) => folder.name === "f");
-    const subfolders = top ? await subfoldersOf(top) : [];
-    let shards = 0, counted = 0;
+async function estimateUse(keeper: FileSystemDirectoryHandle) {
+    const top = await contentOf(keeper), shardFolder = top.find(({ name }) => name === "f");
+    const subfolders = (shardFolder?.kind === "directory" ? await contentOf(shardFolder) : [])
+        .flatMap((handle) => handle.kind === "directory" ? [handle] : []);
+    let shards = 0, sidecars = 0, counted = 0;
     while (counted < subfolders.length && shards < SAMPLE_SHARDS)
-        for await (const name of subfolders[counted++].keys())
-            shards += name.startsWith(".") ? 0 : 1; // macOS adds such a file to each.
-    return counted === 0 ? 0 : Math.round(shards * subfolders.length / counted);
+        for await (const name of subfolders[counted++].keys()) {
+            shards += name.startsWith(".") ? 0 : 1;
+            sidecars += isSidecar({ name }) ? 1 : 0;
+        }
+    const plain = SHARD_BYTES + ENTRY_BYTES_PER_SHARD;
+    const sampled = shards * plain + sidecars * SIDECAR_BYTES_PER_SHARD;
+    const hasSidecars = sidecars > 0 || top.some(isSidecar);
+    return { used: sampled * subfolders.length / Math.max(counted, 1),
+        bytesPerShard: plain + (hasSidecars ? SIDECAR_BYTES_PER_SHARD : 0) };
 }
 
 /** Begins a new estimate. Call it when a disk appears, because other kits write to it too. */
 export function measureKeeper(keeper: FileSystemDirectoryHandle, size: number | undefined) {
     spaces.set(keeper.name, { shardsAdded: 0, measured: size === undefined ? Promise.resolve(size)
-        : estimateShards(keeper).then((shards) => ({ size, shards }), () => undefined) });
+        : estimateUse(keeper).then((use) => ({ size, ...use }), () => undefined) });
 }
 
 export function noteShardAdded({ keeper }: ToPage["shardAdded"]) {
@@ -66,6 +81,8 @@ export async function keeperSpace({ keeper }: ToPage["keeperSpace"]):
     const space = spaces.get(keeper), measured = await space?.measured;
     if (!space || !measured)
         return undefined;
-    const used = (measured.shards + space.shardsAdded) * (SHARD_BYTES + ENTRY_BYTES_PER_SHARD);
-    return { total: measured.size, free: Math.max(0, measured.size - used) };
+    const { size, used, bytesPerShard } = measured;
+    // The commands know nothing of "._" files, so the space for new ones does not count as free.
+    const shardsThatFit = Math.max(0, (size - used) / bytesPerShard - space.shardsAdded);
+    return { total: size, free: shardsThatFit * (SHARD_BYTES + ENTRY_BYTES_PER_SHARD) };
 }

@@ -203,9 +203,11 @@ def an_open_page_follows_a_swap_and_a_stopped_update(top):
             user.state_sizes(wrong)
             assert user.count("#size-form .wrong") == 1
         assert not list(shoot.top.rglob("DISK-SIZE.txt"))
+        for keeper in shoot.top.glob("set/*/*/s"):
+            keeper.with_name("._s").touch()  # A Mac adds these. Without them, 14 more cards fit.
         user.state_sizes("۰٫۲ GB")
         user.back_up(shoot.new_card(), shoot.disks())
-        assert "Room for about 14 more cards" in user.details()
+        assert "Room for about 11 more cards" in user.details()
         shoot.carry(["blue"], "safe")
         user.settle()
         user.settle()
