@@ -12,7 +12,7 @@ import { small, wrong } from "../ui/core/parts";
 import { within } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
 import { amount, named, say } from "../ui/core/text";
-import { FRAME_FILE, SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
+import { hasClipName, isSystemFile, pathOnCard } from "./card_files";
 import { dropFolder, type Folder, folders } from "./folders";
 import { isWorking } from "./jobs";
 import { setFolder } from "./runner";
@@ -53,8 +53,10 @@ export function forgetCard() {
     chosenCards().forEach(dropFolder);
 }
 
-function pathOnCard(file: File) {
-    return file.webkitRelativePath.slice(file.webkitRelativePath.indexOf("/") + 1);
+/** Only a system file's name is worth asking for its size. Such a file may have gone meanwhile. */
+async function isLeftOut(path: string, handle: FileSystemFileHandle) {
+    return isSystemFile(path, 0) && handle.getFile().then(({ size }) => isSystemFile(path, size),
+        (why: Error) => why.name === "NotFoundError");
 }
 
 /**
@@ -72,7 +74,7 @@ export async function findUnlisted(handle: FileSystemDirectoryHandle, files: Fil
         inside.forEach((one) => expected.delete(one));
         if (why.name === "NoModificationAllowedError" && SYSTEM_FOLDER.test(path) && !inside[0])
             found.closed.push(path);
-        else
+        else if (why.name !== "NotFoundError" || !SYSTEM_FOLDER.test(path))
             found.unreadable.push(path + "/" + madeUpName());
     };
     const walk = async (folder: FileSystemDirectoryHandle, above: string) => {
@@ -86,7 +88,7 @@ export async function findUnlisted(handle: FileSystemDirectoryHandle, files: Fil
             } else if (listed.has(path)) {
                 known++;
                 expected.delete(path);
-            } else {
+            } else if (inner.kind !== "file" || name === "" || !await isLeftOut(path, inner)) {
                 strange += name === "" ? 0 : 1;
                 found.unreadable.push(path);
             }
@@ -136,8 +138,7 @@ function mountCard(card: Folder) {
 /** The names of the clips, after those of the files that cannot be read. */
 export function cardListing(card = chosenCards()[0]) {
     const files = card?.files ?? [];
-    const clips = files.filter((file) =>
-        [VIDEO_FILE, SOUND_FILE, FRAME_FILE].some((kind) => kind.test(file.name)));
+    const clips = files.filter(hasClipName);
     const shown = (clips.length > 0 ? clips : files).map((file) =>
         ({ path: pathOnCard(file), file })).sort((a, b) => a.path < b.path ? -1 : 1);
     const missing = card?.unlisted?.unreadable ?? [];

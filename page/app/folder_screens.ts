@@ -15,6 +15,7 @@ import { APART, named, say } from "../ui/core/text";
 import { world } from "../ui/core/world";
 import { parcelsAmong } from "../ui/parcels/dropped";
 import { takeDroppedFiles, takeParcels } from "../ui/people/drop";
+import { withoutSystemFiles } from "./card_files";
 import { handleTree, scanTree } from "./folder_scan";
 import {
     addFolder, canWriteFolders, dropFolder, type Folder, folders, type FolderSource,
@@ -104,9 +105,10 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
         .showDirectoryPicker({ mode: how.write ? "readwrite" : "read" }).then(
             (handle) => dropped([handle]),
             (why: Error) => why.name !== "AbortError" && unreadable());
-    const listed = (event: { target: HTMLInputElement }) => {
-        const files = [...event.target.files ?? []];
+    const listed = async (event: { target: HTMLInputElement }) => {
+        const all = [...event.target.files ?? []];
         event.target.value = ""; // a browser would keep the paths with its session
+        const files = how.list ? await within(withoutSystemFiles(all)) : all;
         complain(() => files.length === 0 && _("That folder is empty. Choose another one."));
         return files.length > 0 && take({ files });
     };

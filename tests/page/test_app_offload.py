@@ -27,6 +27,10 @@ CLIP = "PRIVATE/M4ROOT/CLIP/"
 ODD_NAMES = ("مصاحبه\u200cها/نمی\u200cدانم.mp4", "فیلم\u200cبرداری.wav", "\u200fright to left.txt",
              'a:b?c*d".txt', "ends with a space ", "ends~", "aux.wav", "\U0001f3ac.txt",
              "CON/x.lnk")
+SYSTEM_FILES = (".DS_Store", ".fseventsd/log", f"{CLIP}._A001C001.MP4", ".Trashes/._deleted.txt",
+                "PRIVATE/desktop.ini")
+# The card's manifest lists the last one.
+NOT_LEFT_OUT = (".Trashes/deleted.txt", ".fseventsd/hidden.mp4", "Thumbs.db")
 CONDITION = "if you pulled 3 disks and the card, and the card is one drive"
 CONFIRMED = "You confirmed the unplugging, and one drive per card."
 
@@ -105,6 +109,14 @@ def content(top: pathlib.Path) -> dict[str, bytes | None]:
     """None stands for a folder."""
     return {str(path.relative_to(top)): path.read_bytes() if path.is_file() else None
             for path in top.rglob("*")}
+
+
+def touch_system_files(card: pathlib.Path, *present: str) -> None:
+    """As a Mac does at any time: these get new content, and the others vanish."""
+    for path in SYSTEM_FILES:
+        (card / path).unlink(missing_ok=True)
+        if path in present:
+            (card / path).write_bytes(os.urandom(100 * len(present)))
 
 
 def write_mhl(card: pathlib.Path, *paths: str) -> None:
@@ -203,23 +215,27 @@ class Assistant(AppUser):
 def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: Laptop) -> None:
     """PAGE-2, PAGE-4, PAGE-6, PAGE-7, PAGE-9, PAGE-10"""
     desk = Desk(laptop, passphrase="a long passphrase for the kit")
-    card = desk.card("A001", 9_000_000, *ODD_NAMES)
+    card = desk.card("A001", 9_000_000, *ODD_NAMES, *NOT_LEFT_OUT)
     (card / "PRIVATE/M4ROOT/SUB").mkdir()
     (card / "empty").touch()
-    write_mhl(card, f"{CLIP}A001C001.MP4", ODD_NAMES[0])
+    write_mhl(card, f"{CLIP}A001C001.MP4", ODD_NAMES[0], "Thumbs.db")
     wanted = content(card)
+    touch_system_files(card, *SYSTEM_FILES[:4])
     with Assistant(desk, "red", "green") as page:
         assert "blue\nElsewhere" in page.text("#backup-keepers") and page.count("#too-few") == 1
         page.show_card("A001")
         assert ODD_NAMES[0] in page.text("#card-names") and page.count(".wrong") == 0
+        touch_system_files(card, *SYSTEM_FILES[1:])
         name_card(page, card, "A001")
         page.see("step-connect")
+        touch_system_files(card, *SYSTEM_FILES[2:])
         assert "blue" in page.text() and "green" not in page.text()
         assert "must stay plugged in" in page.text()
         page.hold("copying")
         page.drop_folders(desk.places["blue"])
         page.see_held("copying", "step-pull-card")
         page.step("pull-card")  # without pulling it
+        touch_system_files(card, *SYSTEM_FILES)
         page.has("#at-step-pull-card .wrong")
         page.look("offload-pull-card-again")
         desk.eject("A001")
@@ -241,7 +257,7 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         page.reads("Eject each disk", "#tasks")
         for name in KEEPERS:
             desk.eject(name)
-        assert told["safe"] and told["pulled_disks"] == 3 and told["mhl"]["agreed"] == 2, told
+        assert told["safe"] and told["pulled_disks"] == 3 and told["mhl"]["agreed"] == 3, told
         assert page.filled() == {"green"} and page.text().count(CONFIRMED) == 1
         page.reads("Take green, blue away", "[data-task=trip]")
 
@@ -268,9 +284,11 @@ def refuse_two_bad_cards(page: Assistant, desk: Desk, earlier_number: str) -> No
 
     desk.card("A003", 5000, os.fsdecode(b"DCIM/not UTF-8 \xe9.mp4"))
     page.click("next-card")
-    page.choose_card("A003", "A003")
+    page.show_card("A003")
+    (desk.places["A003"] / "._large").write_bytes(bytes(16 << 20))
+    name_card(page, desk.places["A003"], "A003")
     page.see("step-source", "missing-names")
-    assert "DCIM/\ufffd" in page.text("#card-names .bad")
+    assert "DCIM/\ufffd" in page.text("#card-names") and page.count("#card-names .bad") == 2
     page.step("source")
     told = page.result("not-safe", "left-out")
     assert "left-out" in told["reason_kinds"] and "DCIM/" in page.text(), told

@@ -7,14 +7,12 @@
 import { ERRNO, errnoOf, fail } from "./errors";
 import { HandleVolume } from "./handle_volume";
 import { askPage, tellPage } from "./page_link";
+import { SYSTEM_FILE } from "./system_files";
 import { type Chosen, type EntryListing, isEntryFolder, isInKeeper, type OpenMode } from "./volume";
 import { writeGate } from "./write_gate";
 
 const FOLDERS_AT_ONCE = 4;
 const NAMES_MAX = 200000; // A longer listing is not collected, so that a flood cannot fill memory.
-
-/** As sl_system_files_match_name() in base/system_files.c. A Mac puts one beside every file. */
-const SYSTEM_FILE = /^(\._|(\.DS_Store|\.apdisk|Thumbs\.db|desktop\.ini)$)/i;
 
 type ListedFolder = EntryListing["folders"][number];
 
