@@ -20,7 +20,7 @@ static struct desk {
     struct sl_uploader uploader;
     struct offload o;
     bool in_browser;
-    uint64_t now_ns, warned_ns;
+    uint64_t now_ns, warned_ns, closing_ns, closing_ns_per_s;
     unsigned warnings;
     char warning[800];
 } desk;
@@ -32,7 +32,7 @@ static uint64_t read_clock(void *)
 
 static int describe_space(void *, int, struct sl_os_space *ret)
 {
-    *ret = (struct sl_os_space){ .in_browser = desk.in_browser };
+    *ret = (struct sl_os_space){ .in_browser = desk.in_browser, .closing_ns = desk.closing_ns };
     return 0;
 }
 
@@ -209,6 +209,7 @@ static void copy_in_browser(unsigned mb_s, unsigned seconds)
     for (unsigned s = 0; s < seconds; s++) {
         read_alone(SL_PACE_FIRST_READ, PIECE, SECOND);
         desk.o.done_bytes += mb_s * MB;
+        desk.closing_ns += desk.closing_ns_per_s;
         desk.o.shown_ns = desk.now_ns;
         sl_pace_warn_of_slow_devices(&desk.o);
     }
@@ -229,6 +230,18 @@ static void browser__gives_only_general_advice(void)
     CHECK(strstr(desk.warning, "copying is slow: 9 MB/s") != NULL);
 }
 
+static void browser__does_not_blame_the_reader_for_slow_closes(void)
+{
+    for (unsigned tenths = 2; tenths <= 8; tenths += 6) {
+        begin(true);
+        desk.closing_ns_per_s = tenths * SECOND / 10;
+        copy_in_browser(20, 100);
+        copy_in_browser(9, 60);
+        CHECK_EQ(desk.warnings, 1);
+        CHECK((strstr(desk.warning, "USB 2") != NULL) == (tenths == 2));
+    }
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -240,6 +253,7 @@ int main(void)
         CASE(keeper__is_named_alone_and_not_again_for_the_next_card),
         CASE(keeper__on_a_shared_disk_or_a_server_is_not_named),
         CASE(browser__gives_only_general_advice),
+        CASE(browser__does_not_blame_the_reader_for_slow_closes),
     };
     const int rc = check_run(cases, sizeof cases / sizeof *cases);
 

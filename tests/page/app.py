@@ -62,6 +62,7 @@ class Result:
     kept: dict[str, bytes]
     removed: list[str]
     states: list[str]
+    disk_work: dict[str, float] | None
 
     @property
     def json(self) -> Any:
@@ -109,7 +110,7 @@ class Running:
         got = self.page.run(f"({RESULT})({self.name})")
         if crash := got.pop("crash", None):
             raise RuntimeError(f"{crash}\n{got['stderr']}")
-        got.pop("diskWork", None)
+        got["disk_work"] = got.pop("diskWork", None)
         got["kept"] = {path: base64.b64decode(text) for path, text in got["kept"].items()}
         return Result(**got)
 

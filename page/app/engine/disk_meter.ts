@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Measures this command's work on disks, for "Test this computer". It keeps no name or path.
+// Measures this command's work on disks. On Windows, Chromium starts a process for each file that
+// it closes, which calls the virus scanner, so closing can take longer than the rest of a backup.
 
 import { type DiskWork } from "./messages";
 
-export const diskWork: DiskWork = { closes: 0, closeMs: 0, writeMs: 0, errors: [] };
+export const diskWork: DiskWork = { closes: 0, closeMs: 0, closingMs: 0, writeMs: 0, errors: [] };
 
 /** The command causes these by asking whether something exists. */
 const ROUTINE_ERRORS = ["NotFoundError", "TypeMismatchError"];
@@ -14,9 +15,24 @@ export function noteBrowserError({ name }: DOMException) {
         diskWork.errors.push(name);
 }
 
-export async function timed(total: "closeMs" | "writeMs", call: () => Promise<void>) {
+export async function timedWrite(write: () => Promise<void>) {
     const start = performance.now();
-    await call();
-    diskWork[total] += performance.now() - start;
-    diskWork.closes += total === "closeMs" ? 1 : 0;
+    await write();
+    diskWork.writeMs += performance.now() - start;
+}
+
+const closing = { count: 0, countedUntil: 0 };
+
+export async function timedClose(stream: FileSystemWritableFileStream) {
+    const start = performance.now();
+    if (closing.count++ === 0)
+        closing.countedUntil = start;
+    await stream.close().finally(() => {
+        const end = performance.now();
+        diskWork.closes++;
+        diskWork.closeMs += end - start;
+        diskWork.closingMs += end - closing.countedUntil;
+        closing.countedUntil = end;
+        closing.count--;
+    });
 }

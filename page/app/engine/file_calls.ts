@@ -3,6 +3,7 @@
 // The calls on files that os_page.c makes: descriptors, paths and locks. The volumes (mounts.ts) do
 // the rest. A descriptor of a folder is only its path, so it follows a disk that comes back.
 
+import { diskWork } from "./disk_meter";
 import { ERRNO, errnoOf, fail } from "./errors";
 import { heap } from "./heap";
 import { MemoryFile, memoryUse } from "./memory_volume";
@@ -353,7 +354,7 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
         const space = inMemory ? { free: memoryUse.limit - memoryUse.bytes, total: memoryUse.limit }
             : keeper ? await askPage("keeperSpace", { keeper }) : undefined;
         heap.putNumbers(result, [Number(inMemory), Number(await volume.isReadOnly()),
-            space?.free ?? 0, space?.total ?? 0]);
+            space?.free ?? 0, space?.total ?? 0, diskWork.closingMs]);
     },
 
     async ready(fd, toWrite, _c, _d, ms) {

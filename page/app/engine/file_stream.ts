@@ -4,7 +4,7 @@
 // discards its own stream with all that was written, so not even close() can be repeated. This
 // stream therefore keeps its changes, and writes them again to a new one.
 
-import { timed } from "./disk_meter";
+import { timedClose, timedWrite } from "./disk_meter";
 import { errnoOf } from "./errors";
 import { mayBeHeld, type Retrier } from "./retry";
 import { writeGate } from "./write_gate";
@@ -49,7 +49,7 @@ export class FileStream {
     /** @param data must not change afterwards */
     async write(position: number, data: Uint8Array) {
         await this.apply((stream) =>
-            timed("writeMs", () => stream.write({ type: "write", position, data })));
+            timedWrite(() => stream.write({ type: "write", position, data })));
         this.writtenBytes += data.length;
         if (this.writtenBytes > KEPT_BYTES_MAX)
             this.changes = null;
@@ -60,7 +60,7 @@ export class FileStream {
     }
 
     async close() {
-        await this.apply((stream) => timed("closeMs", () => stream.close()));
+        await this.apply(timedClose);
         this.current = null;
     }
 

@@ -15,6 +15,8 @@ export type InputFiles = Record<string, Blob | string | Uint8Array | number>;
 export interface DiskWork {
     closes: number;
     closeMs: number;
+    /** How long at least one file was being closed. */
+    closingMs: number;
     writeMs: number;
     /** The names of the browser's errors, also of those that a retry has cured. */
     errors: string[];
@@ -29,6 +31,7 @@ export interface Ending {
     removed: string[];
     /** What went wrong, for a bug report. */
     crash?: string;
+    /** Absent if the command was killed or has crashed. */
     diskWork?: DiskWork;
 }
 

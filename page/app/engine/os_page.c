@@ -165,7 +165,7 @@ static int page_lock_file(void *, int fd)
 static int page_describe_file_system(void *, int fd, struct sl_os_space *ret)
 {
     struct {
-        double in_memory, read_only, free_bytes, total_bytes;
+        double in_memory, read_only, free_bytes, total_bytes, closing_ms;
     } info;
 
     if (CALL(CALL_SPACE, fd, &info, 0) < 0)
@@ -176,7 +176,8 @@ static int page_describe_file_system(void *, int fd, struct sl_os_space *ret)
                                  .free_files = UINT64_MAX,
                                  .in_memory = info.in_memory != 0,
                                  .read_only = info.read_only != 0,
-                                 .in_browser = true };
+                                 .in_browser = true,
+                                 .closing_ns = (uint64_t)(info.closing_ms * 1e6) };
     return 0;
 }
 

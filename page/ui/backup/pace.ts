@@ -14,7 +14,7 @@ import { say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
 import { type Run } from "../core/world";
 
-export const SLOW_KINDS = ["card-slow", "keeper-disk-slow", "copying-slow"];
+export const SLOW_KINDS = ["card-slow", "keeper-disk-slow", "copying-slow", "saving-slow"];
 
 export function slowNotes(one: Run) {
     return warningNotes(

@@ -40,6 +40,8 @@ export const BACKUP_SENTENCES: Sentences = {
         [_("The disk of %s is slow: %s MB/s. For the next card, try another cable, port or disk: one of them may be USB 2."), "keeper", "speed"],
     "copying-slow": () =>
         [_("Copying is slow: %s MB/s. Close other programs. For the next card, try another reader, cable or port: one of them may be USB 2."), "speed"],
+    "saving-slow": () =>
+        [_("Copying is slow: %s MB/s. The browser needs a long time to save each file. Another computer may be faster."), "speed"],
     "card-placeholders": () =>
         [_("Files that are not downloaded, and so cannot be backed up: %s. Download them with the cloud service's app. If this folder is a copy, copy it again. Then back it up."), "count"],
     "file-placeholder": () => [_("Only a placeholder: %s"), "file"],

@@ -60,6 +60,8 @@ struct sl_os_space { /* describes the file system that holds a folder */
     /* A folder that a browser gave to the app page. The browser reports no free space (free_bytes
      * is UINT64_MAX, total_bytes is 0), sets no dates, and cannot flush or bypass a cache. */
     bool in_browser;
+    /* In a browser: how long this command has so far been closing written files, on any disk. */
+    uint64_t closing_ns;
     bool windows;      /* names must follow the rules of Windows */
     bool cloud_synced; /* a cloud service such as OneDrive uploads this folder */
 };

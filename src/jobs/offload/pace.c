@@ -46,6 +46,7 @@ struct pace {
     uint64_t counted_until_ns;
     struct sl_meter writes[SL_KEEPERS_MAX];
     struct device_pace card, keepers[SL_KEEPERS_MAX], browser;
+    uint64_t closing_before_ns; /* the browser's time for closing files, before it became slow */
 };
 
 sl_rc sl_pace_new(struct offload *o, struct sl_err *err)
@@ -252,29 +253,57 @@ static void warn_if_keeper_is_slow(struct offload *o, size_t slot)
                      o->slots[slot].info->alias, megabytes_per_second(keeper));
 }
 
+static uint64_t closing_ns_so_far(const struct offload *o)
+{
+    struct sl_os_space space = { 0 };
+
+    return o->os->space(o->os->self, sl_card_fd(o->card), &space) == 0 ? space.closing_ns : 0;
+}
+
+/* If half of the time went into closing files, no other reader or cable would help. */
+static void warn_of_slow_browser(struct offload *o)
+{
+    const struct device_pace *browser = &o->pace->browser;
+    const unsigned speed = megabytes_per_second(browser);
+
+    if (closing_ns_so_far(o) >= o->pace->closing_before_ns + browser->slow.ns / 2)
+        sl_reporter_warn(o->args->reporter, SL_TAG("saving-slow", .speed = SL_NUMBER(speed)),
+                         _("copying is slow: %u MB/s\n"
+                           "  the browser needs a long time to save each file; another computer "
+                           "may be faster"),
+                         speed);
+    else
+        sl_reporter_warn(o->args->reporter, SL_TAG("copying-slow", .speed = SL_NUMBER(speed)),
+                         _("copying is slow: %u MB/s\n"
+                           "  close other programs; for the next card, try another reader, cable "
+                           "or port: one of them may be USB 2"),
+                         speed);
+}
+
 static void warn_if_browser_is_slow(struct offload *o)
 {
     struct device_pace *browser = &o->pace->browser;
     const uint64_t total = o->identity.totals.bytes;
     struct sl_meter interval;
 
+    if (o->card == NULL) /* The card was closed for unplugging, so the copy is complete. */
+        return;
     sl_mutex_lock(o->mutex);
     const struct sl_meter now = { o->done_bytes, o->shown_ns };
     sl_mutex_unlock(o->mutex);
     /* The first interval starts now, after the questions and the bytes of an earlier run. */
-    if (browser->start.ns == 0)
+    if (browser->start.ns == 0) {
         browser->start = now;
-    if (finish_interval(browser, now, BROWSER_INTERVAL_NS, &interval))
-        record_interval(browser, interval, SLOW_BROWSER_BYTES_S);
-    /* The intervals take half a minute, so only the rest of the card counts as work. */
-    if (!mark_if_slow(browser, total > now.bytes ? total - now.bytes : 0))
+        o->pace->closing_before_ns = closing_ns_so_far(o);
+    }
+    if (!finish_interval(browser, now, BROWSER_INTERVAL_NS, &interval))
         return;
-    sl_reporter_warn(o->args->reporter,
-                     SL_TAG("copying-slow", .speed = SL_NUMBER(megabytes_per_second(browser))),
-                     _("copying is slow: %u MB/s\n"
-                       "  close other programs; for the next card, try another reader, cable or "
-                       "port: one of them may be USB 2"),
-                     megabytes_per_second(browser));
+    record_interval(browser, interval, SLOW_BROWSER_BYTES_S);
+    if (browser->slow_intervals == 0)
+        o->pace->closing_before_ns = closing_ns_so_far(o);
+    /* The intervals take half a minute, so only the rest of the card counts as work. */
+    if (mark_if_slow(browser, total > now.bytes ? total - now.bytes : 0))
+        warn_of_slow_browser(o);
 }
 
 void sl_pace_warn_of_slow_devices(struct offload *o)
