@@ -162,7 +162,8 @@ export async function askKeepers(always?: boolean): Promise<true | Back> {
     const any = () => folders().some((disk) => disk.keepers > 0);
     const useful = (disk: Folder) =>
         disk.keepers + disk.homes.length + disk.kits.length > 0;
-    const chooser = folderChooser({ refuse: (disk) => !useful(disk) && [
+    // A kit is for backups. One prompt for writing then replaces two, and a screen between them.
+    const chooser = folderChooser({ write: session.key?.kit, refuse: (disk) => !useful(disk) && [
         say(_("No keeper was found in %s."), disk.name), " ",
         _("A keeper is a folder whose name has 32 letters and digits. Choose it, or its disk.")],
     }, () => {});
