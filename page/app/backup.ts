@@ -32,7 +32,7 @@ import { diskSizeForm } from "./disk_size_form";
 import { folderChooser } from "./folder_screens";
 import { type Folder, folders } from "./folders";
 import { hostRun, post } from "./jobs";
-import { allowWriting } from "./offline";
+import { allowWriting, requireWritable } from "./offline";
 import { removeFolder, setFolder } from "./runner";
 
 function newChoosers() {
@@ -117,7 +117,8 @@ function nextCard() {
 async function startCard(card: Folder, key: Key) {
     onLeave(forgetCard);
     const to = await askRoll(card, key);
-    if (to !== BACK && await allowWriting() !== BACK) {
+    const stick = folders().filter((one) => one.path === key.disk?.path);
+    if (to !== BACK && await allowWriting() !== BACK && await requireWritable(...stick) !== BACK) {
         choosing().proposed = to;
         moment();
         await within(mountKitState(key));

@@ -20,7 +20,7 @@ import { handleTree, scanTree } from "./folder_scan";
 import {
     addFolder, canWriteFolders, dropFolder, type Folder, folders, type FolderSource,
 } from "./folders";
-import { allowWriting, askOffline } from "./offline";
+import { askOffline, isReadOnly, readOnlyAdvice, requireWritable } from "./offline";
 import { parcelsInFolder } from "./parcels";
 
 interface Choosing {
@@ -81,12 +81,13 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
         busy++;
         draw();
         const disk = await within(addFolder({ ...source, card: how.list }).catch(() => undefined));
+        const readOnly = disk && how.write && !how.refuse?.(disk) && await within(isReadOnly(disk));
         busy--;
         if (disk === undefined)
             return unreadable();
-        if (!how.refuse?.(disk))
+        if (!readOnly && !how.refuse?.(disk))
             return took(disk), draw();
-        complain(() => how.refuse?.(disk));
+        complain(() => readOnly ? readOnlyAdvice(disk) : how.refuse?.(disk));
         // Its keepers may have replaced earlier choices, so they stay.
         return !before.includes(disk) && disk.keepers === 0 && dropFolder(disk);
     };
@@ -139,7 +140,7 @@ export async function askFolder(name: string, view: View, how: Choosing = {}):
         offered && button("same-folder", make("span", {}, say(_("Use %s again"), offered.name)),
             () => done(offered), "main"),
         (chooser ??= folderChooser(how, done))(undefined, offered ? "" : "main"), back(done)]);
-    return disk !== -1 && how.write && await allowWriting(disk) === -1 ? -1 : disk;
+    return disk !== -1 && how.write && await requireWritable(disk) === -1 ? -1 : disk;
 }
 
 function folderRow(disk: Folder) {

@@ -3,15 +3,17 @@
 // What the user must do before the page writes: go offline, because Chrome reports the files that a
 // page writes, and give the browser's permission. runner.ts enforces the first; this explains it.
 
-import { make } from "../common/dom";
+import { type Content, make } from "../common/dom";
 import { _ } from "../common/language";
 import { back, button } from "../ui/core/controls";
+import { messageText } from "../ui/core/messages";
 import { big, heading, soft, wrong } from "../ui/core/parts";
-import { type Back, BACK, draw, question } from "../ui/core/screen";
-import { say } from "../ui/core/text";
-import { canWriteFolders, type Folder, folders, mountFolder } from "./folders";
+import { type Back, BACK, draw, question, within } from "../ui/core/screen";
+import { APART, named, say } from "../ui/core/text";
+import { canWriteFolders, dropFolder, type Folder, folders, mountFolder } from "./folders";
 import { isPausedOnline } from "./jobs";
-import { confirmSafeBrowsingOff, mayWrite } from "./runner";
+import { isPractice } from "./practice/mode";
+import { confirmSafeBrowsingOff, isReadOnlyFolder, mayWrite } from "./runner";
 
 function offlineAdvice() {
     const confirmOff = () => {
@@ -90,6 +92,35 @@ export async function allowWriting(...disks: Folder[]): Promise<true | Back> {
             return BACK;
         disk.writable = true;
         mountFolder(disk);
+    }
+    return true;
+}
+
+/** False also where the page may not test that yet. */
+export async function isReadOnly(disk: Folder) {
+    return !isPractice && disk.handle !== undefined && await isPermitted(disk) && mayWrite() &&
+        isReadOnlyFolder(disk.handle);
+}
+
+/** Formatting is never advised for a disk that holds a keeper, a key or a kit. */
+export function readOnlyAdvice(disk: Folder): Content {
+    return Object.values(disk.found).flat().length > 0
+        ? [named(disk.name), APART, messageText({ kind: "read-only", text: "" })]
+        : say(_("%s is read-only: choose another disk, or on a Mac erase it and format it as exFAT, if it holds nothing that you need."), disk.name);
+}
+
+/** Like allowWriting(), for disks without which the work cannot be done. */
+export async function requireWritable(...disks: Folder[]): Promise<true | Back> {
+    if (await allowWriting(...disks) === BACK)
+        return BACK;
+    for (const disk of disks) {
+        if (!await within(isReadOnly(disk)))
+            continue;
+        if (!filmFolders().includes(disk))
+            dropFolder(disk);
+        return question<Back>("read-only", (done) => [
+            heading(_("This computer cannot write to the disk")), big(readOnlyAdvice(disk)),
+            back(done)]);
     }
     return true;
 }

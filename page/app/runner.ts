@@ -244,15 +244,26 @@ async function runScrypt(request: Uint8Array) {
     }).finally(() => worker.terminate());
 }
 
-/** The page must never write a file itself (engine/small_file.ts). Returns whether it worked. */
-export async function writeInWorker(folder: FileSystemDirectoryHandle, name: string, text: string) {
+/** Returns the answer of a new worker to one message, or false if that worker fails. */
+async function askNewWorker(message: object) {
     const { script } = await (engine.loaded ??= loadEngine());
-    const worker = new Worker(script), mayBeOnline = engine.safeBrowsingOff;
+    const worker = new Worker(script);
     return new Promise<boolean>((resolve) => {
         worker.onmessage = ({ data }) => resolve(data === true);
         worker.onerror = () => resolve(false);
-        worker.postMessage({ type: "smallFile", folder, name, text, mayBeOnline });
+        worker.postMessage(message);
     }).finally(() => worker.terminate());
+}
+
+/** The page must never write a file itself (engine/small_file.ts). Returns whether it worked. */
+export function writeInWorker(folder: FileSystemDirectoryHandle, name: string, text: string) {
+    const mayBeOnline = engine.safeBrowsingOff;
+    return askNewWorker({ type: "smallFile", folder, name, text, mayBeOnline });
+}
+
+/** Creates and removes an empty file. Call it only while the page may write. */
+export function isReadOnlyFolder(folder: FileSystemDirectoryHandle) {
+    return askNewWorker({ type: "writeTest", folder });
 }
 
 /** Bytes are moved, so that no copy of a key stays in the page. */

@@ -25,7 +25,7 @@ import { handleTree } from "./folder_scan";
 import { askFolder, folderChooser } from "./folder_screens";
 import { addFolder, dropFolder, type Folder, folders, rescan } from "./folders";
 import { addJobs } from "./job_table";
-import { allowWriting, askOffline } from "./offline";
+import { askOffline, requireWritable } from "./offline";
 import { unfitStick } from "./people";
 import { mayWrite } from "./runner";
 
@@ -124,7 +124,7 @@ function folderAdder(plan: DiskPlan): View {
 
 async function allowFolders(disks: Disk[]) {
     const chosen = disks.flatMap((disk) => chosenFolder(disk) ?? []);
-    return await (chosen.length > 0 ? allowWriting(...chosen) : askOffline()) !== BACK;
+    return await (chosen.length > 0 ? requireWritable(...chosen) : askOffline()) !== BACK;
 }
 
 /** A chosen folder's path depends on the order of choosing, so it is named after its keeper. */

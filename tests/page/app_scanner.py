@@ -10,14 +10,17 @@ from app import App
 
 # Runs before the worker's own script. Each handle, stream and Blob remembers its path.
 IN_WORKER = """{
-    let rules = [], skippedMs = 0;
+    let rules = [], skippedMs = 0, isCommand = false;
     const places = new WeakMap(), now = performance.now.bind(performance);
     const folder = FileSystemDirectoryHandle.prototype, file = FileSystemFileHandle.prototype;
     const stream = FileSystemWritableFileStream.prototype, create = folder.getFileHandle;
     const placeOf = (one) => places.get(one) ?? {path: one.webkitRelativePath || one.name || ""};
     const inside = (parent, name) => ({parent, name, path: placeOf(parent).path + "/" + name});
     performance.now = () => now() + skippedMs;
-    addEventListener("message", ({data}) => { rules = data.scannerRules ?? rules; });
+    addEventListener("message", ({data}) => {
+        rules = data.scannerRules ?? rules;
+        isCommand ||= data.type === "start";
+    });
 
     const watch = (owner, call, locate = placeOf) => {
         const real = owner[call];
@@ -28,8 +31,9 @@ IN_WORKER = """{
             if (rule) {
                 rule.times--;
                 skippedMs += rule.ms;
-                postMessage({type: "output", stream: "stderr", bytes: new Uint8Array(0),
-                    scannerRule: rules.indexOf(rule)});
+                if (isCommand)
+                    postMessage({type: "output", stream: "stderr", bytes: new Uint8Array(0),
+                        scannerRule: rules.indexOf(rule)});
                 if (owner === stream) { // The stream is lost, and its held swap file remains.
                     await this.abort();
                     await create.call(place.parent, place.name + ".crswap", {create: true});
@@ -62,10 +66,10 @@ IN_PAGE = """((inWorker) => {
     part("engine-worker").firstChild.insertData(0, inWorker);
     Worker.prototype.postMessage = function (message, moved) {
         const rules = scannerRules;
-        if (message.type !== "start")
+        if (!["start", "writeTest"].includes(message.type))
             return post.call(this, message, moved);
         this.addEventListener("message", ({data}) =>
-            "scannerRule" in data && rules[data.scannerRule].times--);
+            data.scannerRule !== undefined && rules[data.scannerRule].times--);
         return post.call(this, {...message, scannerRules}, moved);
     };
 })"""

@@ -16,6 +16,7 @@ from app_production import KEEPERS, World, files_in
 from app_scanner import hold, install, rule, unspent
 from app_screens import AppUser, run_cases
 from backup_screens import LAST_BACKUP, name_card, prove
+from setup_screens import name_disks
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
 CARD = {b"DCIM/100CANON/MVI_0001.MP4": os.urandom(5_000_000), b"DCIM/100CANON/A.THM": b"small"}
@@ -33,11 +34,11 @@ def new_world(page):
         assert not list(pathlib.Path(top).rglob("*.crswap"))
 
 
-def open_kit(page, world):
+def open_kit(page, world, keepers=KEEPERS):
     (world.top / "stick").mkdir()
     world.native("kit", "camera", "--out=stick/set.kit", "--new-no-passphrase")
     world.card("card", CARD)
-    page.open_film(world.top / "stick", [world.top / name for name in KEEPERS])
+    page.open_film(world.top / "stick", [world.top / name for name in keepers])
 
 
 def start_backup(page, world):
@@ -99,6 +100,45 @@ def a_lasting_failure_names_the_disk_and_the_next_try_is_safe(page):
         ends_safe_and_restores(page, world)
 
 
+def read_only(disk):
+    return rule("create", f"^{disk}/", error="NoModificationAllowedError", times=1000, ms=5000)
+
+
+def a_read_only_disk_is_named_and_only_an_unused_one_may_be_formatted(page):
+    """A drop in a real browser brings no permission, so that disk is tested after the prompt."""
+    with new_world(page) as world:
+        for name in ("KEY", "KIT", "red", "NTFS"):
+            (world.top / name).mkdir()
+        hold(page, read_only("NTFS"))
+        page.click("new-film")
+        page.click("alone")
+        page.drop_folders(*(world.top / name for name in ("KEY", "KIT", "red", "NTFS")))
+        page.reads("format it as exFAT", ".wrong")
+        page.look("read-only-choice")
+        hold(page)
+        page.drop_folders(world.top / "NTFS")
+        hold(page, read_only("NTFS"))
+        name_disks(page, {})
+        page.reads("format it as exFAT", "#at-read-only")
+        page.look("read-only")
+        assert not list(world.top.rglob("safelight-test-*"))
+    with new_world(page) as world:
+        open_kit(page, world, KEEPERS[1:])
+        hold(page, read_only("a"))
+        page.click("more-disks")
+        page.at("choose-keepers")
+        page.run(f"window.showDirectoryPicker = async (how) => "
+                 f"(window.asked = how.mode, {page.handle_of(world.top / 'a')}); true")
+        page.click("choose-folder")
+        page.reads("do not format it", ".wrong")
+        assert page.run("asked") == "readwrite"  # With a kit, one prompt is enough.
+        page.click("continue")
+        start_backup(page, world)
+        page.reads("The disk is read-only: do not format it", "#at-not-safe")
+        page.look("read-only-keeper")
+        assert "virus" not in page.text()
+
+
 def parcels_are_packed_received_and_restored(page):
     with new_world(page) as world:
         world.offload("A001", CARD)
@@ -154,6 +194,7 @@ def main():
     with AppUser() as page:
         return run_cases("scanner", [
             *short, a_lasting_failure_names_the_disk_and_the_next_try_is_safe,
+            a_read_only_disk_is_named_and_only_an_unused_one_may_be_formatted,
             a_full_or_pulled_disk_is_not_retried_and_a_bad_one_only_once,
             a_clip_too_large_to_keep_in_memory_is_restored_again,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,

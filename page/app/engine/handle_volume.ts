@@ -41,6 +41,15 @@ export class HandleVolume {
         return this.retrier.run(() => writeGate.pass(call));
     }
 
+    /** A virus scanner holds only files that exist, so a refusal here means a read-only disk. */
+    private create<T>(call: () => Promise<T>) {
+        return this.change(call).catch((error) => {
+            if (isNamed(error, "NoModificationAllowedError"))
+                fail(ERRNO.EROFS);
+            throw error;
+        });
+    }
+
     async isReadOnly() {
         if (!this.mayWrite) // the user may allow it later
             this.mayWrite = await this.top.queryPermission({ mode: "readwrite" }) === "granted";
@@ -107,7 +116,7 @@ export class HandleVolume {
         if (found === "missing") {
             if (!how.create)
                 fail(ERRNO.ENOENT);
-            found = await this.change(() =>
+            found = await this.create(() =>
                 parent.getFileHandle(names[names.length - 1], { create: true }));
             this.incomplete.delete(key);
         }
@@ -134,7 +143,7 @@ export class HandleVolume {
         if (await this.find(names) !== "missing")
             fail(ERRNO.EEXIST);
         const parent = await this.folder(names.slice(0, -1));
-        await this.change(() =>
+        await this.create(() =>
             parent.getDirectoryHandle(names[names.length - 1], { create: true }));
     }
 

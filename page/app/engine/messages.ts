@@ -48,6 +48,8 @@ export interface ToWorker {
     smallFile: {
         folder: FileSystemDirectoryHandle, name: string, text: string, mayBeOnline: boolean,
     };
+    /** Instead of `start`: the worker only answers whether the folder is read-only. */
+    writeTest: { folder: FileSystemDirectoryHandle };
 }
 
 export interface ToPage {

@@ -4,13 +4,15 @@
 
 import { _ } from "../../common/language";
 import { type Sentences } from "../core/messages";
+import { world } from "../core/world";
 
 export const SYSTEM_SENTENCES: Sentences = {
     "disk-full": () => [_("The disk is full. Use a disk with more free space.")],
     "disk-gone": () => [_("The disk is not connected. Plug it in.")],
     "not-found": () => [_("A file or folder was not found. Check that its disk is plugged in.")],
-    "read-only": () =>
-        [_("The disk is read-only. Check its lock switch if it has one, or use another disk.")],
+    "read-only": () => [world.choosesDisks
+        ? _("The disk is read-only: do not format it, but check its lock switch, or on a Mac replace it with an exFAT disk.")
+        : _("The disk is read-only. Check its lock switch if it has one, or use another disk.")],
     "read-only-mac": () =>
         [_("The disk is formatted for a Mac, so Linux can only read it. Use a disk formatted as exFAT.")],
     "read-only-format": () =>

@@ -82,7 +82,7 @@ export function remedyFor(message: Message | undefined) {
         return _("Replace that disk, then back up these cards again.");
     if (isFull(message))
         return _("Delete nothing from this disk. If enough others have room, unplug it and try again.");
-    if (hasKind(message, "read-only"))
+    if (hasKind(message, "read-only") && !world.choosesDisks)
         return _("Check the disk's write-protect switch, repair the disk, or use another one.");
     const checkCable = _("Check the disk's cable, or use another disk.");
     // A browser reports a file that is in use like a fault of the disk.
@@ -90,5 +90,5 @@ export function remedyFor(message: Message | undefined) {
         (world.choosesDisks && hasKind(message, "io-error", "no-permission")))
         return _("A virus scanner may be holding its files: wait a minute, and try again.") + " " +
             checkCable;
-    return sentenceOf(message, [...READ_ONLY_CAUSES, "io-error"]) ?? checkCable;
+    return sentenceOf(message, [...READ_ONLY_CAUSES, "read-only", "io-error"]) ?? checkCable;
 }
