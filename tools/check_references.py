@@ -3,6 +3,8 @@
 """References lead somewhere. Each function in a table of ARCHITECTURE.md is defined in the file
 named beside it. Each file that a comment names exists: in the same folder, or by its path from the
 top, a layer, include/ or tests/. Headers of other projects (linux/magic.h) are ignored.
+Among the documents, only the compatibility page names a commit: a reader of any other page has no
+use for one.
 
 usage: check_references.py [SOURCE-FOLDER]
 """
@@ -15,6 +17,8 @@ ROW = re.compile(r"^\| `(\w+)\(\)` \| `([\w/]+\.c)` \|", re.M)
 COMMENT = re.compile(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'', re.S)
 FILE = re.compile(r"(?<![\w./*<-])((?:[\w-]+/)*[\w-]+\.[ch])\b(?!\(|\.\w)")
 FOLDERS = ("src", "include", "tests", "page", "windows", "bench")
+COMPATIBILITY = "docs/reference/compatibility.md"
+RELEASE = re.compile(r"^\| `([0-9a-f]{7,40})` \|", re.M)
 
 
 def named_functions(top: pathlib.Path) -> tuple[int, list[str]]:
@@ -51,10 +55,25 @@ def lost(top: pathlib.Path, path: pathlib.Path) -> list[str]:
     return bad
 
 
+def named_commits(top: pathlib.Path) -> list[str]:
+    """Lines of other documents with a release's hash, or with any hash after "commit". The
+    documents have too many other hex numbers to refuse them all."""
+    page = top / COMPATIBILITY
+    releases = RELEASE.findall(page.read_text("utf-8")) if page.exists() else []
+    commit = re.compile("|".join([r"\b[Cc]ommit `?[0-9a-f]{7,40}\b",
+                                  *(rf"\b{release}" for release in releases)]))
+    documents = sorted(top.glob("*.md")) + c_text.sources(top, "docs", suffixes=(".md", ".1"))
+    return [f"{path.relative_to(top)}:{number}: a commit hash belongs only in {COMPATIBILITY}"
+            for path in documents if path != page
+            for number, line in enumerate(path.read_text("utf-8").splitlines(), 1)
+            if commit.search(line)]
+
+
 def main() -> None:
     """Follow every pointer."""
     top = c_text.root()
     count, bad = named_functions(top)
+    bad += named_commits(top)
     files = c_text.sources(top, *FOLDERS)
     for path in files:
         bad += lost(top, path)

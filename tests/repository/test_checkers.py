@@ -26,6 +26,7 @@ STATICS = {"src/a/a.c": HEAD + TAKE % ("sl_cur_over(in)", "sl_a"),
 PYTHON, SHELL = "def a(b: int) -> int:\n    return b\n", "#!/bin/sh\n"
 WAYS = {"ARCHITECTURE.md": "| `sl_a()` | `a/a.c` | what it decides |\n",
         "src/l/a/a.c": HEAD + "static sl_rc sl_a(int a,\n                  int b)\n{\n    ;\n}\n"}
+RELEASES = WAYS | {"docs/reference/compatibility.md": "| `4a770ed` | format 1 |\n"}
 CITED = {"docs/format/x.md": "**X-1** a\n", "tests/a/test_a.c": HEAD + "/* X-1 */\n"}
 
 
@@ -118,6 +119,9 @@ FAULTS = [
     ("references", "b.h:6: there is no a.c",
      WAYS | {"src/l/b/b.h": HEAD + "/* See\n * a.c. */\n"}),
     ("references", "there is no a/b.c", WAYS | {"tests/b.c": HEAD + "/* as a/b.c says */\n"}),
+    ("references", None, RELEASES | {"docs/a.md": "ed25519, series `3fa9c01e`\n"}),
+    ("references", "docs/a.md:2: a commit hash", RELEASES | {"docs/a.md": "\nsince 4a770ed69\n"}),
+    ("references", "README.md:1: a commit hash", WAYS | {"README.md": "See commit `12ab34c`.\n"}),
     ("fuzz", None, {"src/a/a.c": HEAD + READER, "tests/a/corpus_x/one": "1",
                     "tests/a/fuzz_x.c": HEAD + "sl_x_read(v);\n",
                     "tests/a/meson.build": "fuzzers = ['x']\n"}),
