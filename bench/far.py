@@ -8,7 +8,7 @@
             restic over SFTP on one such connection; uses network namespaces and needs root
 
 All data is on a tmpfs, so this machine's disk has no effect. A ratio is the median of the ratios
-within each round. The output is rows of docs/reference/benchmarks.md. A full run takes about six
+within each round. The output is rows of bench/benchmarks.md. A full run takes about six
 minutes. `lines` takes four of them, and does not need an idle machine.
 """
 import argparse

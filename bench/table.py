@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measures response times, throughput and memory, and prints the figures of
-docs/reference/benchmarks.md as a Markdown table. Each row can be run alone. bench/table builds and
+bench/benchmarks.md as a Markdown table. Each row can be run alone. bench/table builds and
 calls this.
 
   ls requests status   with a journal cache: CPU seconds and bytes read
@@ -362,7 +362,7 @@ class Table:
             shards.append(len(list(film.at.glob("keeper-0/*/f/*/*"))) - before - sum(shards))
         yield Row("a card that is offloaded again with a kit",
                   f"{shards[2] / shards[1]:.0%} is sent",
-                  "by design: [cards.md](../crew/cards.md#the-same-card-again)")
+                  "by design: [cards.md](../docs/reference/cards.md#the-same-card-again)")
 
     def syncs(self) -> Iterator[Row]:
         text = subprocess.run([HERE / "syncs", self.said.safelight], check=True, text=True,

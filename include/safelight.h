@@ -179,16 +179,16 @@ sl_rc sl_home_forget(struct sl *sl, const struct sl_home_at *at, struct sl_home_
                      struct sl_err *err);
 
 /* ---- offload ---- */
-/* Options for the roll's generation in the ASC MHL history (docs/crew/mhl.md). It names no person,
- * place or machine unless asked to: NULL members are omitted. */
+/* Options for the roll's generation in the ASC MHL history (docs/reference/mhl.md). It names no
+ * person, place or machine unless asked to: NULL members are omitted. */
 struct sl_mhl_wish {
     bool c4; /* write C4 hashes as well as xxh128 */
     const char *hostname, *author, *location, *comment;
 };
 
-/* Options for the roll's report (docs/crew/report.md). The report is always stored at the keepers.
- * It names the machine and the card's location only if they are given here: NULL members are
- * omitted. */
+/* Options for the roll's report (docs/reference/report.md). The report is always stored at the
+ * keepers. It names the machine and the card's location only if they are given here: NULL members
+ * are omitted. */
 struct sl_report_wish {
     const char *dir;         /* folder for a local copy, which includes the verdict; NULL: none */
     const char *host, *from; /* the machine's name; the card's location */
@@ -197,8 +197,8 @@ struct sl_report_wish {
 };
 
 /* Clearing overwrites a whole card with zeros once its footage is safe, so that nothing can be
- * recovered from it (docs/crew/clearing.md). This struct has the details that the user is asked to
- * confirm. */
+ * recovered from it (docs/reference/clearing.md). This struct has the details that the user is
+ * asked to confirm. */
 struct sl_clear_about {
     const char *card;
     const char *roll; /* NULL: no clips remain; an interrupted clearing only needs to be finished */
@@ -301,7 +301,7 @@ struct sl_verdict_mhl {
     uint64_t moved; /* identical files found at another path on the card than the manifest gives */
 };
 
-struct sl_verdict { /* whether the card may be formatted (docs/crew/safe-to-format.md) */
+struct sl_verdict { /* whether the card may be formatted (docs/reference/safe-to-format.md) */
     bool safe;
     bool left_out;      /* true: nothing was offloaded (dry run) */
     char sentence[512]; /* the verdict in one sentence */
@@ -318,7 +318,7 @@ struct sl_verdict { /* whether the card may be formatted (docs/crew/safe-to-form
     uint64_t files, folders, bytes, packs, parts;
     struct sl_verdict_mhl mhl;
     uint64_t clips;         /* clips on the card; a clip that spans several files counts once */
-    char card_type[24];     /* card layout: "sony-xavc", "mixed", "unknown" (docs/crew/cards.md) */
+    char card_type[24];     /* "sony-xavc", "mixed", "unknown" (docs/reference/cards.md) */
     uint64_t resumed_bytes; /* the part of `bytes` that an interrupted earlier run encrypted */
     /* The part of `files` and `bytes` that earlier rolls already hold, and that was not uploaded
      * again. */

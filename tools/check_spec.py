@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every MUST of docs/format/ stands in a point with a number (**SHARD-4**). Each of these, and each
-condition of docs/crew/safe-to-format.md and docs/crew/clearing.md, is cited by a test; every number
-that code or tests cite is on a page.
+condition of docs/reference/safe-to-format.md and docs/reference/clearing.md, is cited by a test;
+every number that code or tests cite is on a page.
 
 usage: check_spec.py [SOURCE-FOLDER]
 """
@@ -27,7 +27,7 @@ def main():
     top, bad, stated = c_text.root(), [], {}
     pages = sorted((top / "docs/format").glob("*.md")) + [
         page for name in ("safe-to-format", "clearing")
-        for page in top.glob(f"docs/crew/{name}.md")]
+        for page in top.glob(f"docs/reference/{name}.md")]
     for page in pages:
         text = page.read_text("utf-8")
         bad += [f"{page.relative_to(top)}:{n}: a MUST without a number" for n in unnumbered(text)]

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Public API: restores the clips that a cut uses, and reports a result for each of them. Include
- * this header in addition to safelight.h. docs/editor/cuts.md explains the results.
+ * this header in addition to safelight.h. docs/reference/cuts.md explains the results.
  */
 #ifndef SAFELIGHT_CUT_H
 #define SAFELIGHT_CUT_H

@@ -14,7 +14,7 @@
 struct sl_plugged {
     const char *folder; /* mount point; any bytes, not escaped */
     bool card; /* written by a camera or recorder; the members up to `roll` describe that card */
-    char card_type[24]; /* "sony-xavc", "mixed" (docs/crew/cards.md); "" if it is not a card */
+    char card_type[24]; /* "sony-xavc", "mixed" (docs/reference/cards.md); "" if it is not a card */
     char maker[160];    /* the same, for display */
     uint64_t clips, files, bytes;
     /* A suggested roll name: the card's reel name, or else the date and minute of its newest clip.

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Public API: the steps of a guided offload, in which the user unplugs the cards and each disk, so
- * that what is read afterwards cannot come from a cache (docs/crew/unplugging.md).
+ * that what is read afterwards cannot come from a cache (docs/reference/guided-offload.md).
  */
 #ifndef SAFELIGHT_UNPLUG_H
 #define SAFELIGHT_UNPLUG_H

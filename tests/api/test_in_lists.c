@@ -628,14 +628,14 @@ static void offload__killed_within_its_list_goes_on_there(void)
     world_end(&w);
 }
 
-/* MANIFEST-19, by the script of docs/editor/recover.md: where the list that we made is lost, the
+/* MANIFEST-19, by the script of docs/reference/recover.md: where the list that we made is lost, the
  * one that stood on the card comes back. */
 static void recover__brings_the_cards_own_list_where_ours_is_lost(void)
 {
     static const char script[] =
         "cd \"$1\" && /usr/bin/python3 -c 'import zfec' && command -v age >/dev/null || exit 77\n"
         "awk '/^```python/ { on = 1; next } /^```/ && on { exit } on' "
-        "\"$2/docs/editor/recover.md\" "
+        "\"$2/docs/reference/recover.md\" "
         ">r.py\n"
         "grep -o 'AGE-SECRET-KEY-1[A-Z0-9]*' abroad/productions/film/vault.txt >keys\n"
         "rm -rf out; /usr/bin/python3 r.py keys out keepers/* 2>/dev/null\n"

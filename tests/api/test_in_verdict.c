@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * "Safe to format" and its conditions (docs/crew/safe-to-format.md), one row for each that fails:
- * the offload is done, the word is not said, and the reason is.
+ * "Safe to format" and its conditions (docs/reference/safe-to-format.md), one row for each that
+ * fails: the offload is done, the word is not said, and the reason is.
  */
 #include "api/reasons.h"
 #include "api/reuse.h"

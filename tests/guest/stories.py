@@ -49,7 +49,7 @@ def readme_on_ntfs__is_safe_after_unplugging(laptop):
 
 @story
 def routine__leaves_both_days_on_the_disk_that_is_away(laptop):
-    """docs/crew/three-disks.md. The disks have one label, so their mount points keep changing."""
+    """docs/guide/04-each-day.md. The disks have one label, so their mount points keep changing."""
     disks = {name: Disk("Elements") for name in ("red", "blue", "green")}
     set_up(laptop, **disks)
     laptop.terminal.run("safelight --home key kit camera --out set.kit --new-no-passphrase")

@@ -1,16 +1,16 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: docs/supporters/keeper.md, its commands word for word, makes a keeper of a
+# Goal of this test: docs/sheets/keeper.md, its commands word for word, makes a keeper of a
 # computer; a maker on it stores with that keeper, who is killed and starts again; and the unit for
 # systemd says what the page says. Once the package is installed there is no network but loopback.
 # As root, in a system that nobody needs afterwards.
-# usage: SL_SOURCE=FOLDER keeper.sh, with docs/supporters/keeper.md and the package there.
+# usage: SL_SOURCE=FOLDER keeper.sh, with docs/sheets/keeper.md and the package there.
 # Prints TAP.
 export SAFELIGHT=/bin/true # the one that is tried comes with the package
 . "$SL_SOURCE/tests/story/tap.sh"
 export DEBIAN_FRONTEND=noninteractive
 "$SL_SOURCE/tools/need.sh" installed || exit 1
-page=$SL_SOURCE/docs/supporters/keeper.md
+page=$SL_SOURCE/docs/sheets/keeper.md
 
 block() { # NUMBER: what stands on the page in that block
     awk -v fence='```' -v want="$1" '$0 == fence { on = !on; count += on; next }

@@ -332,7 +332,7 @@ def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
 
 
 def two_of_three_disks_are_enough_on_set(laptop: Laptop) -> None:
-    """The first step of docs/crew/three-disks.md; test_app_shoot.py has the update."""
+    """The first step of docs/guide/04-each-day.md; test_app_shoot.py has the update."""
     desk = Desk(laptop, need=1)
     desk.card("C001", 5000)
     desk.eject("green")

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`offload --shrink` in the app: Chromium makes the proxies, the native program restores them, and
-ffprobe judges them (docs/director/sending-abroad.md, docs/security/threat-model.md)."""
+ffprobe judges them (docs/reference/parcels.md, docs/security/threat-model.md)."""
 import array
 import contextlib
 import json

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read reports of a roll by docs/crew/report.md and the standard library alone: every kind must
-give back the items that it was made from, to the byte, and the verdict that was put in.
+"""Read reports of a roll by docs/reference/report.md and the standard library alone: every kind
+must give back the items that it was made from, to the byte, and the verdict that was put in.
 
 usage: read_report.py FOLDER             (with items, and {plain,safe,unsafe}.{html,csv,json})
        read_report.py FOLDER NAME CARD   (with NAME.{html,csv,json}; CARD's files hold "test")

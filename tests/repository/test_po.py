@@ -177,9 +177,8 @@ def is_said(quoted: str, have: dict[str, Entry]) -> bool:
 def judge_sheet(sheet: pathlib.Path, have: dict[str, Entry]) -> dict[str, list[str]]:
     """What is wrong with a translated sheet, by the name of the case."""
     text = sheet.read_text("utf-8")
-    source, = (page for page in sheet.parents[1].glob(f"*/{sheet.name}")
-               if page.parent.name not in ("format", *MISREAD))
-    english, link = source.read_text("utf-8"), f"(../{source.parent.name}/{sheet.name})"
+    english = (SOURCE / "docs/sheets" / sheet.name).read_text("utf-8")
+    link = f"(../sheets/{sheet.name})"
     quoted = re.findall(r"^\| `([^`]+)` \|", text, re.M)
     pieces = re.findall(r"^\|[^|«]*«\s?([^»]+?)\s?»[^|]*\|", text, re.M)
     said = "\n".join(told for entry in have.values() for told in entry.translations)

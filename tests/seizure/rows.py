@@ -438,7 +438,7 @@ ROWS: list[tuple[str, Row | str]] = [
         lambda world: world.found(None, "one/card"),
         {"Everything on it": CLIPS},
         {"Footage offloaded from other cards": OTHERS})),
-    ("**the card**, after it was [overwritten with zeros](../crew/clearing.md)",
+    ("**the card**, after it was [overwritten with zeros](../reference/clearing.md)",
      NO_THING + "a story has no FAT; tests/clear/ searches the raw medium"),
     ("**the capture machine, locked** (kit)", Row(
         capture_off,

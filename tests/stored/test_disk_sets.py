@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Readers that know nothing of sets restore rolls from two sets, and from disks that a kit updated.
 
-The reader is the script of docs/editor/recover.md or, with an option, an earlier release. A shoot
-which that release began must also go on with this program (SHOOT-2, SHOOT-7, SHOOT-9). The release
-must not restore a roll of format 2 in part with exit code 0. Prints TAP.
+The reader is the script of docs/reference/recover.md or, with an option, an earlier release. A
+shoot which that release began must also go on with this program (SHOOT-2, SHOOT-7, SHOOT-9). The
+release must not restore a roll of format 2 in part with exit code 0. Prints TAP.
 """
 import argparse
 import contextlib
@@ -28,7 +28,7 @@ RELEASE = "fe8bb141"
 
 
 def restore_by_page(world, rolls, disks):
-    machine, page = world.machine, (TOP / "docs/editor/recover.md").read_text("utf-8")
+    machine, page = world.machine, (TOP / "docs/reference/recover.md").read_text("utf-8")
     commands, script = (re.search(f"```{name}\n(.*?)```", page, re.S)[1]
                         for name in ("sh", "python"))
     (machine.files / "recover.py").write_text(script)

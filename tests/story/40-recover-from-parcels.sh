@@ -1,14 +1,15 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# After every disk is gone, the commands of docs/editor/recover.md restore a film from its parcels,
-# with tar and without Safelight.
+# After every disk is gone, the commands of docs/reference/recover.md restore a film from its
+# parcels, with tar and without Safelight.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/page.sh"
 
 mkdir page parcels
 block python 1 >page/recover.py
-unpack_command=$(sed -n "s|/home/me/parcels|'$work/parcels'|p" "$SL_SOURCE/docs/editor/recover.md")
+unpack_command=$(sed -n "s|/home/me/parcels|'$work/parcels'|p" \
+    "$SL_SOURCE/docs/reference/recover.md")
 
 unpack() { # FOLDER
     mkdir "$1" && in_a_bare_place "cd '$work/$1'; $unpack_command"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the page docs/editor/recover.md alone, without Safelight, brings the film back:
+# Goal of this test: docs/reference/recover.md alone, without Safelight, brings the film back:
 # two data keepers missing, or one missing and one lying. Its commands and its script are taken from
 # the page as they stand; nothing else is run. As root with the program covered (page.sh). Its
 # second half is story 45.
@@ -13,7 +13,7 @@ block python 1 >page/recover.py
 block sh 1 >page/commands
 that "the_page__has_a_script_of_at_most_120_lines" test "$(wc -l <page/recover.py)" -le 120
 that "the_page__has_commands" test -s page/commands
-half=$(sed '/^## When only trustees/,$d' "$SL_SOURCE/docs/editor/recover.md" | wc -l)
+half=$(sed '/^## When only trustees/,$d' "$SL_SOURCE/docs/reference/recover.md" | wc -l)
 that "the_half_page__is_no_longer_than_a_page_besides_the_script" test \
     "$((half - $(wc -l <page/recover.py)))" -le 60
 that "the_script__uses_the_standard_library_and_zfec" standard page/recover.py zfec

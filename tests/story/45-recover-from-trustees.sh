@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: docs/editor/recover.md of a production with trustees, without Safelight. Its
+# Goal of this test: docs/reference/recover.md of a production with trustees, without Safelight. Its
 # first half for an editor who was granted a locker and for one for whom it was opened; its second
 # half from the homes of as many trustees as have to say yes: fewer open nothing, and who brings a
 # wrong share is named. As story 40 the page's own commands and scripts, where there is no
@@ -18,7 +18,7 @@ block sh 1 >page/granted
 block sh 2 >page/from-trustees
 that "the_script__has_at_most_100_lines" test "$(wc -l <page/opening.py)" -le 100
 that "the_page__has_commands" test -s page/granted -a -s page/from-trustees
-half=$(sed '1,/^## When only trustees/d' "$SL_SOURCE/docs/editor/recover.md" | wc -l)
+half=$(sed '1,/^## When only trustees/d' "$SL_SOURCE/docs/reference/recover.md" | wc -l)
 that "the_half_page__is_no_longer_than_a_page_besides_the_script" test \
     "$((half - $(wc -l <page/opening.py)))" -le 60
 that "the_script__uses_the_standard_library" standard page/opening.py

@@ -266,7 +266,7 @@ import sys, textwrap
 lines = open(sys.argv[1], encoding="utf-8")
 sys.exit(sum(len(textwrap.wrap(line, 110)) or 1 for line in lines) > 72)' "$SL_SOURCE/docs/$1.md"
 }
-for sheet in testimony/record director/statement fa/record fa/statement; do
+for sheet in sheets/record sheets/statement fa/record fa/statement; do
     that "$sheet.md__fits_a_sheet" fits_a_sheet $sheet
 done
 the_end

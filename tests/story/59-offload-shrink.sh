@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # `offload --shrink` makes small proxies that lead back to their originals, names every clip without
-# one, and never changes the verdict (P4). See "Small proxies" in docs/crew/cards.md.
+# one, and never changes the verdict (P4). See "Small proxies" in docs/reference/cards.md.
 # shellcheck disable=SC2086 # The folders of the cards have no spaces.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"

@@ -132,7 +132,7 @@ if command -v ssh-keygen >/dev/null; then
     # Word for word what the festival's sheet says to do without Safelight.
     cp $filed "$HOME/VOICE.txt"
     sheet=$(sed -n '/^Without Safelight/,/^Count/s/^\(cd\|sha256sum\|for\) /&/p' \
-        "$SL_SOURCE/docs/supporters/festival.md")
+        "$SL_SOURCE/docs/sheets/festival.md")
     sh -c "$sheet" >.sheet 2>/dev/null
     that "the_festivals_sheet__finds_the_film_whole" grep -qx whole .sheet
     that "ssh_keygen__finds_three_good" is "$(grep -c ^Good .sheet)" 3
@@ -204,11 +204,11 @@ that "release_check__believes_no_link_to_it" fails 7 "from another source" \
 that "release_check__believes_the_filed_one_inside_the_folder" says "$good" inside "$work/$filed"
 that "release_check__leaves_with_0_then" inside "$work/$filed"
 
-# --- in a bag, and sealed to one festival: word for word what docs/director/letters.md says
+# --- in a bag, and sealed to one festival: word for word what the manual says
 block() { # NUMBER: of its section "Sending the film"
     awk -v want="$1" '/^##/ { here = $0 == "### Sending the film" }
         /^```/ { inside = !inside; count += inside && here; next }
-        inside && here && count == want' "$SL_SOURCE/docs/director/letters.md"
+        inside && here && count == want' "$SL_SOURCE/docs/guide/10-testimony-and-letters.md"
 }
 types() { # FOLDER COMMANDS: there; safelight is installed
     (cd "$1" && PATH="$work/bin:$PATH" sh -eu -c "$2")

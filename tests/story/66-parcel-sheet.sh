@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: every command of docs/crew/parcels.md works as it is printed. An upload loses
+# Goal of this test: every command of docs/sheets/parcels.md works as it is printed. An upload loses
 # parcels, a courier brings the next card, and both cards come back after every disk is gone.
 # shellcheck disable=SC1091,SC2154,SC2317 # tap.sh sets $work, and calls these functions
 . "$SL_SOURCE/tests/story/tap.sh"
@@ -30,7 +30,7 @@ send="send --parcels out --kit cam.kit"
 receive="receive downloads received"
 restore="restore camera --proxies restored"
 
-reads sender crew/parcels.md
+reads sender sheets/parcels.md
 that "the_production__has_a_kit" set_up
 that "the_first_card__is_backed_up" shoot A001
 that "the_sender__packs" types "$send"

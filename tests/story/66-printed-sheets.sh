@@ -1,9 +1,9 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the two sheets that people print, docs/supporters/trustee.md and
-# docs/crew/camera-assistant.md, hold word for word. Every command on them is typed at a terminal as
-# it stands there, by somebody who has nothing but the sheet, and what the sheet says comes of it.
-# None of them is left out.
+# Goal of this test: the two sheets that people print, docs/sheets/trustee.md and
+# docs/sheets/camera-assistant.md, hold word for word. Every command on them is typed at a terminal
+# as it stands there, by somebody who has nothing but the sheet, and what the sheet says comes of
+# it. None of them is left out.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
@@ -15,7 +15,7 @@ command -v python3 >/dev/null || no_story "no python3 here"
 mkdir ana set
 
 # --- a trustee, the third of three
-reads ana supporters/trustee.md
+reads ana sheets/trustee.md
 that "the_sheet__has_commands" test "$(wc -l <.commands)" -ge 10
 page() { # a program that was built after page/build has it
     left=0
@@ -130,7 +130,7 @@ echo "safelight trustee accept KEY.txt" >>.typed
 that "the_sheet__has_no_other_command" left_out
 
 # --- the camera assistant, with the kit and its passphrase
-reads set crew/camera-assistant.md
+reads set sheets/camera-assistant.md
 echo 'tape on until it says so' >set.words
 that "the_production__gives_a_kit" as maker kit camera --out set/cam.kit \
     --new-passphrase-file set.words

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: docs/editor/editor.md holds word for word. An editor abroad types each of its
+# Goal of this test: docs/sheets/editor.md holds word for word. An editor abroad types each of its
 # commands as it stands there: small copies, a cut, its originals, the cut back; and somebody with a
 # browser alone gets a folder.
 . "$SL_SOURCE/tests/story/tap.sh"
@@ -31,7 +31,7 @@ shoots() { # ROLL
 that "the_production__has_an_editor" begins
 that "  and_two_rolls" shoots A001
 that "  of_two_days" shoots A002
-reads ed editor/editor.md
+reads ed sheets/editor.md
 mount=/media/cut
 
 that "ls__lists_the_rolls" types "ls camera"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: docs/testimony/record.md works as written in a production with trustees. A
+# Goal of this test: docs/sheets/record.md works as written in a production with trustees. A
 # friend abroad and the trustees type its commands in the order of the page. Dates in the future and
 # repeated options are not taken silently.
 . "$SL_SOURCE/tests/story/tap.sh"
@@ -28,7 +28,7 @@ friend_answers() { # ANSWER... -- ARGUMENT...
     done
     at_terminal "$@" >.heard
 }
-reads friend testimony/record.md
+reads friend sheets/record.md
 keepers="" trustees="--no-passphrase"
 for n in 1 2 3; do keepers="$keepers --keeper k$n=$work/keepers/$n,device=d$n"; done
 for who in ana bo cy; do trustees="$trustees --trustee $work/cards/$who.card"; done

@@ -4,7 +4,7 @@
 # makers' voice months before. Three of five let the film go; its director is forced to withdraw it;
 # later three mean it, until one objects. A second film waits for its maker's silence: that is
 # noticed, three say yes, and an editor abroad publishes it. The festival has no safelight: it types
-# what docs/supporters/festival.md says, in a place where the program is covered (page.sh).
+# what docs/sheets/festival.md says, in a place where the program is covered (page.sh).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
@@ -14,7 +14,7 @@ for tool in cc ssh-keygen python3; do command -v $tool >/dev/null || no_story "n
 
 # --- the festival, in the folder page/
 sheet() { # FROM TO: the commands that stand between these lines of it
-    sed -n "/^$1/,/^$2/{/^\(cd\|sha256sum\|grep\|for\) /p}" "$SL_SOURCE/docs/supporters/festival.md"
+    sed -n "/^$1/,/^$2/{/^\(cd\|sha256sum\|grep\|for\) /p}" "$SL_SOURCE/docs/sheets/festival.md"
 }
 types() { # COMMANDS: there; what they say is in .found
     in_a_bare_place "set +e; HOME=\$PWD

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A member sends single clips and the clips of a cut (docs/editor/cuts.md), and the editor works
+# A member sends single clips and the clips of a cut (docs/reference/cuts.md), and the editor works
 # with the partial copy (docs/format/received.md).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"

@@ -122,7 +122,7 @@ if command -v ssh-keygen >/dev/null; then
     # Word for word what the festival's sheet says to do without Safelight.
     cp filed/VOICE.txt "$HOME"
     sheet=$(sed -n '/^## When the signers change/,/^## A reply/s/^for /&/p' \
-        "$SL_SOURCE/docs/supporters/festival.md")
+        "$SL_SOURCE/docs/sheets/festival.md")
     (cd word && sh -c "$sheet") >.sheet 2>/dev/null
     that "ssh_keygen__finds_two_good" is "$(grep -c ^Good .sheet)" 2
 fi

@@ -3,7 +3,7 @@
 # Goal of this test: a film on folders, keep:// and SFTP outlives a seizure in mid-shoot, rot at
 # both servers and a dead disk. The seized home reads no later card. An archive without a locker
 # repairs the keepers, and every roll comes back from the three that were rebuilt.
-# docs/director/keeping.md describes these steps.
+# docs/guide/08-keep-for-years.md describes these steps.
 # shellcheck disable=SC1091,SC2154,SC2317 # tap.sh sets $work, and calls these functions
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Sourced after vault.sh by the stories of docs/editor/recover.md: its scripts and commands as they
-# stand on the page, run where there is no safelight.
+# Sourced after vault.sh by the stories of docs/reference/recover.md: its scripts and commands as
+# they stand on the page, run where there is no safelight.
 # shellcheck shell=sh disable=SC2154
 for tool in age age-keygen zstd sha256sum; do
     command -v $tool >/dev/null || no_story "no $tool here"
@@ -12,7 +12,7 @@ esac
 
 block() { # LANGUAGE NUMBER: what stands on the page in that block of ```LANGUAGE
     awk -v fence='```' -v begin="\`\`\`$1" -v want="$2" '$0 == begin { on = ++count == want; next }
-        $0 == fence { on = 0 } on' "$SL_SOURCE/docs/editor/recover.md"
+        $0 == fence { on = 0 } on' "$SL_SOURCE/docs/reference/recover.md"
 }
 
 standard() { # SCRIPT [MODULE]: it imports the standard library, and that module

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * May a card be cleared? Every condition taken away alone, and every mixture of them: yes is said
- * of nothing but what docs/crew/clearing.md allows.
+ * of nothing but what docs/reference/clearing.md allows.
  */
 #include "verdict/clearing.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * May the card be formatted? Every condition withheld alone, every state that a keeper can be in,
- * and seeded random facts: "safe" is never said of anything but what docs/crew/safe-to-format.md
- * allows.
+ * and seeded random facts: "safe" is never said of anything but what
+ * docs/reference/safe-to-format.md allows.
  */
 #include <string.h>
 

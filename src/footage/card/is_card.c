@@ -21,9 +21,9 @@
 
 #define NAMES_AT_ONCE 32u
 
-/* A camera folder is one that cameras create in the root of a card (docs/crew/cards.md). The names
- * are patterns of camera_patterns.h. People also call their own folders VIDEO or PRIVATE, so such a
- * folder counts only if it contains one of `children`. */
+/* A camera folder is one that cameras create in the root of a card (docs/reference/cards.md). The
+ * names are patterns of camera_patterns.h. People also call their own folders VIDEO or PRIVATE, so
+ * such a folder counts only if it contains one of `children`. */
 static const struct camera_folder {
     const char *name;
     bool names_format; /* it belongs to one recording format */

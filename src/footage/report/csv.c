@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Writes the report as CSV (RFC 4180) for spreadsheets, as described in docs/crew/report.md.
+ * Writes the report as CSV (RFC 4180) for spreadsheets, as described in docs/reference/report.md.
  *
  * A spreadsheet treats a cell that begins with = + - or @ as a formula, and may split lines at ';'
  * or tabs instead of commas. Text from a card or a user is therefore in the first column, always

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Writes the report as one JSON object, with one file or folder per line, as described in
- * docs/crew/report.md.
+ * docs/reference/report.md.
  */
 #include <string.h>
 

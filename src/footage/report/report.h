@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The report of a roll: what was on the card, as HTML for people, CSV for spreadsheets and JSON for
- * programs (docs/crew/report.md). It does no I/O: it takes items in walk order and emits text in
- * order. Memory does not grow with the roll.
+ * programs (docs/reference/report.md). It does no I/O: it takes items in walk order and emits text
+ * in order. Memory does not grow with the roll.
  *
  * The report is stored at the keepers with the card's files. It is written before the verdict is
  * known, so it contains none. sl_report_format_verdict_to_insert() inserts the verdict at the top

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * One report for a set of rolls: totals and an overview, then each roll with its own verdict
- * (docs/crew/report.md). Stored reports are parsed and written again, never pasted, so that the
- * writer of one roll cannot change what is shown about another. The totals come first, so the text
- * waits in a pager until the last roll has been added.
+ * (docs/reference/report.md). Stored reports are parsed and written again, never pasted, so that
+ * the writer of one roll cannot change what is shown about another. The totals come first, so the
+ * text waits in a pager until the last roll has been added.
  */
 #pragma once
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Offloads a card to the keepers through a pipeline of stages (offload.c), and gives the verdict on
- * whether the card is safe to format (docs/crew/safe-to-format.md).
+ * whether the card is safe to format (docs/reference/safe-to-format.md).
  */
 #pragma once
 

@@ -2,7 +2,7 @@
  *
  * The guided offload, for systems on which no cache can be bypassed (a browser, Windows). The user
  * unplugs the card and each disk, and everything is then read again. These files only observe and
- * record: verdict/ decides. The rules PAGE-1 to PAGE-14 are in docs/crew/safe-to-format.md.
+ * record: verdict/ decides. The rules PAGE-1 to PAGE-14 are in docs/reference/safe-to-format.md.
  *
  *   evening.c         the cards of one run, and the order of the work (evening.h)
  *   unplug.c          the questions before copying, and the facts for the verdict

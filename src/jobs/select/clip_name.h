@@ -3,7 +3,7 @@
  * The matcher of clip names, for `ls`, `restore`, `hand-over` and `--used-in`. A stored file has a
  * key, which it shares with the other files of its clip. A written name has a list of keys: the
  * first one that a stored file has, and that sl_clip_name_key_matches() accepts, is the match. Two
- * cards can have the same key. docs/editor/clip-names.md has the rules.
+ * cards can have the same key. docs/reference/clip-names.md has the rules.
  */
 #pragma once
 

@@ -3,7 +3,7 @@
  * Decides whether a card may be cleared (overwritten with zeros). This is stricter than "safe to
  * format": declarations by the user do not count, and any doubt means no. The caller fills one
  * struct with facts, and one function decides. No I/O. The numbered conditions are in
- * docs/crew/clearing.md.
+ * docs/reference/clearing.md.
  */
 #pragma once
 

@@ -2,8 +2,8 @@
  *
  * Decides whether a card is safe to format. The caller fills one struct with facts, and one
  * function decides, without I/O, clock or state of its own. Nothing else in the program sets `safe`
- * (enforced by tools/check_verdict.py). The numbered conditions are in docs/crew/safe-to-format.md.
- */
+ * (enforced by tools/check_verdict.py). The numbered conditions are in
+ * docs/reference/safe-to-format.md. */
 #pragma once
 
 #include <safelight.h>

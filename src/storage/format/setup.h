@@ -103,7 +103,7 @@ sl_rc sl_author_body_write(const struct sl_author_body *a, struct sl_buf *out, s
 sl_rc sl_author_body_read(struct sl_view in, struct sl_author_body *ret, struct sl_err *err);
 
 /* Verdict flags: what the offloading machine has established about the card (SAFE-18 in
- * docs/crew/safe-to-format.md). */
+ * docs/reference/safe-to-format.md). */
 /* both reads agree, bypassing the cache; so does the card's own manifest, if any */
 #define SL_VERDICT_READS_AGREE     1u
 #define SL_VERDICT_PACKS_CHECKED   2u /* every pack was decoded, decrypted and compared */

@@ -3,7 +3,7 @@
  * Writes and parses the text of a vault file, which holds a production's settings, keys and
  * keepers. It has one fact per line, with fields separated by single spaces; a keeper's location is
  * last because it may contain spaces. Identities use age's own format, so that `age -d` and `grep`
- * can extract them without Safelight (docs/editor/recover.md).
+ * can extract them without Safelight (docs/reference/recover.md).
  */
 #include <assert.h>
 #include <errno.h>

@@ -2,7 +2,7 @@
  *
  * The keeper daemon: an append-only server that stores encrypted objects for the productions that
  * its owner invited, and holds none of their keys. docs/format/keep.md specifies the protocol, and
- * docs/supporters/keeper.md explains how to run it.
+ * docs/sheets/keeper.md explains how to run it.
  *
  * All state is in one folder, the root:
  *   - identity.pem: the key and certificate
