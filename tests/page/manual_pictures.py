@@ -1,82 +1,184 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Takes the pictures for the README and the manual, with the sample clips.
+"""Takes the pictures for the README and the guide, in the app and with the sample clips.
 
-usage, as root: SAFELIGHT=$PWD/build/safelight SL_SOURCE=$PWD tests/page/manual_pictures.py
+usage, as root: SAFELIGHT=$PWD/build/safelight SL_SOURCE=$PWD tests/page/manual_pictures.py [CASE]
 """
 import base64
 import os
 import pathlib
-import shutil
+import subprocess
 import sys
+import tempfile
+import time
 
-from laptop import run_cases, until
-from test_app_evening import ROLLS, Evening, four_cards
+from app_screens import run_cases
+from backup_screens import answer_step, name_card
+from laptop import until
+from raid_screens import at_step, report_taken
+from setup_screens import choose_passphrases, name_disks
+from test_app_evening import Evening
+from test_app_people import Film
 from test_app_shoot import Assistant
-from window import Window
 
 TOP = pathlib.Path(os.environ["SL_SOURCE"])
 CLIPS = sorted((TOP / "page/app/practice/clips").glob("*.mp4"))
+PADDING = 3_000_000  # A sample clip alone is smaller than the estimate of its proxy clip.
 
 
-def shoot(laptop, number):
-    roll = f"A00{number}"
-    folder = laptop.card(roll, roll).parent
-    for i in range(4):
-        shutil.copy(CLIPS[(number + i) % len(CLIPS)], folder / f"{roll}C00{i + 1}_260120DB.MP4")
-    return roll
+def take(page, name, height=640):
+    """Saves the screen with 128 colours, which keeps the package small."""
+    page.size(1366, height)
+    page.call("Emulation.setScrollbarsHidden", hidden=True)
+    page.call("Input.dispatchMouseEvent", type="mouseMoved", x=0, y=0)
+    page.run("document.activeElement.blur(); scrollTo(0, 0)")
+    time.sleep(3)  # The page draws itself again, and its pictures load.
+    subprocess.run(["ffmpeg", "-v", "error", "-y", "-i", "-", "-vf",
+                    "split[a][b];[a]palettegen=128[p];[b][p]paletteuse=dither=none",
+                    TOP / f"docs/pictures/{name}.png"], check=True,
+                   input=base64.b64decode(page.call("Page.captureScreenshot")["data"]))
+    page.size(1300)
 
 
-def take(window, name, theme="light"):
-    window.run(f"document.documentElement.dataset.theme = '{theme}'")
-    (TOP / f"docs/pictures/{name}.png").write_bytes(
-        base64.b64decode(window.call("Page.captureScreenshot")["data"]))
+def reload_with(page, button):
+    page.run("window.stale = true")
+    page.click(button)
+    until(page.is_new)
 
 
-def the_window(laptop):
-    keepers = [f"--keeper={name}={laptop.plug(name)},device={name}"
-               for name in ("Silver", "Black", "Blue")]
-    laptop.say("", "init", "SaltRoad", *keepers, "--need=1", "--locker=camera", "--no-passphrase")
-    laptop.say("", "home", "abroad", "--out=spare", "--new-no-passphrase")
-    for roll in (shoot(laptop, number) for number in (1, 2, 3)):
-        laptop.say("", "offload", roll, "--to=camera", f"--roll={roll}")
-    if fonts := os.environ.get("FONTCONFIG_FILE"):
-        laptop.env["FONTCONFIG_FILE"] = fonts
-    window = Window(laptop)
-    window.size(1366, 780)
-    window.call("Emulation.setScrollbarsHidden", hidden=True)
-    window.at("start")
-    take(window, "start")
-    laptop.plug("SONY", shoot(laptop, 4))
-    window.open_film()
-    window.has(".waiting [type=submit]")
-    window.has("#banner[data-state]")
-    take(window, "home")
-    window.click(".waiting [type=submit]")
-    window.click("confirm")
-    window.has("[data-task=trip]")
-    take(window, "verdict")
-    window.place("keepers")
-    window.has("#health")
-    take(window, "keepers")
-    window.place("footage")
-    window.has("[data-does=clip] canvas", 12)
-    window.click("clip")
-    until(lambda: window.run("document.querySelector('video')?.currentTime > 2"))
-    take(window, "footage", "dark")
+def start_and_practice(page):
+    page.again()
+    page.at("start")
+    take(page, "start", 680)
+    reload_with(page, "practice")
+    page.has("#banner[data-state]")
+    take(page, "practice", 620)
+    reload_with(page, "practice-leave")
 
 
-def an_evening_in_the_app(laptop):
-    with Assistant() as page:
-        evening = Evening(page, laptop.top)
-        for roll in ROLLS:
-            shutil.rmtree(evening.card(roll))
-            folder = evening.card(roll) / "PRIVATE/M4ROOT/CLIP"
-            folder.mkdir(parents=True)
-            shutil.copy(CLIPS[0], folder / f"{roll}C0001.MP4")
-        four_cards(evening)
-        page.size(1366, 700)
-        take(page, "evening")
+def setup(page, top):
+    page.again()
+    page.click("new-film")
+    page.click("alone")
+    page.at("disks")
+    for name in ("KEY", "KIT", "red", "blue", "green"):
+        (top / name).mkdir()
+        page.pick_folder(top / name)
+    take(page, "disks", 680)
+    name_disks(page, {})
+    choose_passphrases(page)
+    page.at("last-yes")
+    take(page, "create")
 
 
-sys.exit(run_cases("manual", [the_window, an_evening_in_the_app]))
+def record(card, number):
+    (folder := card / "PRIVATE/M4ROOT/CLIP").mkdir(parents=True)
+    for i in range(3):
+        (folder / f"{card.name}C00{i + 1}_260120DB.MP4").write_bytes(
+            CLIPS[(number + i) % len(CLIPS)].read_bytes() +
+            (PADDING + 8).to_bytes(4, "big") + b"free" + os.urandom(PADDING))
+
+
+def back_up_two_cards(page, evening):
+    page.state_sizes("2 TB")
+    for number, roll in enumerate(rolls := ("A001", "A002")):
+        record(evening.card(roll), number)
+        page.at("card")
+        evening.choose(roll)
+        page.has("#roll")
+        if roll == rolls[0]:
+            take(page, "card", 600)
+        name_card(page, evening.reader, "")
+        page.at("step-pull-card")
+        evening.pull("yes" if roll == rolls[-1] else "another-card")
+    for name in ("red", "blue"):
+        page.at("step-pull-disk")
+        if name == "red":
+            take(page, "unplug")
+        evening.shoot.carry([name], "safe")
+        answer_step(page, "pull-disk")
+        page.at("step-return-disk")
+        evening.shoot.carry([name], "set")
+    for roll in rolls:
+        evening.verify(roll)
+    page.has("#at-safe [data-task=trip]")
+    take(page, "evening", 560)
+
+
+def a_film(page, top):
+    evening = Evening(page, top)
+    shoot = evening.shoot
+    back_up_two_cards(page, evening)
+    evening.take_out()
+    page.place("home")
+    page.has("#banner[data-state]")
+    take(page, "home")
+
+    shoot.carry(["green"], "set")
+    shoot.native("keeper", "fill", "green")
+    shoot.native("repair")
+    page.again()
+    page.open_film(shoot.top / "KEY", shoot.disks())
+    page.place("keepers")
+    page.has("#health")
+    take(page, "keepers", 760)
+    page.click("send-abroad")
+    page.settle()
+    if not page.count("[data-does=upload]"):
+        page.click("yes")
+    page.has("[data-does=upload]")
+    take(page, "send")
+    page.place("footage")
+    page.click("private-window")
+    page.has("[data-does=clip] canvas", 6)
+    page.click("clip")
+    page.has("video")
+    take(page, "footage", 700)
+    after_a_raid(page, shoot)
+
+
+def after_a_raid(page, shoot):
+    shoot.carry(["red", "green"], "safe")
+    page.again()
+    page.click("raided")
+    page.drop_folders(shoot.top / "KEY")
+    page.at("choose-keepers")
+    page.drop_folders(*shoot.disks())
+    page.click("continue")
+    at_step(page, "taken")
+    page.click("what-was-taken")
+    report_taken(page, "red", "green", "first")
+    page.click("asked")
+    page.at("confirm-seizure")
+    page.click("yes")
+    page.has("[data-does=new-disk]")
+    take(page, "raid", 720)
+
+
+def trustees(page, top):
+    film = Film(top, page)
+    names = "Ana", "Bo", "Cy", "Dee", "Eli"
+    for name in names:
+        film.newcomer("trustee", name)
+    film.newcomer("person", "Editor")
+    film.run("director", "init", "film", *film.new_keepers(), "--need=1", "--locker=camera",
+             *(f"--trustee={name}.card" for name in names), "--quorum=3", "--no-passphrase")
+    for name in names:
+        film.run(name, "trustee", "accept", f"{name}.invite")
+    film.run("director", "invite", "Editor.card", "--out=editor.invite")
+    film.run("Editor", "person", "accept", "editor.invite")
+    film.run("Editor", "unlock", "camera", "--reason=To edit the film")
+    page.again()
+    page.open_film(film.stick("Ana"), [top / "keepers"])
+    page.place("people")
+    page.reads("To edit the film")
+    take(page, "request", 760)
+    page.again()
+    page.open_film(film.stick("director"), [top / "keepers"])
+    page.place("publish")
+    take(page, "publish", 720)
+
+
+with tempfile.TemporaryDirectory(dir="/var/tmp") as folder, Assistant() as user:
+    sys.exit(run_cases("manual", [start_and_practice, setup, a_film, trustees], user,
+                       pathlib.Path(folder)))
