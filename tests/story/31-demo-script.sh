@@ -34,7 +34,7 @@ that "film__is_back_after_each_raid" told_times 2 "^    restored: every byte"
 that "film__asks_two_trustees_each_time" told_times 2 "^    one approval is not enough"
 that "film__names_the_liar" told_times 1 "^    keeper 'k3' lied"
 that "film__fits_a_terminal_of_80_columns" sh -c '! grep -E "^.{81}" sample'
-# README has a picture of it. Each run has other requests.
+# The overview has a picture of it. Each run has other requests.
 shown() {
     "$SL_SOURCE/tools/make_terminal.py" now.svg "On set" <sample || return 1
     for picture in "$SL_SOURCE/docs/film.svg" now.svg; do

@@ -206,9 +206,9 @@ that "release_check__leaves_with_0_then" inside "$work/$filed"
 
 # --- in a bag, and sealed to one festival: word for word what the manual says
 block() { # NUMBER: of its section "Sending the film"
-    awk -v want="$1" '/^##/ { here = $0 == "### Sending the film" }
+    awk -v want="$1" '/^##/ { here = $0 == "## Sending the film" }
         /^```/ { inside = !inside; count += inside && here; next }
-        inside && here && count == want' "$SL_SOURCE/docs/guide/10-testimony-and-letters.md"
+        inside && here && count == want' "$SL_SOURCE/docs/reference/releases.md"
 }
 types() { # FOLDER COMMANDS: there; safelight is installed
     (cd "$1" && PATH="$work/bin:$PATH" sh -eu -c "$2")
