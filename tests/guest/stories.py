@@ -16,7 +16,7 @@ def story(function):
 
 
 def follow_readme(laptop, mkfs):
-    """The README's commands for the set, with three disks and two sticks. Returns the verdict."""
+    """The guide's commands for the set, with three disks and two sticks. Returns the verdict."""
     disks = [Disk(label, mkfs) for label in ("RED", "BLUE", "GREEN")]
     sticks = [Disk(label, size=2 * GIB) for label in ("STICK", "SPARE")]
     laptop.plug(*disks, *sticks)

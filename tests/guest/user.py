@@ -27,7 +27,7 @@ class Card(Disk):
 
 
 def set_up(laptop, **keepers):
-    """The README's first command. A copy of the key folder goes abroad, for restoring."""
+    """The guide's `init` with options. A copy of the key folder goes abroad, for restoring."""
     laptop.plug(*keepers.values())
     options = " ".join(f"--keeper {name}={disk.folder}" for name, disk in keepers.items())
     laptop.terminal.run(f"safelight --home key init night {options} --need 1 --locker camera "

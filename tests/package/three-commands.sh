@@ -1,19 +1,19 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the README's three commands for the set, word for word, lead from the
+# Goal of this test: the guide's three commands for the set, word for word, lead from the
 # package to "safe to format" on a bare Debian, and the film comes back from the disks. They are
 # folders here, mounted where disks would be, so whoever answers says which disk each stands for.
 # The machine has three ports: the first stick is pulled out for the second.
 # As root, in a system that nobody needs afterwards.
-# usage: SL_SOURCE=FOLDER three-commands.sh, with README.md and the package there.    Prints TAP.
+# usage: SL_SOURCE=FOLDER three-commands.sh, with docs/guide and the package there.    Prints TAP.
 export SAFELIGHT=/bin/true # the one that is tried comes with the package
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 export DEBIAN_FRONTEND=noninteractive # but for apt's own question
 "$SL_SOURCE/tools/need.sh" installed || exit 1
 
-grep -x -e 'apt install .*' -e 'safelight init' -e 'safelight offload' "$SL_SOURCE/README.md" \
-    >commands
+grep -x -e 'apt install .*' -e 'safelight init' -e 'safelight offload' \
+    -h "$SL_SOURCE"/docs/guide/*.md >commands
 line() { sed -n "$1p" "$work/commands"; }
 person() { expect "$SL_SOURCE/tests/package/person.exp" "$@"; }
 ana() { # COMMAND: typed by an ordinary user
@@ -24,7 +24,7 @@ plug() {
     install -d -o ana "$work/$1" "/media/ana/$1" && mount --bind "$work/$1" "/media/ana/$1"
 }
 
-that "readme__has_the_three_commands" is "$(wc -l <commands)" 3
+that "guide__has_the_three_commands" is "$(wc -l <commands)" 3
 installed() { (cd "$SL_SOURCE" && person "$(line 1)") && [ -x /usr/bin/safelight ]; }
 that "first__installs_the_package" installed
 useradd --create-home ana
