@@ -10,7 +10,6 @@ foreach story, suites : {
   '13-second-names': ['main'],
   '13-the-command': ['main'],
   '14-completion': ['main'],
-  '15-readme': ['main'],
   '16-calm-terminal': ['root'],
   '16-table-of-copies': ['root'],
   '16-three-disks': ['long'],
@@ -180,6 +179,8 @@ foreach story, suites : {
     env: { 'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root(),
            'MALLOC_PERTURB_': '0' })
 endforeach
+test('story guide-examples', find_program('guide_examples.py'), args: [safelight],
+  suite: 'main', protocol: 'tap', timeout: 600)
 test('story scrub-hidden', find_program('scrub_hidden.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
 test('story proxy-relink', find_program('proxy_relink.py'), args: [safelight],
