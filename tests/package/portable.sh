@@ -31,6 +31,8 @@ prints() { # TEXT ARGUMENT...
 that "folder__is_made" "$SL_SOURCE/tools/portable/make.sh" "$SL_SOURCE"/safelight_*.deb \
     "$work/root/$folder"
 that "folder__has_no_links" is "$(find root -type l)" ""
+that "manual__has_no_dead_link" "$SL_SOURCE/tests/repository/test_manual.py" --links \
+    "root/$folder/manual"
 that "init__works" inside init film --need 1 --locker camera --keeper a=/home/a,device=a \
     --keeper b=/home/b,device=b
 mv root/home/card root/card

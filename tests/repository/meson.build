@@ -34,5 +34,7 @@ test('form_fields', find_program('test_form_fields.py'), args: [meson.project_so
   suite: ['unit', 'main'], protocol: 'tap')
 test('message_kinds', find_program('test_message_kinds.py'), args: [meson.project_source_root()],
   suite: ['unit', 'main'], protocol: 'tap', timeout: 120)
+test('manual', find_program('test_manual.py'), args: [meson.project_source_root()],
+  suite: ['unit', 'main'], protocol: 'tap', timeout: 120)
 test('terminal_picture', find_program('test_terminal_picture.py'),
   args: [meson.project_source_root()], suite: ['unit', 'main'], protocol: 'tap')
