@@ -13,7 +13,8 @@ import tempfile
 import time
 
 from app_screens import run_cases
-from backup_screens import answer_step, name_card
+from backup_screens import answer_step, name_card, unplugged
+from computer_screens import begin_test, finish_test
 from laptop import until
 from raid_screens import at_step, report_taken
 from setup_screens import choose_passphrases, name_disks
@@ -54,6 +55,19 @@ def start_and_practice(page):
     page.has("#banner[data-state]")
     take(page, "practice", 620)
     reload_with(page, "practice-leave")
+
+
+def computer_test(page, top):
+    disk, card = top / "SPARE", top / "CARD"
+    disk.mkdir()
+    card.mkdir()
+    subprocess.run(["ffmpeg", "-v", "error", "-i", CLIPS[0], "-preset", "ultrafast", "-b:v", "60M",
+                    "-vf", "scale=1920:1080,noise=alls=40:allf=t", card / "C0001.MP4"],
+                   check=True)
+    page.again()
+    begin_test(page, disk, card)
+    finish_test(page, lambda: unplugged(disk))
+    take(page, "computer-test", 600)
 
 
 def setup(page, top):
@@ -180,5 +194,5 @@ def trustees(page, top):
 
 
 with tempfile.TemporaryDirectory(dir="/var/tmp") as folder, Assistant() as user:
-    sys.exit(run_cases("manual", [start_and_practice, setup, a_film, trustees], user,
-                       pathlib.Path(folder)))
+    sys.exit(run_cases("manual", [start_and_practice, computer_test, setup, a_film, trustees],
+                       user, pathlib.Path(folder)))
