@@ -12,6 +12,7 @@ import json
 import os
 import pathlib
 import shutil
+import subprocess
 import sys
 import tarfile
 import tempfile
@@ -147,7 +148,7 @@ def restores_with_a_keeper_missing(page, world):
     result = passes(world.restore(page, "A001", "/media/out/one"))
     assert files_in(world.top / "out/one") == CLIPS
     assert result.json["free_bytes"] == 0 and result.json["keepers"][0]["away"], result
-    assert not warnings_of(result), "a disk that is elsewhere is normal (SHOOT-4)"
+    assert len(warnings_of(result)) == 1, "a script hears of the absent disk"
     assert not [name for name in os.listdir(world.top / "out/one") if name.startswith(".")]
 
 
@@ -289,7 +290,10 @@ def reads_the_productions_of_earlier_releases(page, world):
         with tarfile.open(archive) as tar:
             tar.extractall(world.top / archive.stem)
         top = world.top / archive.stem / "safelight-stored"
-        for keeper in (top / "k").iterdir():
+        if (top / "pads.py").exists():  # This archive is stored without the cipher's key stream.
+            subprocess.run([sys.executable, "pads.py", "in"], cwd=top, check=True)
+        keepers = [*top.glob("k/*"), *top.glob("bag/*")]
+        for keeper in keepers:
             page.give(keeper, "stored-" + keeper.name)
         has_passphrase = (top / "pass").exists()
         home = page.give(top / ("home/ed" if has_passphrase else "home/late"), in_memory=True)
@@ -303,7 +307,7 @@ def reads_the_productions_of_earlier_releases(page, world):
                   [hashlib.sha256(one).hexdigest() for one in files_in(top / "card1").values()])
         back = files_in(world.top / "out" / archive.stem).values()
         assert wanted and {*wanted} <= {hashlib.sha256(one).hexdigest() for one in back}
-        for keeper in (top / "k").iterdir():
+        for keeper in keepers:
             page.take("stored-" + keeper.name)
         shutil.rmtree(top)
 
