@@ -27,6 +27,7 @@ sources = files(
   'share.c',
   'signers_files.c',
   'state.c',
+  'state_cipher.c',
   'state_format.c',
   'state_after_verdict.c',
   'state_search.c',

@@ -12,9 +12,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/aead.h"
 #include "durable/store.h"
 #include "format/field_writer.h"
+#include "home/state_cipher.h"
 
 #define FOLDER             "packing"
 #define INDEX_NAME         "index"
@@ -26,7 +26,6 @@
 #define SUPPLEMENT_MAGIC   "SLSUPPL\n"
 #define VERSION            3u
 #define SUPPLEMENT_VERSION 2u
-#define SALT_BYTES         32u
 #define FILE_BYTES_MAX     (5u << 20)
 #define LOCK_PAUSE_MS      20u
 #define FLAG_LAST          1u
@@ -282,35 +281,22 @@ static struct file name_supplement(const struct sl_packing_lists *lists, const s
     return file;
 }
 
-/* A zero nonce is safe, because each key encrypts only one message. */
-static const uint8_t NONCE[SL_AEAD_NONCE_BYTES];
-
-static sl_rc create_file_cipher(const struct sl_packing_lists *lists,
-                                const uint8_t salt[SALT_BYTES], const struct sl_id *id,
-                                struct sl_aead **ret, struct sl_err *err)
+static struct sl_state_cipher cipher_for(const struct sl_packing_lists *lists,
+                                         const struct sl_id *id)
 {
-    uint8_t key[SL_AEAD_KEY_BYTES], both[SALT_BYTES + SL_ID_BYTES];
-
-    SL_TRY(sl_aead_new(ret, err));
-    memcpy(both, salt, SALT_BYTES);
-    memcpy(both + SALT_BYTES, id->bytes, SL_ID_BYTES);
-    sl_hkdf_sha256(sl_secret_expose(lists->key.bytes), (struct sl_view){ both, sizeof both },
-                   sl_view_of("safelight/1 packing list"), key, sizeof key);
-    sl_aead_set_key(*ret, key);
-    sl_wipe(key, sizeof key);
-    return SL_OK;
+    return (struct sl_state_cipher){ .state_key = lists->key.bytes,
+                                     .label = "safelight/1 packing list",
+                                     .file_id = id };
 }
 
 /* Encrypts `body` in place. */
 static sl_rc store_file(struct sl_packing_lists *lists, struct file file, struct sl_buf *body,
                         struct sl_err *err)
 {
-    SL_AUTO_FREE(aead) *aead = NULL;
-    uint8_t salt[SALT_BYTES], tag[SL_AEAD_TAG_BYTES];
+    const struct sl_state_cipher cipher = cipher_for(lists, &file.id);
+    uint8_t salt[SL_STATE_CIPHER_UNIQUE_BYTES], tag[SL_AEAD_TAG_BYTES];
 
-    sl_random_bytes(salt, sizeof salt);
-    SL_TRY(create_file_cipher(lists, salt, &file.id, &aead, err));
-    sl_aead_seal(aead, NONCE, (struct sl_view){ 0 }, body->at, body->len, body->at, tag);
+    SL_TRY(sl_state_cipher_encrypt(&cipher, sl_buf_view(body), salt, body->at, tag, err));
     const struct sl_view pieces[] = { { salt, sizeof salt },
                                       sl_buf_view(body),
                                       { tag, sizeof tag } };
@@ -320,18 +306,15 @@ static sl_rc store_file(struct sl_packing_lists *lists, struct file file, struct
 static sl_rc load_file(struct sl_packing_lists *lists, struct file file, struct sl_buf *buffer,
                        struct sl_view *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(aead) *aead = NULL;
+    const struct sl_state_cipher cipher = cipher_for(lists, &file.id);
+    struct sl_view plain;
 
     buffer->len = 0;
     SL_TRY(sl_filestore_read(lists->store, file.path, buffer, err));
-    if (buffer->len <= SALT_BYTES + SL_AEAD_TAG_BYTES)
+    SL_TRY(sl_state_cipher_decrypt_in_place(&cipher, buffer->at, buffer->len, &plain, err));
+    if (plain.len == 0)
         return fail_damaged(err);
-    uint8_t *body = buffer->at + SALT_BYTES;
-    const size_t len = buffer->len - SALT_BYTES - SL_AEAD_TAG_BYTES;
-    SL_TRY(create_file_cipher(lists, buffer->at, &file.id, &aead, err));
-    if (!sl_aead_open(aead, NONCE, (struct sl_view){ 0 }, body, len, body + len, body))
-        return fail_damaged(err);
-    *ret = (struct sl_view){ body, len };
+    *ret = plain;
     return SL_OK;
 }
 

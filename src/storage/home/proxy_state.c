@@ -2,8 +2,7 @@
  *
  * Stores the progress of a card's proxy clips in one file beside the states: "SLGROWN1", 32 random
  * bytes, and the ciphertext with its tag. The name and the key are derived from the state key,
- * salted with the card's identity. The key also depends on the random bytes, so it encrypts only
- * one message.
+ * salted with the card's identity.
  */
 #include "home/proxy_state.h"
 
@@ -13,38 +12,26 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "crypto/aead.h"
 #include "durable/store.h"
+#include "home/state_cipher.h"
 #include "home/state_internal.h"
 
 #define MAGIC        "SLGROWN1"
 #define MAGIC_BYTES  8u
-#define RANDOM_BYTES 32u
-#define HEADER_BYTES (MAGIC_BYTES + RANDOM_BYTES)
+#define HEADER_BYTES (MAGIC_BYTES + SL_STATE_CIPHER_UNIQUE_BYTES)
 #define NAME_BYTES   ((size_t)16)
 #define NAME_SIZE    (2 * NAME_BYTES + sizeof ".grown")
-
-/* A zero nonce is safe, because each key encrypts only one message. */
-static const uint8_t NONCE[SL_AEAD_NONCE_BYTES];
 
 /* the location and key of one card's state file */
 struct state_file {
     struct sl_filestore *store;
-    const struct sl_secret *key;
-    const uint8_t *card_identity;
+    struct sl_state_cipher cipher;
     char name[NAME_SIZE], retired_name[NAME_SIZE];
 };
 
 static void state_file_clear(struct state_file *state)
 {
     sl_filestore_free(state->store);
-}
-
-static void derive_from_state_key(const struct state_file *state, struct sl_view info, uint8_t *ret,
-                                  size_t count)
-{
-    sl_hkdf_sha256(sl_secret_expose(state->key),
-                   (struct sl_view){ state->card_identity, SL_SHA256_BYTES }, info, ret, count);
 }
 
 static sl_rc locate_state_file(struct sl_home *h, const struct sl_vault *v, const uint8_t *card,
@@ -55,11 +42,14 @@ static sl_rc locate_state_file(struct sl_home *h, const struct sl_vault *v, cons
     uint8_t name[NAME_BYTES];
     int dir = -1;
 
-    *ret = (struct state_file){ .key = v->state_key.bytes, .card_identity = card };
+    *ret = (struct state_file){ .cipher = { .state_key = v->state_key.bytes,
+                                            .label = "safelight/1 grown",
+                                            .card_identity = card } };
     SL_TRY(sl_buf_put(&info, sl_view_of("safelight/1 grown name"), err));
     SL_TRY(sl_buf_put(&info, (struct sl_view){ locker->bytes, sizeof locker->bytes }, err));
     SL_TRY(sl_buf_put(&info, sl_view_of(roll), err));
-    derive_from_state_key(ret, sl_buf_view(&info), name, sizeof name);
+    sl_hkdf_sha256(sl_secret_expose(v->state_key.bytes), (struct sl_view){ card, SL_SHA256_BYTES },
+                   sl_buf_view(&info), name, sizeof name);
     sl_hex_encode((struct sl_view){ name, sizeof name }, ret->name);
     memcpy(ret->retired_name, ret->name, 2 * NAME_BYTES);
     memcpy(ret->retired_name + 2 * NAME_BYTES, STATE_RETIRED_SUFFIX, sizeof STATE_RETIRED_SUFFIX);
@@ -69,20 +59,6 @@ static sl_rc locate_state_file(struct sl_home *h, const struct sl_vault *v, cons
     if (rc != SL_OK)
         (void)sl_home_os(h)->close(sl_home_os(h)->self, dir);
     return rc;
-}
-
-static sl_rc derive_proxy_state_cipher(const struct state_file *state,
-                                       const uint8_t random_bytes[RANDOM_BYTES],
-                                       struct sl_aead **ret, struct sl_err *err)
-{
-    uint8_t info[18 + RANDOM_BYTES] = "safelight/1 grown", key[SL_AEAD_KEY_BYTES];
-
-    SL_TRY(sl_aead_new(ret, err));
-    memcpy(info + 18, random_bytes, RANDOM_BYTES);
-    derive_from_state_key(state, (struct sl_view){ info, sizeof info }, key, sizeof key);
-    sl_aead_set_key(*ret, key);
-    sl_wipe(key, sizeof key);
-    return SL_OK;
 }
 
 static sl_rc rename_if_exists(const struct sl_os *os, const struct state_file *state,
@@ -136,16 +112,13 @@ sl_rc sl_proxy_state_save(struct sl_home *h, const struct sl_vault *v,
     __attribute__((cleanup(state_file_clear))) struct state_file state = { 0 };
     SL_AUTO_CLEAR(buf) file =
         sl_buf_upto(HEADER_BYTES + SL_PROXY_STATE_BYTES_MAX + SL_AEAD_TAG_BYTES);
-    SL_AUTO_FREE(aead) *aead = NULL;
     uint8_t header[HEADER_BYTES] = MAGIC, tag[SL_AEAD_TAG_BYTES];
 
     SL_TRY(locate_state_file(h, v, card, locker, roll, &state, err));
-    sl_random_bytes(header + MAGIC_BYTES, RANDOM_BYTES);
-    SL_TRY(derive_proxy_state_cipher(&state, header + MAGIC_BYTES, &aead, err));
     SL_TRY(sl_buf_put(&file, (struct sl_view){ header, sizeof header }, err));
     SL_TRY(sl_buf_put(&file, plain, err));
-    sl_aead_seal(aead, NONCE, (struct sl_view){ 0 }, file.at + sizeof header, plain.len,
-                 file.at + sizeof header, tag);
+    SL_TRY(sl_state_cipher_encrypt(&state.cipher, plain, file.at + MAGIC_BYTES,
+                                   file.at + sizeof header, tag, err));
     SL_TRY(sl_buf_put(&file, (struct sl_view){ tag, sizeof tag }, err));
     const struct sl_view content = sl_buf_view(&file);
     delete_expired_proxy_states(sl_home_os(h), state.store);
@@ -159,7 +132,7 @@ sl_rc sl_proxy_state_load(struct sl_home *h, const struct sl_vault *v,
     __attribute__((cleanup(state_file_clear))) struct state_file state = { 0 };
     SL_AUTO_CLEAR(buf) file =
         sl_buf_upto(HEADER_BYTES + SL_PROXY_STATE_BYTES_MAX + SL_AEAD_TAG_BYTES);
-    SL_AUTO_FREE(aead) *aead = NULL;
+    struct sl_view plain;
 
     SL_TRY(locate_state_file(h, v, card, locker, roll, &state, err));
     uint64_t bytes = 0;
@@ -168,13 +141,9 @@ sl_rc sl_proxy_state_load(struct sl_home *h, const struct sl_vault *v,
     SL_TRY(sl_filestore_read(state.store, state.name, &file, err));
     if (file.len < HEADER_BYTES + SL_AEAD_TAG_BYTES || memcmp(file.at, MAGIC, MAGIC_BYTES) != 0)
         return SL_E_MISSING;
-    size_t len = file.len - HEADER_BYTES - SL_AEAD_TAG_BYTES;
-    uint8_t *encrypted = file.at + HEADER_BYTES;
-    SL_TRY(derive_proxy_state_cipher(&state, file.at + MAGIC_BYTES, &aead, err));
-    if (!sl_aead_open(aead, NONCE, (struct sl_view){ 0 }, encrypted, len, encrypted + len,
-                      encrypted))
-        return SL_E_MISSING;
-    return sl_buf_put(ret, (struct sl_view){ encrypted, len }, err);
+    SL_TRY(sl_state_cipher_decrypt_in_place(&state.cipher, file.at + MAGIC_BYTES,
+                                            file.len - MAGIC_BYTES, &plain, err));
+    return plain.at != NULL ? sl_buf_put(ret, plain, err) : SL_E_MISSING;
 }
 
 sl_rc sl_proxy_state_retire(struct sl_home *h, const struct sl_vault *v,

@@ -2,8 +2,7 @@
  *
  * Reads, writes and locks the state files of offloads. A file holds "SLSTATE1", 24 random bytes, 8
  * bytes that identify its roll to a holder of the state key, the encrypted state with its tag, and
- * the stored entries (64 KiB each, already encrypted to the journal key). Every write derives a new
- * key: HKDF of the state key, salted with the card's identity, over those 32 bytes.
+ * the stored entries (64 KiB each, already encrypted to the journal key).
  */
 #include "home/state.h"
 
@@ -16,7 +15,7 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "crypto/aead.h"
+#include "home/state_cipher.h"
 #include "home/state_slot.h"
 
 #define SPOOL_LIST_BYTES_MAX (512u << 20)
@@ -105,22 +104,11 @@ void sl_state_derive_roll_tag(const struct sl_state_key *key, const struct sl_id
 
 /* ---- encrypting and decrypting the state ---- */
 
-/* Creates the cipher for the file that begins with `header`. Its key is derived from that
- * header. */
-static sl_rc derive_state_file_cipher(const struct sl_state_slot *slot,
-                                      const uint8_t header[HEADER_BYTES], struct sl_aead **ret,
-                                      struct sl_err *err)
+static struct sl_state_cipher cipher_for(const struct sl_state_slot *slot)
 {
-    uint8_t info[18 + UNIQUE_BYTES] = "safelight/1 state", key[SL_AEAD_KEY_BYTES];
-
-    SL_TRY(sl_aead_new(ret, err));
-    memcpy(info + 18, header + MAGIC_BYTES, UNIQUE_BYTES);
-    sl_hkdf_sha256(sl_secret_expose(slot->key.bytes),
-                   (struct sl_view){ slot->card_identity, sizeof slot->card_identity },
-                   (struct sl_view){ info, sizeof info }, key, sizeof key);
-    sl_aead_set_key(*ret, key);
-    sl_wipe(key, sizeof key);
-    return SL_OK;
+    return (struct sl_state_cipher){ .state_key = slot->key.bytes,
+                                     .label = "safelight/1 state",
+                                     .card_identity = slot->card_identity };
 }
 
 sl_rc sl_state_read_header(const struct sl_state_slot *slot, uint8_t ret[HEADER_BYTES],
@@ -158,26 +146,24 @@ static sl_rc check_state_not_replaced(const struct sl_state_slot *slot, struct s
     return SL_OK;
 }
 
-/* A zero nonce is safe, because each key encrypts only one message. */
-static const uint8_t NONCE[SL_AEAD_NONCE_BYTES];
-
 sl_rc sl_state_save(struct sl_state_slot *slot, const struct sl_roll_state *state,
                     const struct sl_state_pending_entry *pending, size_t pending_count,
                     struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *plain = NULL;
-    SL_AUTO_FREE(aead) *aead = NULL;
+    struct sl_state_cipher cipher = cipher_for(slot);
+    uint8_t roll_tag[ROLL_TAG_BYTES];
     struct sl_view pieces[SL_KEEPERS_MAX + 1];
     uint8_t fixed_part[FIXED_PART_BYTES], *encrypted = fixed_part + HEADER_BYTES;
 
     SL_TRY(check_state_not_replaced(slot, err));
     SL_TRY(sl_state_encode(state, pending, pending_count, &plain, err));
     memcpy(fixed_part, MAGIC, MAGIC_BYTES);
-    sl_random_bytes(fixed_part + MAGIC_BYTES, UNIQUE_BYTES - ROLL_TAG_BYTES);
-    sl_state_derive_roll_tag(&slot->key, &state->roll, fixed_part + HEADER_BYTES - ROLL_TAG_BYTES);
-    SL_TRY(derive_state_file_cipher(slot, fixed_part, &aead, err));
-    sl_aead_seal(aead, NONCE, (struct sl_view){ 0 }, sl_secret_expose(plain).at, STATE_PLAIN_BYTES,
-                 encrypted, encrypted + STATE_PLAIN_BYTES);
+    sl_state_derive_roll_tag(&slot->key, &state->roll, roll_tag);
+    cipher.roll_tag = roll_tag;
+    SL_TRY(sl_state_cipher_encrypt(
+        &cipher, (struct sl_view){ sl_secret_expose(plain).at, STATE_PLAIN_BYTES },
+        fixed_part + MAGIC_BYTES, encrypted, encrypted + STATE_PLAIN_BYTES, err));
     pieces[0] = (struct sl_view){ fixed_part, sizeof fixed_part };
     for (size_t i = 0; i < pending_count; i++)
         pieces[i + 1] = (struct sl_view){ pending[i].bytes, SL_STORED_ENTRY_BYTES };
@@ -190,17 +176,17 @@ sl_rc sl_state_save(struct sl_state_slot *slot, const struct sl_roll_state *stat
 sl_rc sl_state_load(struct sl_state_slot *slot, struct sl_roll_state *state, struct sl_buf *file,
                     struct sl_state_pending_entry *pending, size_t *count, struct sl_err *err)
 {
-    SL_AUTO_FREE(aead) *aead = NULL;
+    const struct sl_state_cipher cipher = cipher_for(slot);
     SL_AUTO_FREE(secret) *plain = NULL;
+    bool is_authentic = false;
 
     SL_TRY(sl_secret_new_zeroed(STATE_PLAIN_BYTES, &plain, err));
     SL_TRY(sl_filestore_read(slot->store, slot->file, file, err));
     if (file->len < FIXED_PART_BYTES || memcmp(file->at, MAGIC, MAGIC_BYTES) != 0)
         return sl_fail(err, SL_E_BROKEN, _("this file is not the saved progress of an offload"));
-    SL_TRY(derive_state_file_cipher(slot, file->at, &aead, err));
-    const uint8_t *encrypted = file->at + HEADER_BYTES;
-    if (!sl_aead_open(aead, NONCE, (struct sl_view){ 0 }, encrypted, STATE_PLAIN_BYTES,
-                      encrypted + STATE_PLAIN_BYTES, sl_secret_fill(plain)))
+    const struct sl_view stored = { file->at + MAGIC_BYTES, FIXED_PART_BYTES - MAGIC_BYTES };
+    SL_TRY(sl_state_cipher_decrypt(&cipher, stored, sl_secret_fill(plain), &is_authentic, err));
+    if (!is_authentic)
         return sl_fail(err, SL_E_BROKEN,
                        _("the saved progress of the offload cannot be decrypted"));
     struct sl_view rest = { file->at + FIXED_PART_BYTES, file->len - FIXED_PART_BYTES };
@@ -224,7 +210,8 @@ static void legacy_spool_list_name(const struct sl_state_slot *slot, char ret[si
 sl_rc sl_state_load_legacy_spool_list(struct sl_state_slot *slot, uint64_t count,
                                       struct sl_buf *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(aead) *aead = NULL;
+    struct sl_state_cipher cipher = cipher_for(slot);
+    struct sl_view list;
     SL_AUTO_CLEAR(buf) in = sl_buf_upto(SPOOL_LIST_BYTES_MAX);
     char file[sizeof slot->file];
 
@@ -239,12 +226,13 @@ sl_rc sl_state_load_legacy_spool_list(struct sl_state_slot *slot, uint64_t count
     if (len / SL_LEGACY_SPOOL_ITEM_BYTES < count || len % SL_LEGACY_SPOOL_ITEM_BYTES != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("the list of data that waited in the spool is incomplete"));
-    SL_TRY(derive_state_file_cipher(slot, in.at, &aead, err));
-    uint8_t *encrypted = in.at + HEADER_BYTES;
-    if (!sl_aead_open(aead, NONCE, SPOOL_LIST_LABEL, encrypted, len, encrypted + len, encrypted))
+    cipher.associated = SPOOL_LIST_LABEL;
+    SL_TRY(sl_state_cipher_decrypt_in_place(&cipher, in.at + MAGIC_BYTES, in.len - MAGIC_BYTES,
+                                            &list, err));
+    if (list.at == NULL)
         return sl_fail(err, SL_E_BROKEN,
                        _("the list of data that waited in the spool cannot be decrypted"));
-    return sl_buf_put(ret, (struct sl_view){ encrypted, len }, err);
+    return sl_buf_put(ret, list, err);
 }
 
 /* ---- choosing and locking the slot for an offload's resume state ---- */

@@ -5,14 +5,14 @@
  */
 #pragma once
 
-#include "crypto/aead.h"
 #include "durable/store.h"
+#include "home/state_cipher.h"
 #include "home/state_internal.h"
 
 #define MAGIC_BYTES       8u
 /* the last ROLL_TAG_BYTES of these identify the roll; the others are random */
-#define UNIQUE_BYTES      32u
-#define ROLL_TAG_BYTES    8u
+#define UNIQUE_BYTES      SL_STATE_CIPHER_UNIQUE_BYTES
+#define ROLL_TAG_BYTES    SL_STATE_CIPHER_ROLL_TAG_BYTES
 #define HEADER_BYTES      (MAGIC_BYTES + UNIQUE_BYTES) /* The header is unique to each file. */
 #define NAME_HEX          33u
 /* bytes of a file name that identify the roll to a holder of the state key */
