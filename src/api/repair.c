@@ -120,7 +120,7 @@ static sl_rc send_spool_first(struct sl *sl, const struct sl_repair *job,
         sl_warn(sl, SL_TAG("data-waiting", .cause = &cause),
                 _("the data that waits in this key folder could not be sent: %s"), cause.text);
     ret->sent_objects = sent.objects;
-    return sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j, err);
+    return sl_production_sync_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j, err);
 }
 
 /* The repair would rebuild the same shards, but the supplements would then stay in the key folder
@@ -210,10 +210,10 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
         SL_TRY(take_repair_lock(&prod, &lock, err));
         SL_TRY(update_returning_disks(sl, job, &prod, err));
     }
-    /* Do not use sl_production_load_journal() here: it copies entries between keepers
+    /* Do not use sl_production_sync_journal() here: it copies entries between keepers
      * without comparing their copies first. */
     SL_TRY(
-        sl_production_load_journal_with_timeout(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
+        sl_production_sync_journal_with_timeout(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
     if (!job->dry_run)
         SL_TRY(send_spool_first(sl, job, &prod, &j, ret, err));
     const struct sl_audit_args args = { .os = sl_context_os(sl),

@@ -84,7 +84,7 @@ sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_g
 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     SL_TRY(
-        sl_production_load_journal_with_timeout(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
+        sl_production_sync_journal_with_timeout(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
     sl_misplaced_files_warn(sl, j);
     sl_received_warn_of_surplus(sl, &prod, j);
     SL_TRY(sl_health_survey_keepers(&prod, j, true, &survey, &result.health, err));

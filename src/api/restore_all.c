@@ -307,7 +307,7 @@ sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
                                        sl_scratch_spill_in_home(&scratch, prod.home, prod.vault),
                                    .max_cached = prod.low_memory ? SL_PAGER_LOW_MEMORY_PAGES : 0 };
     SL_AUTO_CLEAR(selection) selection = sl_selection_empty(&pager);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &selection.journal, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &selection.journal, err));
     SL_TRY(sl_restore_survey_rolls(sl, &prod, selection.journal, job, ret, err));
     ret->ran = true;
     sl_restore_advice_warn_unsent(sl, &prod, selection.journal);

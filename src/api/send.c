@@ -239,7 +239,7 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
         SL_TRY(use_keepers_of_new_kit(sl, &job->at, job->newer, &prod, err));
     /* Loading the journal sends the waiting entries, so that they arrive before the footage. */
     if (prod.vault->person != NULL && prod.vault->journal_identity != NULL && !job->dry_run &&
-        sl_production_load_journal(sl, &prod, false, &j, &unread) == SL_E_SYSTEM)
+        sl_production_sync_journal(sl, &prod, false, &j, &unread) == SL_E_SYSTEM)
         sl_warn(sl, SL_CAUSE(&unread), "%s", unread.text);
     sl_journal_free(SL_TAKE(j));
     sl_production_wipe_reading_keys(&prod, -1);

@@ -21,7 +21,7 @@ sl_rc sl_share_verify(struct sl *sl, const struct sl_home_at *at, struct sl_acce
     /* There is no share here yet, but the previous trustees may have handed one over through the
      * journal. */
     if (sl_quorum_own_trustee_number(prod.vault) == 0)
-        SL_TRY(sl_production_load_journal_or_mail(sl, &prod, &j, err));
+        SL_TRY(sl_production_sync_journal_or_mail(sl, &prod, &j, err));
     if (prod.vault->successors.quorum_bytes == 0 && sl_quorum_own_trustee_number(prod.vault) == 0)
         return sl_fail_as(
             err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),

@@ -67,7 +67,7 @@ static inline void inside_say(struct inside *in, const struct sl_entry_content *
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
-    inside_must(in, sl_production_load_journal(in->sl, &in->o, false, &j, &in->err), "journal");
+    inside_must(in, sl_production_sync_journal(in->sl, &in->o, false, &j, &in->err), "journal");
     inside_must(in, sl_entries_publish(in->sl, &in->o, j, says, 1, &in->err), "saying");
 }
 
@@ -171,7 +171,7 @@ static inline unsigned inside_count(struct inside *in, uint32_t kind)
     SL_AUTO_FREE(journal) *j = NULL;
     unsigned count = 0;
 
-    inside_must(in, sl_production_load_journal(in->sl, &in->o, false, &j, &in->err), "journal");
+    inside_must(in, sl_production_sync_journal(in->sl, &in->o, false, &j, &in->err), "journal");
     for (size_t i = 0; i < j->entry_count; i++)
         count += sl_journal_entry_at(j, i).kind == kind &&
                          sl_journal_entry_at(j, i).trust == SL_TRUST_YES

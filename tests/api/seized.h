@@ -29,7 +29,7 @@ static inline size_t team_later_lockers(struct team *c)
     struct inside in;
 
     inside_enter(&in, c, "t1");
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     const size_t count = j->later_lockers.count;
     sl_journal_free(j);
     inside_leave(&in);

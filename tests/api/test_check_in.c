@@ -42,7 +42,7 @@ static void ask(struct team *c, const char *who, uint16_t wait_days)
 
     inside_enter(&in, c, who);
     in.sl->os = world_with_calendar();
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     inside_must(&in, sl_sign_text_send_request(in.sl, &in.o, j, &text, NULL, &in.err), "asking");
     inside_leave(&in);
 }
@@ -191,7 +191,7 @@ static sl_rc read_text(struct team *c, const char *who)
     size_t at = 0;
 
     inside_enter(&in, c, who);
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     while (at < j->control.count &&
            (j->control.at[at].kind != SL_ENTRY_TEXT || j->control.at[at].fields->is_signers_file))
         at++;

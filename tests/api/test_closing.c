@@ -12,7 +12,7 @@ static bool shut(struct team *c, const char *locker)
     struct inside ana;
 
     inside_enter(&ana, c, TEAM_EDITOR);
-    inside_must(&ana, sl_production_load_journal(ana.sl, &ana.o, false, &j, &ana.err), "journal");
+    inside_must(&ana, sl_production_sync_journal(ana.sl, &ana.o, false, &j, &ana.err), "journal");
     bool is = ana.o.vault->locker_identities[inside_locker(&ana, locker)] == NULL;
     inside_leave(&ana);
     return is;

@@ -65,7 +65,7 @@ static void begin(struct team *c, const char *who, uint16_t wait_days)
     team_whole(c, 2, 3);
     team_must(c, make_voice(c, "maker", NULL, &got), "a voice");
     inside_enter(&in, c, who);
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     ask(&in, j, wait_days);
     sl_journal_free(SL_TAKE(j));
     inside_leave(&in);
@@ -98,7 +98,7 @@ static uint32_t signers(struct team *c)
     struct inside in;
 
     inside_enter(&in, c, RESTORED);
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     inside_must(&in, sl_signers_load_newest_available(in.sl, &in.o, j, &m, &in.err), "the voice");
     CHECK_EQ(sl_signers_collect_signatures(j, &m.quorum, &m.parsed, THE_FILM, &s, NULL), SL_OK);
     sl_signers_state_clear(&m);

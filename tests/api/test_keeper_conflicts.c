@@ -36,7 +36,7 @@ static void read_journal(struct team *c, const char *who, bool people)
 
     inside_enter(&in, c, who);
     in.o.control_only = people;
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     sl_journal_free(SL_TAKE(j));
     inside_leave(&in);
 }

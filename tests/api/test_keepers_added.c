@@ -26,7 +26,7 @@ static void say(const struct world *w, struct sl *sl, uint32_t kind, const struc
     struct sl_err err = { 0 };
 
     CHECK_EQ(sl_production_open(sl, &home, &open, &err), SL_OK);
-    CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, &err), SL_OK);
+    CHECK_EQ(sl_production_sync_journal(sl, &open, false, &j, &err), SL_OK);
     CHECK_EQ(sl_entries_publish(sl, &open, j, &says, 1, &err), SL_OK);
     if (err.text[0] != '\0')
         printf("# %s\n", err.text);
@@ -79,7 +79,7 @@ static void keeper__that_was_added_is_taken_up_and_kept(void)
         CHECK_EQ(sl_production_open(sl, &abroad, &open, &err), SL_OK);
         size_t before = open.vault->keeper_count;
         if (i == 0)
-            CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, &err), SL_OK);
+            CHECK_EQ(sl_production_sync_journal(sl, &open, false, &j, &err), SL_OK);
         const struct sl_vault *v = open.vault;
         size_t n = v->keeper_count;
         CHECK_EQ(n, before);
@@ -132,7 +132,7 @@ static void right__is_taken_up_for_a_keeper_that_has_one(void) /* DEED-19 */
         struct sl_view word;
         CHECK_EQ(sl_production_open(sl, &reader, &open, NULL), SL_OK);
         if (i < 2)
-            CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, NULL), SL_OK);
+            CHECK_EQ(sl_production_sync_journal(sl, &open, false, &j, NULL), SL_OK);
         const struct sl_vault *v = open.vault;
         CHECK_EQ(v->keeper_count, i == 0 ? 2 : 3);
         if (i == 0) {
@@ -172,7 +172,7 @@ static bool lies_at(const struct world *w, struct sl *sl, const char *home, cons
     struct sl_home_at where = at(w, home);
 
     CHECK_EQ(sl_production_open(sl, &where, &open, NULL), SL_OK);
-    CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, NULL), SL_OK);
+    CHECK_EQ(sl_production_sync_journal(sl, &open, false, &j, NULL), SL_OK);
     return strcmp(open.vault->keepers[0].url, url) == 0 && !j->keepers[0].unreachable;
 }
 

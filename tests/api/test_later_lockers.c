@@ -98,7 +98,7 @@ static void one_locker_with_its_key(struct team *c, const char *who)
     CHECK_EQ(new_locker(&c->w, NULL, who, NULL, &made), SL_OK);
     CHECK(made.ready && made.proved == 2 && strcmp(made.name, "camera-2") == 0);
     enter(&in, c, who);
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     CHECK_EQ(j->later_lockers.count, 1);
     CHECK_EQ(in.o.vault->remembered_count, 1);
     if (made.trustees)
@@ -242,7 +242,7 @@ static void opens_genuine(struct team *c, const struct sl_locker_name *genuine, 
     CHECK_EQ(team_answer(c, NULL, "t1", true), SL_OK);
     CHECK_EQ(team_open_as(c, NULL, TEAM_EDITOR, &(struct sl_open){ .locker = name }, &got), SL_OK);
     enter(&in, c, TEAM_EDITOR);
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     CHECK_EQ(j->later_lockers.count, FALSE_LOCKERS); /* two more, and two less with a genuine id */
     CHECK_EQ(sl_journal_later_locker_by_id(j, &genuine->id)->trusted, trusted); /* LATER-5 */
     const int locker = sl_vault_find_locker_by_id(in.o.vault, &genuine->id, 0);

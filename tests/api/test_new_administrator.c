@@ -91,7 +91,7 @@ static void maker__has_ended_whichever_entry_a_home_reads_last(void)
     becomes_maker(&c, TEAM_EDITOR);
     world_copy(world_path(&c.w, READER), world_path(&c.w, "unread"));
     inside_enter(&in, &c, TEAM_EDITOR);
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, true, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, true, &j, &in.err), "journal");
     for (size_t i = 0; i < j->entry_count; i++) {
         folder_remove(world_path(&c.w, READER));
         world_copy(world_path(&c.w, "unread"), world_path(&c.w, READER));

@@ -193,7 +193,7 @@ static void deal_falsely(struct heirs *h)
     struct inside t2;
 
     inside_enter(&t2, &h->c, "t2");
-    inside_must(&t2, sl_production_load_journal(t2.sl, &t2.o, false, &j, &t2.err), "journal");
+    inside_must(&t2, sl_production_sync_journal(t2.sl, &t2.o, false, &j, &t2.err), "journal");
     inside_must(&t2, sl_motions_find_by_prefix(j, h->id, &order, &t2.err), "order");
     const struct sl_motion_text *is = &order->parsed;
     inside_must(&t2, sl_quorum_load_own_share(&t2.o, &share, &t2.err), "share");
@@ -257,7 +257,7 @@ static void hand_over_as_well(struct heirs *h)
     struct inside t1;
 
     inside_enter(&t1, &h->c, "t1");
-    inside_must(&t1, sl_production_load_journal(t1.sl, &t1.o, false, &j, &t1.err), "journal");
+    inside_must(&t1, sl_production_sync_journal(t1.sl, &t1.o, false, &j, &t1.err), "journal");
     inside_must(&t1, sl_motions_find_by_prefix(j, h->id, &order, &t1.err), "order");
     inside_must(&t1, sl_motion_handover_load(j, order, NULL, &handing, &t1.err), "look");
     CHECK_EQ(handing.next_step, SL_HANDOVER_STEP_HAND_OVER);

@@ -19,7 +19,7 @@ static void name(struct team *c, const struct sl_sign_key *key, const char *alia
 
     sl_sign_get_public_key(key, public);
     inside_enter(&m, c, "maker");
-    inside_must(&m, sl_production_load_journal(m.sl, &m.o, false, &j, &m.err), "journal");
+    inside_must(&m, sl_production_sync_journal(m.sl, &m.o, false, &j, &m.err), "journal");
     inside_must(&m, sl_entry_writer_open(m.sl, m.o.home, m.o.vault, j, false, &b, &m.err),
                 "session");
     inside_must(&m, sl_entry_writer_add_author(b, public, SL_ROLE_MEMBER, alias, &m.err), "author");

@@ -207,7 +207,7 @@ static void lie(struct team *c, const char *who)
 
     inside_enter(&in, c, who);
     inside_sealed(&in, "camera", &camera);
-    CHECK_EQ(sl_production_load_journal(in.sl, &in.o, false, &j, NULL), SL_OK);
+    CHECK_EQ(sl_production_sync_journal(in.sl, &in.o, false, &j, NULL), SL_OK);
     for (size_t i = 0; j != NULL && i < j->entry_count && !found; i++) {
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
         if (sl_journal_entry_at(j, i).kind != SL_ENTRY_REQUEST)

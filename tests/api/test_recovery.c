@@ -261,7 +261,7 @@ static void way_back__of_somebody_else_is_passed_over(void)
     CHECK_EQ(leave_as(&c, NULL, TEAM_EDITOR), SL_OK);
     inside_enter(&ana, &c, TEAM_EDITOR);
     inside_must(&ana, sl_recovery_keys_derive(ana.o.vault->person, 1, &keys, &ana.err), "keys");
-    inside_must(&ana, sl_production_load_journal(ana.sl, &ana.o, false, &j, &ana.err), "journal");
+    inside_must(&ana, sl_production_sync_journal(ana.sl, &ana.o, false, &j, &ana.err), "journal");
     inside_must(&ana, sl_invite_read_setup_body(j, &stored_entry, &setup_entry, &ana.err),
                 "founding");
     inside_must(&ana, sl_recovery_invitation_init(&ana.o, setup_entry, &own, &ana.err), "card");
@@ -380,7 +380,7 @@ static void stranger__is_let_in_by_nobody_but_the_maker(void)
     };
     inside_must(&ana, sl_file_read_contact(ana.sl, team_paper(&c, "gus", "card"), &gus, &ana.err),
                 "gus");
-    inside_must(&ana, sl_production_load_journal(ana.sl, &ana.o, false, &j, &ana.err), "journal");
+    inside_must(&ana, sl_production_sync_journal(ana.sl, &ana.o, false, &j, &ana.err), "journal");
     inside_must(&ana, sl_invite_read_setup_body(j, &stored_entry, &in.setup_body, &ana.err),
                 "founding");
     inside_must(&ana, sl_secret_new_zeroed(SL_INVITATION_MAX, &room, &ana.err), "room");
@@ -418,7 +418,7 @@ static void maker__invites_nobody_whom_the_journal_does_not_name(void) /* BACK-2
     inside_must(&maker,
                 sl_file_read_contact(maker.sl, team_paper(&c, "gus", "card"), &gus, &maker.err),
                 "gus");
-    inside_must(&maker, sl_production_load_journal(maker.sl, &maker.o, false, &j, &maker.err),
+    inside_must(&maker, sl_production_sync_journal(maker.sl, &maker.o, false, &j, &maker.err),
                 "journal");
     inside_must(&maker, sl_invite_read_setup_body(j, &stored_entry, &in.setup_body, &maker.err),
                 "founding");

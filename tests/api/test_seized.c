@@ -19,7 +19,7 @@ static void request_and_grant(struct team *c, const char *locker)
     struct inside in;
 
     inside_enter(&in, c, TEAM_EDITOR);
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     inside_must(&in,
                 sl_journal_fetch_encrypted_locker_key(j, sl_journal_later_locker_by_name(j, locker),
                                                       &key, &in.err),

@@ -50,7 +50,7 @@ static void ask(struct team *c, const char *who, const char *text, uint16_t purp
     struct inside in;
 
     inside_enter(&in, c, who);
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     inside_must(&in, sl_sign_text_send_request(in.sl, &in.o, j, &about, NULL, &in.err), "asking");
     inside_leave(&in);
 }
@@ -81,7 +81,7 @@ static void write_voice_without_t3(struct team *c)
     struct inside in;
 
     inside_enter(&in, c, "maker");
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     m.quorum = in.quorum;
     sl_signers_get_announced_keys(&m, j, &v);
     v.present &= ~(1u << 3);

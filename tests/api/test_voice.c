@@ -41,7 +41,7 @@ static void write_voice(struct team *c, const char *who, const struct sl_signers
     os.clock = long_ago;
     inside_enter(&in, c, who);
     in.sl->os = &os;
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     inside_must(&in, sl_signers_file_write(v, &file, &in.err), "voice");
     const struct sl_text_body about = { .purpose = SL_TEXT_SIGNERS, .text = sl_buf_view(&file) };
     inside_must(&in, sl_sign_text_send_request(in.sl, &in.o, j, &about, NULL, &in.err), "asking");
@@ -57,7 +57,7 @@ static struct sl_signers_file announced(struct team *c)
     struct inside in;
 
     inside_enter(&in, c, TEAM_EDITOR);
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     m.quorum = in.quorum;
     sl_signers_get_announced_keys(&m, j, &v);
     inside_leave(&in);
@@ -205,7 +205,7 @@ static void trustee__speaks_for_nobody_else(void) /* VOICE-11 */
     CHECK_EQ(sl_signature_body_write(&said, &care, NULL), SL_OK);
     inside_say(&in, &(struct sl_entry_content){ .kind = SL_ENTRY_SIGNATURE,
                                                 .journal_body = sl_buf_view(&care) });
-    CHECK_EQ(sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), SL_OK);
+    CHECK_EQ(sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), SL_OK);
     size_t found = 0;
     for (size_t i = 0; i < j->entry_count; i++)
         found += sl_journal_entry_at(j, i).kind == SL_ENTRY_SIGNATURE &&
@@ -304,7 +304,7 @@ static void no__is_not_told_from_a_yes_by_who_lacks_the_text(void)
         CHECK_EQ(team_answer_as(&c, NULL, "t1", &(struct sl_answer_job){ .id = THE_FILM_ID }),
                  SL_OK);
     inside_enter(&in, &c, TEAM_EDITOR);
-    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     for (size_t i = 0; i < j->entry_count; i++) {
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(4096);
         struct sl_signature_body said;

@@ -162,7 +162,7 @@ sl_rc sl_entry_list(struct sl *sl, const struct sl_home_at *at, sl_entry_each *c
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     return list_entries_oldest_first(j, callback, ctx, err);
 }
 
@@ -288,7 +288,7 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     SL_TRY(find_entry_by_id_prefix(j, job->id, &e, err));
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &storage, err));
     SL_TRY(sl_secret_new_zeroed(SL_BASE64_PADDED_LEN((size_t)SL_STORED_ENTRY_BYTES), &base64_buffer,

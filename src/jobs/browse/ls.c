@@ -374,7 +374,7 @@ sl_rc sl_list_with_trust(struct sl *sl, const struct sl_list_job *job, struct sl
 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     const struct sl_hidden_rolls hidden =
         sl_hidden_rolls_find_at_keepers(&prod, j, SL_HIDING_SETS_IN_USE);
     if (hidden.whole_set)

@@ -47,7 +47,7 @@ static sl_rc open_production_for_reading(struct sl *sl, const struct sl_look_job
 {
     SL_TRY(sl_production_open(sl, &job->at, &handle->prod, err));
     sl_received_allow_reading_copies(sl, &handle->prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &handle->prod, false, &handle->journal, err));
+    SL_TRY(sl_production_sync_journal(sl, &handle->prod, false, &handle->journal, err));
     SL_TRY(sl_misread_withhold_rolls(sl, &handle->prod, handle->journal, err));
     SL_TRY(warn_of_doubtful_rolls(sl, handle->journal, err));
     const struct sl_reader_args args = {

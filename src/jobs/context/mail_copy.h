@@ -9,10 +9,10 @@
 #include "context/production.h"
 #include "format/mail_file.h"
 
-/* Works like sl_production_load_journal(), but uses the home's copy if no keeper is
+/* Works like sl_production_sync_journal(), but uses the home's copy if no keeper is
  * reachable. The copy has no rolls, so this is only for commands about people, requests and motions
  * (production.c). */
-sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *prod,
+sl_rc sl_production_sync_journal_or_mail(struct sl *sl, struct sl_production *prod,
                                          struct sl_journal **ret, struct sl_err *err);
 
 /* ---- mail_copy.c ---- */

@@ -127,7 +127,7 @@ sl_rc sl_locker_confirm_replacement(struct sl *sl, const struct sl_home_at *at, 
     int locker = -1;
 
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     SL_TRY(sl_later_lockers_resolve_name(&prod, j, name, false, &locker, err));
     struct sl_vault *v = prod.vault;
     SL_TRY(sl_member_lockers_is_candidate(

@@ -250,7 +250,7 @@ static sl_rc adopt_admin_role_if_appointed(struct sl *sl, struct sl_production *
 
     if (prod->vault->role != SL_ROLE_MEMBER || prod->vault->quorum_bytes == 0)
         return SL_OK;
-    sl_rc rc = sl_production_load_journal(sl, prod, false, &j, &cause);
+    sl_rc rc = sl_production_sync_journal(sl, prod, false, &j, &cause);
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
         return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)
@@ -581,7 +581,7 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
     return SL_OK;
 }
 
-sl_rc sl_production_load_journal_with_timeout(struct sl *sl, struct sl_production *prod,
+sl_rc sl_production_sync_journal_with_timeout(struct sl *sl, struct sl_production *prod,
                                               bool thorough, enum sl_timeout_policy policy,
                                               struct sl_journal **ret, struct sl_err *err)
 {
@@ -603,7 +603,7 @@ static sl_rc sync_journal(struct sl *sl, struct sl_production *prod, struct load
     return catch_up_with_journal(sl, prod, options, ret, err);
 }
 
-sl_rc sl_production_load_journal(struct sl *sl, struct sl_production *prod, bool thorough,
+sl_rc sl_production_sync_journal(struct sl *sl, struct sl_production *prod, bool thorough,
                                  struct sl_journal **ret, struct sl_err *err)
 {
     const struct load_options options = { .thorough = thorough, .policy = SL_TIMEOUT_INTERACTIVE };
@@ -611,7 +611,7 @@ sl_rc sl_production_load_journal(struct sl *sl, struct sl_production *prod, bool
     return sync_journal(sl, prod, options, ret, err);
 }
 
-sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *prod,
+sl_rc sl_production_sync_journal_or_mail(struct sl *sl, struct sl_production *prod,
                                          struct sl_journal **ret, struct sl_err *err)
 {
     const struct load_options options = { .mail_fallback = true, .policy = SL_TIMEOUT_INTERACTIVE };

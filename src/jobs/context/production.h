@@ -65,13 +65,15 @@ void sl_production_wipe_reading_keys(struct sl_production *prod, int kept_locker
 sl_rc sl_production_accept_grants(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                   bool *changed, struct sl_err *err);
 
-/* Loads the journal of an open production. It first follows added and moved keepers, which may
- * append to the vault's (follow_keepers.h). It adopts new grants to this person, and compares
- * the journal with the entries that this home saw before. The caller owns *ret. */
-sl_rc sl_production_load_journal(struct sl *sl, struct sl_production *prod, bool thorough,
+/* Loads the journal of an open production, and writes what follows from it, even for a command
+ * that only reads. The home gets new keepers (which may append to the vault's), grants, roles and
+ * the entries that were seen. The keepers get entries that they lack, and append rights. It may
+ * load the journal several times. The caller owns *ret. */
+sl_rc sl_production_sync_journal(struct sl *sl, struct sl_production *prod, bool thorough,
                                  struct sl_journal **ret, struct sl_err *err);
-/* Does the same, waiting for keepers only as long as `policy` allows. */
-sl_rc sl_production_load_journal_with_timeout(struct sl *sl, struct sl_production *prod,
+/* Waits for keepers only as long as `policy` allows, and does not end by forwarding entries or
+ * publishing append rights. */
+sl_rc sl_production_sync_journal_with_timeout(struct sl *sl, struct sl_production *prod,
                                               bool thorough, enum sl_timeout_policy policy,
                                               struct sl_journal **ret, struct sl_err *err);
 /* Returns whether the administrator has revoked this home's key. */
@@ -119,7 +121,7 @@ sl_rc sl_production_resolve_path(const struct sl_production *prod, const struct 
 /* Loads the journal and resolves `path`, for a command that depends on its content. The parts are
  * read again from the keepers (sl_journal_reverify_parts()); if a keeper returns altered data, the
  * whole journal is loaded thoroughly. The caller owns *j, even after a failure. */
-sl_rc sl_production_load_journal_for_path(struct sl *sl, struct sl_production *prod,
+sl_rc sl_production_sync_journal_for_path(struct sl *sl, struct sl_production *prod,
                                           const char *path, struct sl_journal **j,
                                           struct sl_production_path *ret, struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, if this home does not have the locker's key. */

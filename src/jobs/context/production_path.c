@@ -275,13 +275,13 @@ sl_rc sl_production_resolve_path(const struct sl_production *prod, const struct 
     return sl_journal_final_status(j, resolve_path_components(prod, j, path, ret, err), err);
 }
 
-sl_rc sl_production_load_journal_for_path(struct sl *sl, struct sl_production *prod,
+sl_rc sl_production_sync_journal_for_path(struct sl *sl, struct sl_production *prod,
                                           const char *path, struct sl_journal **j,
                                           struct sl_production_path *ret, struct sl_err *err)
 {
     bool unchanged = true;
 
-    SL_TRY(sl_production_load_journal(sl, prod, false, j, err));
+    SL_TRY(sl_production_sync_journal(sl, prod, false, j, err));
     SL_TRY(sl_production_resolve_path(prod, *j, path, ret, err));
     if (ret->locker >= 0)
         SL_TRY(sl_journal_reverify_parts(*j, ret->locker, ret->roll, &prod->reporter, &unchanged,
@@ -289,7 +289,7 @@ sl_rc sl_production_load_journal_for_path(struct sl *sl, struct sl_production *p
     if (unchanged)
         return SL_OK;
     sl_journal_free(SL_TAKE(*j));
-    SL_TRY(sl_production_load_journal(sl, prod, true, j, err));
+    SL_TRY(sl_production_sync_journal(sl, prod, true, j, err));
     return sl_production_resolve_path(prod, *j, path, ret, err);
 }
 

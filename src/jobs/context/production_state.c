@@ -104,7 +104,7 @@ static sl_rc load_control_journal_apply_changes(struct sl *sl, struct sl_product
         return SL_OK;
     prod->control_only = true;
     const sl_rc rc =
-        sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret, err);
+        sl_production_sync_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret, err);
     prod->control_only = was_control_only;
     return rc;
 }
@@ -116,15 +116,15 @@ static sl_rc load_journal_in_mode(struct sl *sl, struct sl_production *prod,
                                   struct sl_err *err)
 {
     switch (mode) {
-    case SL_READ_OR_MAIL: return sl_production_load_journal_or_mail(sl, prod, ret, err);
+    case SL_READ_OR_MAIL: return sl_production_sync_journal_or_mail(sl, prod, ret, err);
     case SL_READ_QUICK:
-        return sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret,
+        return sl_production_sync_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret,
                                                        err);
     case SL_READ_CHANGES:
     case SL_READ_LOCAL_CHANGES:
         return load_control_journal_apply_changes(sl, prod, mode == SL_READ_LOCAL_CHANGES, ret,
                                                   err);
-    default: return sl_production_load_journal(sl, prod, mode == SL_READ_THOROUGH, ret, err);
+    default: return sl_production_sync_journal(sl, prod, mode == SL_READ_THOROUGH, ret, err);
     }
 }
 

@@ -38,7 +38,7 @@ sl_rc sl_production_state_read(struct sl *sl, struct sl_production *prod,
                                enum sl_production_read_mode mode, struct sl_production_state *ret,
                                struct sl_err *err);
 void sl_production_state_clear(struct sl_production_state *s);
-/* Returns the state for a command that has called sl_production_load_journal() to select
+/* Returns the state for a command that has called sl_production_sync_journal() to select
  * rolls or testimony. It borrows the journal, and needs no clearing. */
 struct sl_production_state sl_production_state_of(struct sl_production *prod, struct sl_journal *j);
 

@@ -65,7 +65,7 @@ sl_rc sl_mhl_roll_get_chain_head(struct sl *sl, const struct sl_home_at *at, con
     *ret = (struct sl_mhl_chain_head){ 0 };
     SL_TRY(sl_production_open(sl, at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal_for_path(sl, &prod, roll_path, &j, &path, err));
+    SL_TRY(sl_production_sync_journal_for_path(sl, &prod, roll_path, &j, &path, err));
     if (path.roll == NULL || path.subpath.len > 0)
         return sl_fail(err, SL_E_USAGE, _("--roll needs a locker and a roll, such as camera/A001"));
     SL_TRY(sl_production_require_unlocked(&prod, path.locker, err));

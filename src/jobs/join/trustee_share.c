@@ -28,7 +28,7 @@ sl_rc sl_trustee_share_publish_acceptance(struct sl *sl, struct sl_production *p
     content.journal_body = sl_buf_view(&body);
     /* If the journal cannot be loaded, the entry is still written, without references to earlier
      * entries. */
-    if (sl_production_load_journal_or_mail(sl, prod, &j, &cause) != SL_OK)
+    if (sl_production_sync_journal_or_mail(sl, prod, &j, &cause) != SL_OK)
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     return sl_forward_append_advice_to_retry_error(
         sl_signers_publish_entry(sl, prod, j, &content, err),
@@ -42,6 +42,6 @@ sl_rc sl_trustee_share_accept_from_dealers(struct sl *sl, struct sl_production *
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
-    SL_TRY(sl_production_load_journal_or_mail(sl, prod, &j, err));
+    SL_TRY(sl_production_sync_journal_or_mail(sl, prod, &j, err));
     return sl_motion_accept_new_share(sl, prod, j, ret, err);
 }

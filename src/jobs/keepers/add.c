@@ -244,11 +244,11 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
-    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, prod, false, &j, err));
     if (!sl_new_keeper_is_in_journal(j, &prod->vault->keepers[keeper_index])) {
         SL_TRY(sl_new_keeper_publish(sl, prod, j, 1u << keeper_index, err));
         sl_journal_free(SL_TAKE(j));
-        SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
+        SL_TRY(sl_production_sync_journal(sl, prod, false, &j, err));
     }
     /* No kit needs to write to a full set. */
     if ((prod->vault->full_sets >> sl_sets_number_of(&prod->vault->keepers[keeper_index]) & 1) == 0)
@@ -298,7 +298,7 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
     SL_TRY(sl_keeper_parse_spec(job->keeper, &spec, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     /* All keepers must be known, so that the new shard number is really unused. */
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));
     SL_TRY(reuse_cancelled_name(&prod, j, &spec, job->dry_run, err));

@@ -33,7 +33,7 @@ sl_rc sl_close_set_reload(struct sl_set_run *run, struct sl_err *err)
 {
     sl_journal_free(SL_TAKE(run->journal));
     run->prod.expects_missing_entries = true;
-    SL_TRY(sl_production_load_journal_with_timeout(run->sl, &run->prod, false,
+    SL_TRY(sl_production_sync_journal_with_timeout(run->sl, &run->prod, false,
                                                    SL_TIMEOUT_INTERACTIVE, &run->journal, err));
     return sl_keepers_check_none_deferred(&run->prod, err);
 }

@@ -171,7 +171,7 @@ static sl_rc fill_keeper_by_alias(struct sl *sl, const struct sl_home_at *at, co
     if (!options.dry_run && prod.vault->journal_identity != NULL)
         SL_TRY(fill_keeper_from_its_received_copy(sl, prod.vault, keeper_index, &options, &copied,
                                                   err));
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     SL_TRY(sl_cancelled_keepers_refuse(prod.vault, keeper_index, err));
     const sl_rc rc = copy_missing_data_to_keeper(sl, &prod, j, keeper_index, options, ret, err);
     count_as_copied(&copied, ret);

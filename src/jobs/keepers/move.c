@@ -204,7 +204,7 @@ static sl_rc list_who_needs_new_credentials(struct sl *sl, const struct sl_keepe
 
     if (job->due == NULL || prod->vault->role != SL_ROLE_ADMIN)
         return SL_OK;
-    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, prod, false, &j, err));
     return sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->who, err);
 }
 
@@ -252,14 +252,14 @@ static sl_rc move_keeper(struct sl *sl, const struct sl_keeper_move *job,
     /* Do not report or try the outdated address that the journal still has for this keeper. */
     prod->moves_tried |= 1u << keeper_index;
     prod->moving = 1u << keeper_index;
-    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, prod, false, &j, err));
     sl_rc publish_rc = publish_moved_entry(sl, prod, j, keeper_index, &cause);
     /* After SL_E_RETRY the entry waits in the spool and is sent later, so the move continues. */
     if (publish_rc != SL_OK && publish_rc != SL_E_RETRY)
         return sl_fail_from(err, publish_rc, &cause);
     SL_TRY(sl_moved_keeper_save_address(prod, keeper_index, err));
     sl_journal_free(SL_TAKE(j));
-    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, prod, false, &j, err));
     SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
     if (has_credentials)
         SL_TRY(sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->who, err));

@@ -167,7 +167,7 @@ sl_rc sl_mail_carry(struct sl *sl, const struct sl_home_at *at, const char *in,
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &carrier.prod, err));
     SL_TRY(sl_mail_file_load(sl, in, carrier.prod.vault, SL_MAIL_REPLY, &carrier.reply, err));
     carrier.prod.control_only = true;
-    SL_TRY(sl_production_load_journal(sl, &carrier.prod, false, &carrier.journal, err));
+    SL_TRY(sl_production_sync_journal(sl, &carrier.prod, false, &carrier.journal, err));
     SL_TRY(sl_mail_check_sender(carrier.journal, &carrier.reply, report.sender, err));
     SL_TRY(screen_reply_entries(&carrier, &report.added, err));
     if (report.added > 0)

@@ -77,7 +77,7 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
     SL_TRY(sl_file_must_be_new(sl, out, err));
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     if (sl_production_is_own_key_revoked(prod.vault, j)) {
         return sl_fail_as(
             err, SL_E_REFUSED, SL_TAG("key-revoked", .code = "mail-revoked"),
@@ -219,7 +219,7 @@ static sl_rc detect_journal_source(struct sl *sl, struct sl_production *prod,
     struct sl_err cause = { 0 };
 
     prod->control_only = true;
-    sl_rc rc = sl_production_load_journal_or_mail(sl, prod, &j, &cause);
+    sl_rc rc = sl_production_sync_journal_or_mail(sl, prod, &j, &cause);
     if (rc == SL_E_RETRY) {
         ret->source =
             strcmp(cause.kind, "mail-outdated") == 0 ? SL_MAIL_FROM_OUTDATED : SL_MAIL_FROM_NOWHERE;

@@ -78,7 +78,7 @@ sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
     if (!job->kit)
         SL_TRY(refuse_revoking_setup_key(prod.vault, job->name, err));
-    SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, true, &j, err));
     if (!job->kit)
         SL_TRY(refuse_revoking_later_trustee(prod.vault, j, job->name, err));
     SL_TRY(sl_revoke_by_name(sl, &prod, j, job, key, &result, err));

@@ -233,7 +233,7 @@ static sl_rc establish_locker(struct sl *sl, struct sl_production *prod, struct 
     if (!l->ready && copies.unsent) {
         SL_AUTO_FREE(journal) *newer = NULL;
         SL_TRY(publish_locker(sl, prod, *j, locker, err));
-        SL_TRY(sl_production_load_journal(sl, prod, false, &newer, err));
+        SL_TRY(sl_production_sync_journal(sl, prod, false, &newer, err));
         sl_journal_free(*j);
         *j = SL_TAKE(newer);
         SL_TRY(sl_later_locker_verify_mark_ready(prod, *j, locker, &copies, err));
@@ -362,7 +362,7 @@ sl_rc sl_new_locker(struct sl *sl, const struct sl_locker_new *job, struct sl_lo
     SL_TRY(check_new_locker_arguments(job, err));
     SL_TRY(sl_new_locker_lock_home(sl, &job->at, &lock, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     if (job->instead_of != NULL)
         return replace_locker_by_name(sl, &prod, &j, job->instead_of, ret, err);
 

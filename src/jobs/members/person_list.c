@@ -306,7 +306,7 @@ sl_rc sl_person_list(struct sl *sl, const struct sl_home_at *at, sl_person_each 
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     SL_TRY(sl_journal_list_authors(j, &people, &count, err));
     sl_rc rc = list_people(sl, prod.home, prod.vault, j, people, count, each, ctx, err);
     free(people);

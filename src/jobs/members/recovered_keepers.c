@@ -61,7 +61,7 @@ sl_rc sl_recovered_keepers_adopt_from_folder(struct sl *sl, struct sl_production
                               : adopt_folder(sl, prod, record->root, err));
     prod->control_only = true;
     const sl_rc rc =
-        sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, &j, err);
+        sl_production_sync_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, &j, err);
     prod->control_only = false;
     /* It is no failure if only newly learned servers remain: the next command contacts them. */
     return rc == SL_E_RETRY && prod->has_deferred_keepers ? SL_OK : rc;

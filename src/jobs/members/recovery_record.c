@@ -162,7 +162,7 @@ sl_rc sl_way_back_leave(struct sl *sl, const struct sl_home_at *at, struct sl_wa
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     if (prod.vault->role == SL_ROLE_TRUSTEE)
         sl_recovery_phrase_warn_trustee(sl);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));
     SL_TRY(derive_next_record_keys(j, prod.vault, &keys, &ret->number, err));
     SL_TRY(sl_invite_read_setup_body(j, &setup_entry, &setup_body, err));

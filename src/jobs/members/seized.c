@@ -112,7 +112,7 @@ static sl_rc revoke_seized_key(struct seizure *s, struct sl_err *err)
         return SL_OK;
     /* Reload the journal, because the next steps must see the revocation. */
     sl_journal_free(SL_TAKE(s->journal));
-    return sl_production_load_journal(s->sl, &s->prod, false, &s->journal, err);
+    return sl_production_sync_journal(s->sl, &s->prod, false, &s->journal, err);
 }
 
 /* Records the replacement for every exposed locker in the same chain of replacements, since one new

@@ -105,7 +105,7 @@ static sl_rc finish_interrupted_setup(struct setup_run *run, struct sl_productio
         return sl_setup_fail_name_taken(run, err);
     sl_setup_warn_if_test_uploads_fail(run, prod->vault);
     /* Loading the journal sends the entries that the first run left in the spool. */
-    SL_TRY(sl_production_load_journal(run->sl, prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(run->sl, prod, false, &j, err));
     return sl_resume_mark_finished(&run->resume, err);
 }
 

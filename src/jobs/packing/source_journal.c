@@ -460,7 +460,7 @@ sl_rc sl_source_open_from_journal(struct sl *sl, struct sl_production *prod, str
                                   .listed_roll = SIZE_MAX,
                                   .examined_part = SIZE_MAX };
     SL_AUTO_FREE(source) *source = &s->base;
-    SL_TRY(sl_production_load_journal(sl, prod, false, &s->journal, err));
+    SL_TRY(sl_production_sync_journal(sl, prod, false, &s->journal, err));
     s->shards = (struct sl_journal_shards){ .source = source, .journal = s->journal };
     source->lacks_entries =
         s->journal->missing > sl_findings_given_up_entry_count(s->journal->findings);

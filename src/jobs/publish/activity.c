@@ -73,7 +73,7 @@ sl_rc sl_read_activity(struct sl *sl, const struct sl_home_at *at, struct sl_act
     struct sl_activity activity = { 0 };
 
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     SL_TRY(count_own_entries(prod.vault, j, &activity, err));
     SL_TRY(find_signers_file(sl, &prod, j, &activity.signers, err));
     SL_TRY(sl_journal_io_status(j, err));

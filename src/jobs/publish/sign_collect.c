@@ -183,7 +183,7 @@ sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
 
     *ret = (struct sl_sign_collector){ .sl = sl };
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &ret->prod, err));
-    sl_rc rc = sl_production_load_journal(sl, &ret->prod, false, &ret->journal, &cause);
+    sl_rc rc = sl_production_sync_journal(sl, &ret->prod, false, &ret->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
         return sl_fail_from(err, rc, &cause);
     /* The command continues without the journal, because signatures may have arrived as files. */

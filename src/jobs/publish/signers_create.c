@@ -214,7 +214,7 @@ sl_rc sl_sign_load_or_create_signers_file(struct sl_sign_collector *collector,
     if (collector->prod.vault == NULL)
         SL_TRY(
             sl_production_open_requiring_role(collector->sl, &job->at, 0, &collector->prod, err));
-    sl_rc rc = sl_production_load_journal(collector->sl, &collector->prod, false,
+    sl_rc rc = sl_production_sync_journal(collector->sl, &collector->prod, false,
                                           &collector->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
         return sl_fail_from(err, rc, &cause);

@@ -471,6 +471,6 @@ sl_rc sl_report_fetch(struct sl *sl, const struct sl_report_get *job, struct sl_
         SL_TRY(check_output_folder(sl, job->out, err));
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
-    SL_TRY(sl_production_load_journal_for_path(sl, &prod, job->roll, &j, &path, err));
+    SL_TRY(sl_production_sync_journal_for_path(sl, &prod, job->roll, &j, &path, err));
     return sl_report_fetch_resolved(sl, &prod, j, job, &path, ret, err);
 }

@@ -125,7 +125,7 @@ static void drop_selection(struct set_report *r)
 static sl_rc select_rolls(struct set_report *r, bool thorough, struct sl_err *err)
 {
     if (r->journal == NULL)
-        SL_TRY(sl_production_load_journal(r->sl, &r->prod, thorough, &r->journal, err));
+        SL_TRY(sl_production_sync_journal(r->sl, &r->prod, thorough, &r->journal, err));
     r->rolls = sl_table_new_numbers(r->journal->pager);
     r->may_miss_rolls = r->job->name_count == 0;
     for (size_t i = 0; r->job->name_count == 0 && i < sl_journal_total_roll_count(r->journal);
@@ -330,7 +330,7 @@ static sl_rc report_if_one_roll(struct set_report *r, struct sl_err *err)
     struct sl_err cause = { 0 };
 
     const sl_rc rc =
-        sl_production_load_journal_for_path(r->sl, &r->prod, name, &r->journal, &path, &cause);
+        sl_production_sync_journal_for_path(r->sl, &r->prod, name, &r->journal, &path, &cause);
     if ((rc == SL_E_MISSING || rc == SL_E_REFUSED) && r->journal != NULL &&
         sl_find_has_wildcards(name))
         return SL_OK;

@@ -645,7 +645,7 @@ static sl_rc load_journal_for_selection(struct sl *sl, struct sl_production *pro
                                         const struct sl_restore *job, bool thorough,
                                         struct sl_selection *ret, struct sl_err *err)
 {
-    SL_TRY(sl_production_load_journal(sl, prod, thorough, &ret->journal, err));
+    SL_TRY(sl_production_sync_journal(sl, prod, thorough, &ret->journal, err));
     if (!job->proxies)
         return SL_OK;
     ret->proxies = ret->in_folders = true;

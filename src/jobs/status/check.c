@@ -422,7 +422,7 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (job->recall && job->roll != NULL && prod.vault->journal_identity == NULL)
         return report_unsafe_from_local_state(&prod, job->roll, callback, ctx, err);
-    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     sl_quorum_format_too_few_accepted_warning(prod.vault, j, &unlock_problem);
     if (!job->recall)
         sl_misplaced_files_warn(sl, j);

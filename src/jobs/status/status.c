@@ -456,7 +456,7 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
                                  struct sl_status *status, struct sl_status_rolls *rolls,
                                  struct sl_err *err)
 {
-    SL_TRY(sl_production_load_journal(sl, prod, list_all, &rolls->journal, err));
+    SL_TRY(sl_production_sync_journal(sl, prod, list_all, &rolls->journal, err));
     /* Read the settings again, because the journal may have added or moved keepers. */
     fill_production_settings(prod, status);
     sl_samples_warn_of_counterfeits(prod->vault, &prod->reporter);
@@ -500,7 +500,7 @@ static sl_rc fill_table_from_journal(struct sl *sl, struct sl_production *prod,
                                      struct sl_status *status, struct sl_status_rolls *rolls,
                                      struct sl_err *err)
 {
-    SL_TRY(sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW,
+    SL_TRY(sl_production_sync_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW,
                                                    &rolls->journal, err));
     fill_production_settings(prod, status);
     SL_TRY(sl_holdings_query_keepers(prod, rolls->journal, false, status, &rolls->survey,

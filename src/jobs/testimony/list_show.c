@@ -35,7 +35,7 @@ sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_home_at *at,
                          "  a person with access must run this command with their own key folder"));
     SL_TRY(sl_production_open(sl, at, &ret->prod, err));
     sl_received_allow_reading_copies(sl, &ret->prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_journal(sl, &ret->prod, false, &ret->journal, err));
+    SL_TRY(sl_production_sync_journal(sl, &ret->prod, false, &ret->journal, err));
     SL_TRY(sl_testimony_keys_add_as_lockers(&ret->prod, ret->journal, NULL, err));
     SL_TRY(sl_testimony_entries_read(sl, &ret->prod, ret->journal, &ret->entries, err));
     SL_TRY(sl_testimony_list_from_entries(&ret->entries, &ret->testimonies, err));

@@ -287,7 +287,7 @@ static sl_rc find_keepers_with_withdrawal(struct sl *sl, struct sl_production *p
     SL_AUTO_CLEAR(testimony_entries) entries = { 0 };
 
     sl_received_allow_reading_copies(sl, prod, SL_RECEIVED_NEVER);
-    SL_TRY(sl_production_load_journal(sl, prod, false, j, err));
+    SL_TRY(sl_production_sync_journal(sl, prod, false, j, err));
     SL_TRY(sl_testimony_entries_read(sl, prod, *j, &entries, err));
     *ret = sl_disk_sets_answering_keepers(*j);
     for (size_t i = 0; i < withdrawal->count; i++)

@@ -123,7 +123,7 @@ static sl_rc import_ack_files(struct ack_import *import, const struct sl_home_at
                               struct sl_err *err)
 {
     SL_TRY(sl_production_open_requiring_role(import->sl, at, SL_ROLE_ADMIN, &import->prod, err));
-    SL_TRY(sl_production_load_journal(import->sl, &import->prod, false, &import->journal, err));
+    SL_TRY(sl_production_sync_journal(import->sl, &import->prod, false, &import->journal, err));
     SL_TRY(sl_quorum_tally_acceptances(import->prod.vault, import->journal, &import->acceptances,
                                        err));
     for (size_t i = 0; i < count; i++)

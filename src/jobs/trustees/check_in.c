@@ -43,7 +43,7 @@ sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *er
     uint32_t stored = 0;
 
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
-    sl_rc rc = sl_production_load_journal(sl, &prod, false, &j, &cause);
+    sl_rc rc = sl_production_sync_journal(sl, &prod, false, &j, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
         return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK && sl_production_is_own_key_revoked(prod.vault, j))

@@ -108,7 +108,7 @@ sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each 
     /* Without a keeper, the key folder still knows which lockers it can read, but not which of them
      * were granted. */
     if (prod.vault->journal_identity != NULL &&
-        sl_production_load_journal_or_mail(sl, &prod, &j, &cause) != SL_OK)
+        sl_production_sync_journal_or_mail(sl, &prod, &j, &cause) != SL_OK)
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     for (int i = 0; i < (int)prod.vault->locker_count; i++)
         SL_TRY(list_vault_locker(prod.vault, j, i, each, ctx, err));
@@ -153,7 +153,7 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
     if (sl_later_lockers_resolve_name(&prod, NULL, locker, false, &index, NULL) != SL_OK) {
         /* The journal may grant a locker that this key folder has not seen yet. */
         SL_AUTO_FREE(journal) *j = NULL;
-        if (sl_production_load_journal(sl, &prod, false, &j, &cause) != SL_OK)
+        if (sl_production_sync_journal(sl, &prod, false, &j, &cause) != SL_OK)
             sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
         SL_TRY(sl_later_lockers_resolve_name(&prod, j, locker, false, &index, err));
     }

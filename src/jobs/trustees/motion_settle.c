@@ -130,7 +130,7 @@ static void read_own_revocation(struct sl *sl, struct takeover *takeover)
     struct sl_err cause = { 0 };
 
     sl_journal_free(SL_TAKE(takeover->journal));
-    if (sl_production_load_journal(sl, &takeover->prod, false, &takeover->journal, &cause) == SL_OK)
+    if (sl_production_sync_journal(sl, &takeover->prod, false, &takeover->journal, &cause) == SL_OK)
         sl_access_copies_warn_of_revocations(sl, takeover->prod.home, takeover->journal);
     else
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
@@ -147,7 +147,7 @@ sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
 
     *ret = (struct sl_order_settled){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &takeover.prod, err));
-    SL_TRY(sl_production_load_journal(sl, &takeover.prod, true, &takeover.journal, err));
+    SL_TRY(sl_production_sync_journal(sl, &takeover.prod, true, &takeover.journal, err));
     SL_TRY(find_replaced_admins(&takeover, err));
     if (takeover.revoke.keys.count == 0)
         return SL_OK;

@@ -191,7 +191,7 @@ static sl_rc propose_new_trustees(struct sl *sl, struct trustee_proposal *propos
                                   struct sl_order_shown *ret, struct sl_err *err)
 {
     SL_TRY(sl_production_open_requiring_role(sl, &proposal->job->at, 0, &proposal->prod, err));
-    SL_TRY(sl_production_load_journal_or_mail(sl, &proposal->prod, &proposal->journal, err));
+    SL_TRY(sl_production_sync_journal_or_mail(sl, &proposal->prod, &proposal->journal, err));
     const struct sl_journal_quorum *q = sl_journal_current_quorum(proposal->journal);
     if (q == NULL)
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("no-trustees"),

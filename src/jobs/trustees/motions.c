@@ -123,7 +123,7 @@ sl_rc sl_order_list(struct sl *sl, const struct sl_home_at *at, sl_order_each *e
 
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     prod.control_only = true;
-    SL_TRY(sl_production_load_journal_or_mail(sl, &prod, &j, err));
+    SL_TRY(sl_production_sync_journal_or_mail(sl, &prod, &j, err));
     return sl_motion_describe_each(&prod, j, each, ctx, err);
 }
 
@@ -156,7 +156,7 @@ sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id,
         SL_TRY(sl_file_must_be_new(sl, out, err));
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     prod.control_only = true;
-    SL_TRY(sl_production_load_journal_or_mail(sl, &prod, &j, err));
+    SL_TRY(sl_production_sync_journal_or_mail(sl, &prod, &j, err));
     if (strlen(id) >= ID_PREFIX_MIN)
         SL_TRY(sl_motions_find_by_prefix(j, id, &motion, err));
     if (motion == NULL)
@@ -282,7 +282,7 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
     *ret = (struct sl_order_shown){ 0 };
     SL_TRY(sl_file_read_contact(sl, job->card, &contact, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
-    SL_TRY(sl_production_load_journal_or_mail(sl, &prod, &j, err));
+    SL_TRY(sl_production_sync_journal_or_mail(sl, &prod, &j, err));
 
     /* The motion is derived from the contact file and the current administrators, so proposing it
      * twice gives the same motion. */

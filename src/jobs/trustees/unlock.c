@@ -211,13 +211,13 @@ static sl_rc resolve_locker(struct sl_unlock_state *unlock, const char *name, st
     if (sl_vault_find_locker(prod->vault, name) < 0 &&
         strncmp(name, STATEMENT_PREFIX, strlen(STATEMENT_PREFIX)) == 0 &&
         strchr(name, '~') == NULL) {
-        SL_TRY(sl_production_load_journal_or_mail(unlock->sl, prod, j, err));
+        SL_TRY(sl_production_sync_journal_or_mail(unlock->sl, prod, j, err));
         SL_TRY(sl_testimony_keys_add_as_lockers(prod, *j, name, err));
     }
     if (sl_later_lockers_resolve_name(prod, NULL, name, may_request, &unlock->locker, NULL) ==
         SL_OK)
         return SL_OK;
-    if (*j == NULL && sl_production_load_journal_or_mail(unlock->sl, prod, j, &cause) != SL_OK)
+    if (*j == NULL && sl_production_sync_journal_or_mail(unlock->sl, prod, j, &cause) != SL_OK)
         sl_warn(unlock->sl, SL_CAUSE(&cause), "%s", cause.text);
     SL_TRY(sl_later_lockers_resolve_name(prod, *j, name, may_request, &unlock->locker, err));
     /* The caller must load the journal again, so that any grant of the newly found locker is
@@ -266,7 +266,7 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
     /* Exchanging files needs no keeper. Without one, the requests and answers that are only in the
      * journal are not seen. */
     bool offline = job->in_count > 0 || job->out != NULL;
-    sl_rc rc = j != NULL ? SL_OK : sl_production_load_journal_or_mail(sl, &prod, &j, &cause);
+    sl_rc rc = j != NULL ? SL_OK : sl_production_sync_journal_or_mail(sl, &prod, &j, &cause);
     if (rc != SL_OK && !offline)
         return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)

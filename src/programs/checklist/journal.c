@@ -56,7 +56,7 @@ sl_rc sl_checklist_update_from_journal(struct sl_checklist_cmd *cmd, struct sl_e
     sl_journal_free(SL_TAKE(cmd->journal));
     if (!list->created || list->compromised)
         return SL_OK;
-    sl_rc rc = sl_production_load_journal_with_timeout(cmd->sl, &cmd->prod, false,
+    sl_rc rc = sl_production_sync_journal_with_timeout(cmd->sl, &cmd->prod, false,
                                                        SL_TIMEOUT_SKIP_SLOW, &cmd->journal, &cause);
     if (rc == SL_OK && cmd->prod.vault->quorum_bytes > 0)
         rc = sl_quorum_tally_acceptances(cmd->prod.vault, cmd->journal, &acceptances, &cause);
