@@ -150,6 +150,8 @@ export function cardListing(card = chosenCards()[0]) {
     make("ul card-names", { id: "card-names", tabindex: 0, "aria-label": _("Names on the card") },
         missing.slice(0, NAMES_SHOWN).map((path) => make("li bad", {}, named(path), icon("x"))),
         shown.slice(0, NAMES_SHOWN).map(({ path, file }) =>
-            make("li", {}, named(path), make("span soft", {}, named(amount(file.size)))))),
+            make("li", {}, named(path), make("span soft", {}, named(amount(file.size))))),
+        !!card?.systemFiles && make("li soft", { id: "system-files" },
+            make("span", {}, say(_("Hidden system files, not copied: %s"), card.systemFiles)))),
     shown.length > NAMES_SHOWN && small(say(_("Names not shown: %s"), shown.length - NAMES_SHOWN))];
 }

@@ -7,6 +7,9 @@ import { FRAME_FILE, SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
 import { CLIP_BYTES_MIN, IN_SYSTEM_FOLDER, SYSTEM_FILE } from "./engine/system_files";
 
 const MANIFEST_BYTES_MAX = 64 << 20;
+/** A "._" file has 4 KiB. A larger file with such a name may be one that its owner has hidden. */
+const SYSTEM_FILE_BYTES_MAX = 64 << 10;
+const DOCUMENT = /\.(jpe?g|png|heic|pdf|docx?|odt|rtf|txt|zip|age)$/i;
 
 export function pathOnCard(file: File) {
     return file.webkitRelativePath.slice(file.webkitRelativePath.indexOf("/") + 1);
@@ -18,8 +21,10 @@ export function hasClipName({ name }: { name: string }) {
 
 export function isSystemFile(path: string, size: number) {
     const name = path.slice(path.lastIndexOf("/") + 1);
-    return size < CLIP_BYTES_MIN &&
-        (SYSTEM_FILE.test(name) || (IN_SYSTEM_FOLDER.test(path) && !hasClipName({ name })));
+    if (SYSTEM_FILE.test(name))
+        return size <= SYSTEM_FILE_BYTES_MAX;
+    return IN_SYSTEM_FOLDER.test(path) && size < CLIP_BYTES_MIN && !hasClipName({ name }) &&
+        !DOCUMENT.test(name);
 }
 
 /** The command reports a manifest that cannot be read. Every MHL tool ignores .DS_Store. */

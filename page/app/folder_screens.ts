@@ -111,7 +111,7 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
         event.target.value = ""; // a browser would keep the paths with its session
         const files = how.list ? await within(withoutSystemFiles(all)) : all;
         complain(() => files.length === 0 && _("That folder is empty. Choose another one."));
-        return files.length > 0 && take({ files });
+        return files.length > 0 && take({ files, systemFiles: all.length - files.length });
     };
     return (words = _("Choose a folder"), kind = "main") => {
         Object.assign(dropTarget(), { screen: stage.name, take: dropped });

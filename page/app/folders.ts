@@ -19,6 +19,8 @@ import { type FolderChoice, removeFolder, setFolder } from "./runner";
 export interface FolderSource {
     handle?: FileSystemDirectoryHandle;
     files?: File[];
+    /** Of a card: how many were left out of `files` (PAGE-2). */
+    systemFiles?: number;
 }
 
 export interface Folder extends Omit<Disk, "files">, FolderSource {
@@ -136,20 +138,21 @@ export async function rescan(disk: Folder) {
 }
 
 /** @returns the disk; it rejects if the folder cannot be read */
-export async function addFolder({ handle, files, card = false, called }:
+export async function addFolder({ handle, files, systemFiles, card = false, called }:
     FolderSource & { card?: boolean, called?: string }): Promise<Folder> {
     const list = files && [...files];
     const chosen = handle?.name ?? list?.[0]?.webkitRelativePath.split("/")[0] ?? "";
     for (const disk of folders()) {
         if (card && disk.card && disk.chosen === chosen)
-            return rescan(Object.assign(disk, { handle, files: list }));
+            return rescan(Object.assign(disk, { handle, files: list, systemFiles }));
         if (handle && !list && !disk.files &&
             await disk.handle?.isSameEntry(handle).catch(() => false))
             return rescan(Object.assign(disk, { handle, writable: false }));
     }
     const name = freeFolderName(called ?? chosen);
     return rescan({ name, chosen, path: bytesOf("/media/" + name), handle, files: list, card,
-        found: nothingFound(), keepers: 0, keeperFolders: [], homes: [], kits: [], mounts: [] });
+        systemFiles, found: nothingFound(), keepers: 0, keeperFolders: [], homes: [], kits: [],
+        mounts: [] });
 }
 
 /** To the commands, each chosen folder is a disk of its own, so they cannot find these. */

@@ -102,11 +102,14 @@ export async function isReadOnly(disk: Folder) {
         isReadOnlyFolder(disk.handle);
 }
 
-/** Formatting is never advised for a disk that holds a keeper, a key or a kit. */
+/** It never advises formatting, because a page cannot see what else is on a folder's disk. */
+export function readOnlyRemedy() {
+    return _("This computer can only read the disk. Check its lock switch, or choose another disk: a Mac needs one that is formatted as exFAT.");
+}
+
 export function readOnlyAdvice(disk: Folder): Content {
-    return Object.values(disk.found).flat().length > 0
-        ? [named(disk.name), APART, messageText({ kind: "read-only", text: "" })]
-        : say(_("%s is read-only: choose another disk, or on a Mac erase it and format it as exFAT, if it holds nothing that you need."), disk.name);
+    return [named(disk.name), APART, Object.values(disk.found).flat().length > 0
+        ? messageText({ kind: "read-only", text: "" }) : readOnlyRemedy()];
 }
 
 /** Like allowWriting(), for disks without which the work cannot be done. */

@@ -7,6 +7,7 @@ usage: test_app_computer.py [CASE...]     SAFELIGHT is the program, SL_SOURCE th
 import contextlib
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -93,7 +94,8 @@ def a_good_disk_needs_no_change_and_keeps_only_its_own_files(user, top):
     for figure in ("store", "restore", "proxy", "backup", "proxies"):
         value = user.run(f"document.querySelector('[data-figure={figure}] b').innerText")
         assert any(sign.isdigit() for sign in value), (figure, value)
-    assert "format" not in user.text() and not user.count(".verdict")
+    assert "format" not in user.text() and not user.count(".verdict, .banner.green")
+    user.reads("Your card was not backed up")
     said = report(user)
     assert "each closed file" in said and "._ files: 0" in said and "avc 320x180" in said, said
     assert "errors: none" in said, said
@@ -112,6 +114,21 @@ def slow_closes_blame_the_browser_and_an_unknown_codec_the_camera(user, top):
     user.reads("Switch on proxy recording in the camera")
     user.complaints[:] = [one for one in user.complaints if "Unsupported video codec" not in one]
     user.look("test-advice")
+
+
+def a_pause_is_not_counted_and_an_idle_user_keeps_the_test(user, top):
+    user.again()
+    disk = spare_disk(top, "Paused")
+    begin_test(user, disk)
+    until(lambda: list(disk.glob("*/.data/*/*/f/*/*")), user.text)
+    user.set_online(True)
+    user.has("#online")
+    user.run("""{ const now = performance.now.bind(performance);
+        performance.now = () => now() + 3600e3; guard.touched -= 590e3; }""")
+    until(lambda: user.run("Date.now() - guard.touched < 60e3"))
+    user.set_online(False)
+    finish_test(user, lambda: unplugged(disk))
+    assert float(re.search(r"store: ([\d.]+)", report(user))[1]) > 0.1, report(user)
 
 
 def a_disk_that_alters_one_byte_is_not_to_be_used(user, top):
@@ -185,6 +202,7 @@ def main():
             a_keeper_or_card_is_refused_and_a_closed_tab_is_tidied_up,
             a_read_only_or_full_disk_gets_one_sentence, *short,
             slow_closes_blame_the_browser_and_an_unknown_codec_the_camera,
+            a_pause_is_not_counted_and_an_idle_user_keeps_the_test,
             a_disk_that_alters_one_byte_is_not_to_be_used,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
         ], user, pathlib.Path(top), short=short)

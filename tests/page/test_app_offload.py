@@ -30,7 +30,8 @@ ODD_NAMES = ("مصاحبه\u200cها/نمی\u200cدانم.mp4", "فیلم\u200c�
 SYSTEM_FILES = (".DS_Store", ".fseventsd/log", f"{CLIP}._A001C001.MP4", ".Trashes/._deleted.txt",
                 "PRIVATE/desktop.ini")
 # The card's manifest lists the last one.
-NOT_LEFT_OUT = (".Trashes/deleted.txt", ".fseventsd/hidden.mp4", "Thumbs.db")
+NOT_LEFT_OUT = (".Trashes/deleted.txt", ".fseventsd/hidden.mp4", ".fseventsd/notes.pdf",
+                "Thumbs.db")
 CONDITION = "if you pulled 3 disks and the card, and the card is one drive"
 CONFIRMED = "You confirmed the unplugging, and one drive per card."
 
@@ -218,6 +219,7 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
     card = desk.card("A001", 9_000_000, *ODD_NAMES, *NOT_LEFT_OUT)
     (card / "PRIVATE/M4ROOT/SUB").mkdir()
     (card / "empty").touch()
+    (card / "._interview.mp4").write_bytes(os.urandom(100_000))
     write_mhl(card, f"{CLIP}A001C001.MP4", ODD_NAMES[0], "Thumbs.db")
     wanted = content(card)
     touch_system_files(card, *SYSTEM_FILES[:4])
@@ -225,6 +227,7 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         assert "blue\nElsewhere" in page.text("#backup-keepers") and page.count("#too-few") == 1
         page.show_card("A001")
         assert ODD_NAMES[0] in page.text("#card-names") and page.count(".wrong") == 0
+        page.reads("not copied: 4", "#system-files")
         touch_system_files(card, *SYSTEM_FILES[1:])
         name_card(page, card, "A001")
         page.see("step-connect")

@@ -13,10 +13,12 @@ import { keepInFrontNote } from "../../ui/core/progress";
 import {
     type Back, BACK, draw, moment, onLeave, pause, question, show, type View, within,
 } from "../../ui/core/screen";
+import { session } from "../../ui/core/session";
 import { say } from "../../ui/core/text";
+import { world } from "../../ui/core/world";
 import { folderChooser } from "../folder_screens";
 import { dropFolder, type Folder, folders } from "../folders";
-import { stayAwake } from "../guard";
+import { guard, stayAwake } from "../guard";
 import { allowWriting, askOffline, pausedBanner } from "../offline";
 import { tryCard } from "./card_trial";
 import { type Measurements, TestFailure } from "./measurements";
@@ -79,7 +81,7 @@ function askCard() {
 }
 
 function showWork(name: string, title: () => Content, film?: ThrowawayFilm) {
-    show(name, () => [film?.isPausedOnline ? pausedBanner() : heading(title()),
+    show(name, () => [film?.pausedAt ? pausedBanner() : heading(title()),
         film ? progressBar(film.share, 1) : big(_("This takes about half a minute.")),
         keepInFrontNote(), stopButton()]);
 }
@@ -150,7 +152,18 @@ async function tidyUp(folder: TestFolder, film: ThrowawayFilm, measured: Measure
     return measured.failure !== "unplugged" && !await isPluggedIn(folder);
 }
 
+/** A user may walk away from the test. Without an open key, the lock would only discard it. */
+function postponeLock() {
+    const timer = setInterval(() => {
+        if (session.unlocked.size + session.setupPassphrases.size === 0 &&
+            !world.keys.some((key) => key.memory))
+            guard.touched = Date.now();
+    }, WATCH_MS);
+    onLeave(() => clearInterval(timer));
+}
+
 export async function testComputer() {
+    postponeLock();
     const chosenBefore = [...folders()];
     onLeave(() => folders().filter((one) => !chosenBefore.includes(one)).forEach(dropFolder));
     await within(earlierTest.tidied);

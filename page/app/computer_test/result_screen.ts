@@ -9,7 +9,7 @@ import { duration } from "../../ui/backup/pace";
 import { banner } from "../../ui/core/banner";
 import { actions, button } from "../../ui/core/controls";
 import { goHome } from "../../ui/core/navigation";
-import { folded, listPanel, pageHead, small, soft } from "../../ui/core/parts";
+import { folded, listPanel, pageHead, small, soft, warning } from "../../ui/core/parts";
 import { draw, show, within } from "../../ui/core/screen";
 import { say } from "../../ui/core/text";
 import { adviceFor, backupSeconds, leftOverNote, proxyEstimate, workingTrial } from "./advice";
@@ -47,11 +47,13 @@ function estimatePanel(measured: Measurements) {
                     _("Test again with a card that has a video clip."))));
 }
 
+/** It is never green, because that colour lets a user format a card. */
 function resultBanner(measured: Measurements) {
     const advice = adviceFor(measured);
     const marks = { id: "advice", "data-change": advice.map(({ change }) => change).join(" ") };
     if (advice.length === 0)
-        return banner({ colour: "green", title: _("The test found nothing to change"),
+        return banner({ colour: "plain", sign: "laptop",
+            title: _("The test found nothing to change"),
             lines: [_("The data came back whole after the disk was unplugged.")] }, marks);
     return banner({ colour: "amber", lines: advice.map(({ text }) => text),
         title: measured.failure ? _("The test could not finish")
@@ -65,7 +67,12 @@ export async function showTestResult(measured: Measurements, again: () => unknow
         copied = copy("test-report");
         draw();
     };
-    show("test-result", () => [pageHead(_("Test this computer")), resultBanner(measured),
+    show("test-result", () => [
+        pageHead(_("Test this computer"), "",
+            button("again", _("Test again"), again, measured.failure ? "main" : ""),
+            button("done", _("Done"), goHome, measured.failure ? "" : "main")),
+        resultBanner(measured),
+        measured.card && warning(_("This was only a test. Your card was not backed up.")),
         !measured.failure && make("div test-figures", {}, measuredPanel(measured),
             estimatePanel(measured)),
         measured.leftOver && soft(leftOverNote(measured)),
@@ -73,7 +80,5 @@ export async function showTestResult(measured: Measurements, again: () => unknow
             soft(_("This text has no name or path. Anyone who sees it learns that you use Safelight.")),
             make("textarea", { id: "test-report", readonly: "", rows: 17, lang: "en", dir: "ltr",
                 "aria-label": _("Details for a bug report") }, report),
-            actions(button("copy-report", copied ? _("Copied") : _("Copy"), copyReport))),
-        actions(button("done", _("Done"), goHome, measured.failure ? "" : "main"),
-            button("again", _("Test again"), again, measured.failure ? "main" : ""))]);
+            actions(button("copy-report", copied ? _("Copied") : _("Copy"), copyReport)))]);
 }

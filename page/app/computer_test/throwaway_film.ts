@@ -40,7 +40,9 @@ function isSame(a: Uint8Array, b?: Uint8Array) {
 export class ThrowawayFilm {
     /** Of the current step. */
     share = 0;
-    isPausedOnline = false;
+    /** When the command began to wait for the computer to go offline. */
+    pausedAt?: number;
+    private pausedMs = 0;
     private readonly card = madeUpCard();
     private home: Record<string, Uint8Array> = {};
     private command?: ReturnType<typeof startCommand>;
@@ -64,7 +66,8 @@ export class ThrowawayFilm {
                 this.onChange();
             },
             onState: (state) => {
-                this.isPausedOnline = state === "online";
+                this.pausedMs += performance.now() - (this.pausedAt ?? performance.now());
+                this.pausedAt = state === "online" ? performance.now() : undefined;
                 this.onChange();
             } });
         return this.noteEnd(await within(this.command.done));
@@ -88,10 +91,10 @@ export class ThrowawayFilm {
             "test"], () => {});
         if (created.exit !== 0)
             throw new TestFailure();
-        const start = performance.now();
+        const start = performance.now() - this.pausedMs;
         const { exit, diskWork } = await this.run(KEEPERS,
             ["offload", "--to=camera", "--roll=TEST", CARD], (share) => { this.share = share; });
-        const ms = performance.now() - start;
+        const ms = performance.now() - this.pausedMs - start;
         if (exit !== NOT_PROVED || !diskWork || diskWork.errors.includes("QuotaExceededError"))
             throw new TestFailure();
         this.measured.storing = { ...diskWork, ms, speed: 1000 * MADE_UP_BYTES / ms };
