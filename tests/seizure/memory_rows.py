@@ -88,7 +88,7 @@ ROWS = {
         {"The buffers in use": {"content"},
          "The keys of packs that are not yet verified": {"keys of packs under way"},
          "The session's keys in memory": {"keys of the session"}},
-        {"Verified packs of this run: their file keys are wiped":
+        {"Verified packs of this run: their payload keys are wiped":
          {"keys of packs that had passed"},
          "Earlier runs and rolls": {"keys of earlier packs"}}),
 }
