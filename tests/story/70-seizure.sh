@@ -83,6 +83,7 @@ goes_on() {
 that "offload__knows_the_whole_card" goes_on
 # Only some kills leave a prepared list (PLIST-2), so every run gets one.
 list=$(find one/cap -name '*.list' | head -n 1) && cp "$list" "${list%.list}.new"
+planted='.*[.]plain' # the next case decrypts the lists beside themselves
 that "the_capture_home__holds_only_packing_lists_afterwards" python3 -B \
     "$SL_SOURCE/tests/seizure/packing_lists.py" "$SAFELIGHT" one/cap.kit passphrase one/cap
 that "seizure__finds_nothing_on_disk_afterwards" nothing_there
