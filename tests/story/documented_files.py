@@ -20,7 +20,8 @@ def documented_paths():
         for place, rows in TABLE.findall(page.read_text("utf-8")):
             prefix = ("" if place == "the key folder" else
                       PRODUCTION + (place.strip("`") if "`" in place else ""))
-            patterns += [prefix + re.sub("[A-Z]+", "[0-9a-f]+", re.escape(path))
+            patterns += [prefix + re.sub("[A-Z]+", "[0-9a-f]+",
+                                         re.escape(path).replace("ALIAS", "[^/]+"))
                          for row in rows.splitlines()
                          for path in re.findall("`([^`]+)`", row.split("|")[1])]
     return re.compile("|".join(patterns))
