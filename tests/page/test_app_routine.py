@@ -117,6 +117,14 @@ def home(page, state):
     return page.text("#banner")
 
 
+def lost_in_a_raid(page, days):
+    """The trial takes the disks away. The page needs a second to see them back, and looks again."""
+    lost = days.lost_in_a_raid()
+    page.settle()
+    page.settle()
+    return lost
+
+
 def cards_at_risk(page):
     return page.run("""[...document.querySelectorAll("[data-raid=nowhere]")]
         .reduce((sum, row) => sum + Number(row.dataset.cards), 0)""")
@@ -132,7 +140,7 @@ def a_good_evening(page, top):
     print(f"# clicks: {page.clicks}, words in the result: {page.run(WORDS)}")
     assert page.clicks <= 18 and page.run(WORDS) <= 75
     assert page.filled() == {"green"} and page.text(".verdict h2") == "Safe to format: A002, S001"
-    assert days.lost_in_a_raid() == ["A002", "S001"]
+    assert lost_in_a_raid(page, days) == ["A002", "S001"]
     page.reads("Take red away. Bring blue back.", "#tasks > :last-child")
     page.reads("would destroy A002, S001.", "[data-task=trip]")
     look(page, "good-result")
@@ -155,7 +163,7 @@ def a_good_evening(page, top):
     page.open_kit(days, days.disks())
     assert page.updated_disks() == ["blue"]
     assert "Keep red in another place" in home(page, "kept") and page.filled() == {"green"}
-    assert days.lost_in_a_raid() == [] and cards_at_risk(page) == 0
+    assert lost_in_a_raid(page, days) == [] and cards_at_risk(page) == 0
     print("# words on Home beside its table:", page.run(WORDS))
     assert page.run(WORDS) <= 60
     look(page, "good-home")
@@ -171,7 +179,7 @@ def a_forgotten_swap(page, top):
     look(page, "forgotten-result")
     assert "A raid here would destroy 2 cards" in home(page, "overdue")
     assert page.filled() == {"amber"} and "yesterday" in page.text("#card-table")
-    assert len(days.lost_in_a_raid()) == cards_at_risk(page) == 2
+    assert len(lost_in_a_raid(page, days)) == cards_at_risk(page) == 2
     look(page, "forgotten-home")
     page.carry_disks(days)
     assert days.lost_in_a_raid() == []
@@ -238,7 +246,7 @@ def a_disk_fails(page, top, name, fail):
         page.click(button)
     page.reads("No longer counted", "[data-keeper=green]")
     assert "The disk green is lost" in home(page, "lost") and page.filled() == {"amber"}
-    assert days.lost_in_a_raid() == [] and cards_at_risk(page) == 0
+    assert lost_in_a_raid(page, days) == [] and cards_at_risk(page) == 0
     look(page, name + "-declared")
 
 
