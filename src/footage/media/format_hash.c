@@ -7,7 +7,10 @@
 
 #include <string.h>
 
+#include "crypto/derive.h"
+
 #define WINDOW_BYTES       16384u
+#define FIELD_BYTES_MAX    4096u
 #define BOXES_MAX          2048u /* in one file */
 #define VISUAL_ENTRY_BYTES 78u   /* fixed fields before the boxes of a sample entry */
 #define TS_PACKET_BYTES    188u
@@ -52,13 +55,17 @@ static bool has_tag(struct reader *r, uint64_t at, const char tag[4])
     return true;
 }
 
-/* This is FNV-1a. A collision can only make an estimate wrong. */
+/* The hash is cut to 64 bits. A collision can only make an estimate wrong. */
 static void hash_range(struct reader *r, uint64_t at, uint64_t bytes)
 {
-    if (r->hash == 0)
-        r->hash = UINT64_C(0xcbf29ce484222325);
-    for (uint64_t i = 0; i < bytes; i++)
-        r->hash = (r->hash ^ read_byte(r, at + i)) * UINT64_C(0x100000001b3);
+    uint8_t input[sizeof r->hash + FIELD_BYTES_MAX], digest[SL_SHA256_BYTES];
+    size_t len = sizeof r->hash;
+
+    memcpy(input, &r->hash, len);
+    for (uint64_t i = 0; i < bytes && len < sizeof input; i++)
+        input[len++] = read_byte(r, at + i);
+    sl_sha256_of((struct sl_view){ input, len }, digest);
+    memcpy(&r->hash, digest, sizeof r->hash);
 }
 
 /* ---- MP4 and QuickTime (ISO/IEC 14496-12) ---- */
