@@ -96,14 +96,15 @@ async function askUnplugging(folder: TestFolder) {
     show("test-pull", () => [heading(_("Eject the disk, and pull out its cable"), true),
         big(_("Safelight continues by itself when the disk is out.")), howToEject(), stopButton()]);
     await waitUntil(async () => !await isPluggedIn(folder));
-    let isOther = false;
+    let isOther = false, isBack = false;
     const chooser = folderChooser({}, async (chosen) => {
         const disk = chosen.handle;
         isOther = !disk || !await within(isPluggedIn({ ...folder, disk }));
-        if (disk && !isOther && await allowWriting(chosen) !== BACK)
+        if (disk && !isOther && !isBack && await allowWriting(chosen) !== BACK)
             Object.assign(folder, { disk });
         dropFolder(chosen);
-        show("test-return", view);
+        if (!isBack) // The disk may have been found while the browser's dialog was open.
+            show("test-return", view);
     });
     const view = () => [heading(_("Plug the disk in again"), true),
         big(_("Safelight continues by itself when the disk is back.")),
@@ -112,6 +113,7 @@ async function askUnplugging(folder: TestFolder) {
         chooser(_("Choose the disk"), ""), stopButton()];
     show("test-return", view);
     await waitUntil(() => isPluggedIn(folder));
+    isBack = true;
 }
 
 async function failureOf(error: unknown, folder: TestFolder, { errors }: Measurements):
