@@ -102,8 +102,9 @@ wait_until() { # PID COMMAND...: until the command succeeds; fails if the proces
 # A story that puts files of its own into a key folder sets $planted to a pattern for their paths.
 the_end() {
     # The tests of the installed package run on a bare system, which has no Python.
-    if command -v python3 >/dev/null &&
-        find "$work" -maxdepth 6 -name productions -o -name kits 2>/dev/null | grep -q .; then
+    if ! command -v python3 >/dev/null; then
+        skip "key_folders__hold_only_documented_files" "python3 is not installed"
+    elif find "$work" -maxdepth 6 -name productions -o -name kits 2>/dev/null | grep -q .; then
         that "key_folders__hold_only_documented_files" \
             python3 -BS "$SL_SOURCE/tests/story/documented_files.py" "$work" "${planted:-}"
     fi
