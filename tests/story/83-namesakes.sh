@@ -35,7 +35,12 @@ has_both() { has_proxy "$@" && has_clip "$@"; }
 daily() { turns_up "$1" && as admin restore --all --new edit && has_both "$1" "edit/$2"; }
 
 that "the_story__has_four_cards_of_one_name" set_up
-that "the_newest_card__comes_first" daily three A001
+without_footage() { # COMMAND...
+    turns_up three && find disks -path '*/f/*' -type f -delete && "$@"
+}
+exits 4 "a_card_without_footage__fails" without_footage as admin restore --all --new edit
+that "  and_leaves_empty_folders" test -d edit/A001/ascmhl
+that "its_footage__goes_into_them_later" daily three A001
 roll=$(as admin restore --all --dry-run | grep ' camera/A001:' | grep -o '[0-9-]\{11\}')
 that "its_proxy__is_saved_alone" as admin restore --proxies cut
 that "an_older_namesake__gets_a_free_folder" daily two A001~2
