@@ -11,7 +11,7 @@ use_seed 1
 # The next command corrects the files under --cache by itself.
 survives() { # NAME OPTION... FOLDER COMMAND...
     subject=$1 && shift
-    that "${subject}__is_unchanged_or_says_so" "$SL_SOURCE/tests/story/read_faults.py" --short 10 \
+    that "${subject}__is_unchanged_or_says_so" "$SL_SOURCE/tests/story/read_faults.py" --short 9 \
         --cache '/seen/(read-|doubted)|/ledger/list-' "$@"
     tail -n 1 .said | sed 's/^/# /'
 }
@@ -39,6 +39,10 @@ survives_in_json status_with_an_unreadable_key --only vault.txt --short 3 \
 survives_in_json status_with_an_unreadable_shard --only /f/../ --short 3 \
     . "$SAFELIGHT" --home homes/maker status
 survives_in_json status_of_a_kit . "$SAFELIGHT" --home homes/laptop status --kit cam.kit
+survives_in_json status_of_a_kit_with_unreadable_records --only '/entries$' --short 4 \
+    . "$SAFELIGHT" --home homes/laptop status --kit cam.kit
+survives_in_json parcels_with_an_unreadable_lock --only parcels/lock --short 4 \
+    . "$SAFELIGHT" --home homes/laptop send --kit cam.kit --parcels second
 survives_in_json parcels_of_a_kit --says keeper-damaged \
     . "$SAFELIGHT" --home homes/laptop send --kit cam.kit --parcels second
 survives_in_json parcels_of_a_member --says 'keeper-damaged|keepers-not-packed' \

@@ -91,9 +91,9 @@ int64_t sl_filestore_modified_at(const struct sl_filestore *store, const char *p
 {
     struct stat st;
 
-    return store->os->fstatat(store->os->self, store->dir, path, &st) == 0 && st.st_mtim.tv_sec > 0
-               ? (int64_t)st.st_mtim.tv_sec
-               : 0;
+    if (store->os->fstatat(store->os->self, store->dir, path, &st) != 0)
+        return errno == ENOENT ? 0 : -1;
+    return st.st_mtim.tv_sec > 0 ? (int64_t)st.st_mtim.tv_sec : 0;
 }
 
 /* Fills `ret` with the pieces, starting at offset `skip` of piece number `first`. Returns the

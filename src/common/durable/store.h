@@ -27,7 +27,8 @@ sl_rc sl_filestore_new(const struct sl_os *os, int dir, struct sl_filestore **re
 void sl_filestore_free(struct sl_filestore *store);
 SL_OWNED(filestore)
 
-/* Returns when `path` was last written, in seconds since 1970, or 0 if that cannot be found. */
+/* Returns when `path` was last written, in seconds since 1970: 0 if it is missing or has no date,
+ * and -1 if it cannot be read. */
 int64_t sl_filestore_modified_at(const struct sl_filestore *store, const char *path);
 
 /* Sets the folder's path as the user would type it, so that an error caused by another user owning

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/message.h"
 #include "crypto/derive.h"
 #include "home/parcel_files.h"
 #include "packing/run.h"
@@ -17,20 +18,24 @@ static const struct sl_parcel_file ORIGIN_FILE = { "origin", "safelight/1 parcel
 
 /* The lock file is never written, so a copy of it has another inode or time of change. FAT and a
  * browser keep neither. */
-static bool identify_key_folder(const struct sl_packing *run, uint8_t ret[SL_SHA256_BYTES])
+static sl_rc identify_key_folder(const struct sl_packing *run, bool *is_known,
+                                 uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
 {
     const struct sl_os *os = run->os;
     struct sl_os_space space = { 0 };
     char text[IDENTITY_TEXT];
     struct stat st;
 
-    if (os->space(os->self, run->lock.fd, &space) != 0 || space.cluster_bytes != 0 || space.fuse ||
-        space.in_browser || space.windows || os->fstat(os->self, run->lock.fd, &st) != 0)
-        return false;
+    *is_known = os->space(os->self, run->lock.fd, &space) == 0 && space.cluster_bytes == 0 &&
+                !space.fuse && !space.in_browser && !space.windows;
+    if (!*is_known)
+        return SL_OK;
+    if (os->fstat(os->self, run->lock.fd, &st) != 0)
+        return sl_fail_errno(err, _("cannot read the key folder"));
     (void)snprintf(text, sizeof text, "%ju %jd %ld", (uintmax_t)st.st_ino,
                    (intmax_t)st.st_ctim.tv_sec, (long)st.st_ctim.tv_nsec);
     sl_sha256_of(sl_view_of(text), ret);
-    return true;
+    return SL_OK;
 }
 
 sl_rc sl_packing_find_out_if_original(struct sl_packing *run, struct sl_err *err)
@@ -38,8 +43,9 @@ sl_rc sl_packing_find_out_if_original(struct sl_packing *run, struct sl_err *err
     SL_AUTO_CLEAR(parcel_file_content) file = { 0 };
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_SHA256_BYTES);
     uint8_t identity[SL_SHA256_BYTES] = { 0 };
-    const bool is_known = identify_key_folder(run, identity);
+    bool is_known = false;
 
+    SL_TRY(identify_key_folder(run, &is_known, identity, err));
     if (run->first > 1) {
         SL_TRY(sl_parcel_file_load(run->prod.home, run->prod.vault, &ORIGIN_FILE, &file, err));
         run->is_original = is_known && file.state == SL_PARCEL_FILE_READ &&

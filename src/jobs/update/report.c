@@ -223,7 +223,9 @@ sl_rc sl_update_fill_table(struct sl_home *h, const struct sl_vault *v, uint32_t
         *row = describe_roll(v, &index.rolls[i]);
         if (!row->is_proxy) {
             sl_packing_lists_select(index.lists, &index.rolls[i].folder);
-            row->time = sl_packing_lists_offloaded_at(index.lists);
+            const int64_t time = sl_packing_lists_offloaded_at(index.lists);
+            ret->incomplete |= time < 0;
+            row->time = time > 0 ? time : 0;
         }
     }
     return SL_OK;

@@ -130,7 +130,8 @@ sl_rc sl_packing_lists_load_entry_names(struct sl_packing_lists *lists, struct s
                                         struct sl_view *ret, struct sl_err *err);
 sl_rc sl_packing_lists_store_entry_names(struct sl_packing_lists *lists, struct sl_buf *plain,
                                          struct sl_err *err);
-/* Returns the date of that file, which only an offload of the roll rewrites, or 0. */
+/* Returns the date of that file, which only an offload of the roll rewrites: 0 if there is none,
+ * and -1 if it cannot be read. */
 int64_t sl_packing_lists_offloaded_at(const struct sl_packing_lists *lists);
 /* Takes the lock of this name, until the caller clears *ret. SL_E_RETRY: another command held it
  * for `wait_ms`. */
