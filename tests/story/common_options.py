@@ -3,7 +3,8 @@
 """Every command and subcommand heeds every common option, before it, after it, and in the
 environment. Commands and options come from the program's own help, so a new one fails here until
 it has a row below. An option that selects a home, a production or a passphrase is given a value
-that cannot work: the error must name that value. Prints TAP.
+that cannot work: the error must name that value. The short form only looks for missing rows.
+Prints TAP.
 
 usage: common_options.py SAFELIGHT
 """
@@ -30,6 +31,7 @@ COMMANDS = {
     "cards": ("", NOTHING),
     "check": ("", ALL),
     "check-in": ("", ALL),
+    "confirm": (ID, ALL),
     "entry list": ("", ALL),
     "entry show": (f"{ID} --out new", ALL),
     "entry verify": ("text.txt", NOTHING),
@@ -59,7 +61,6 @@ COMMANDS = {
     "keeper test": ("", ALL),
     "keeper try": ("missing", NOTHING),
     "kit": ("camera --out new", ALL),
-    "kit believe": (ID, ALL),
     "kit list": ("", ALL),
     "kit revoke": ("NAME", ALL),
     "letter make": ("text.txt --at 2 --out new", ALL),
@@ -238,9 +239,10 @@ def main() -> bool:
     results: dict[str, list[str]] = {
         "every_common_option__is_tried": sorted(listed ^ tried),
         "every_command__is_tried": sorted(commands_of_the_program() ^ set(COMMANDS))}
-    prepare()
-    for command in COMMANDS:
-        results[re.sub(r"\W", "_", command) + "__heeds_them"] = list(faults_of(command))
+    if not os.environ.get("SL_SHORT"):
+        prepare()
+        for command in COMMANDS:
+            results[re.sub(r"\W", "_", command) + "__heeds_them"] = list(faults_of(command))
     for number, (name, faults) in enumerate(results.items(), 1):
         for fault in faults:
             print("#", fault.replace("\n", "\n# "))
