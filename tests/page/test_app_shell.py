@@ -13,7 +13,7 @@ from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks
 FILM, PASSPHRASE = "SaltRoad", "orbit velvet maple candle harbor river"
 
 
-def a_kit_opens_two_places_and_the_lock_forgets_it(world):
+def a_kit_opens_three_places_and_the_lock_forgets_it(world):
     stick = world.top / "stick"
     stick.mkdir()
     (world.top / "words").write_text(PASSPHRASE)
@@ -36,10 +36,11 @@ def a_kit_opens_two_places_and_the_lock_forgets_it(world):
         page.drop_folders(*(world.top / name for name in KEEPERS))
         page.look("choose-keepers")
         page.click("continue")
-        assert page.text("#places").split("\n") == ["Back up", "Keepers"]
-        page.place("keepers")
-        page.screen()
-        assert FILM not in page.text("body")
+        assert page.text("#places").split("\n") == ["Home", "Back up", "Keepers"]
+        for place in ("home", "keepers"):
+            page.place(place)
+            page.screen()
+            assert FILM not in page.text("body")
         page.click("lock")
         page.at("locked")
         page.look("locked")
@@ -94,7 +95,7 @@ def main():
         return 0
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top:
         return run_cases("app_shell", [
-            a_kit_opens_two_places_and_the_lock_forgets_it,
+            a_kit_opens_three_places_and_the_lock_forgets_it,
             opening_a_kit_forgets_the_passphrase_of_a_member,
             android_is_sent_to_a_computer_and_gets_no_folder_to_write,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
