@@ -61,6 +61,7 @@ COMMANDS = {
     "keeper test": ("", ALL),
     "keeper try": ("missing", NOTHING),
     "kit": ("camera --out new", ALL),
+    "kit believe": (ID, ALL),
     "kit list": ("", ALL),
     "kit revoke": ("NAME", ALL),
     "letter make": ("text.txt --at 2 --out new", ALL),
@@ -137,6 +138,7 @@ COMMANDS = {
 }
 # `record`, the second name of `testimony`, lists the same subcommands.
 COMMANDS |= {name.replace("testimony", "record"): row for name, row in COMMANDS.items()}
+UNLISTED = {"kit believe"}  # another name of `confirm`, without a usage line
 # An option, what it selects, a value that cannot work, what the error says, its variables.
 SELECTING: list[tuple[str, str, str, str, list[str]]] = [
     ("--home", HOME, "/dev/null/wrong-home", "wrong-home", ["SAFELIGHT_HOME"]),
@@ -238,7 +240,7 @@ def main() -> bool:
     tried = {row[0] for row in SELECTING} | {word.split("=")[0] for word in OTHERS + ENDING}
     results: dict[str, list[str]] = {
         "every_common_option__is_tried": sorted(listed ^ tried),
-        "every_command__is_tried": sorted(commands_of_the_program() ^ set(COMMANDS))}
+        "every_command__is_tried": sorted((commands_of_the_program() | UNLISTED) ^ set(COMMANDS))}
     if not os.environ.get("SL_SHORT"):
         prepare()
         for command in COMMANDS:
