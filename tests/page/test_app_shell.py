@@ -39,7 +39,8 @@ def a_kit_opens_three_places_and_the_lock_forgets_it(world):
         assert page.text("#places").split("\n") == ["Home", "Back up", "Keepers"]
         for place in ("home", "keepers"):
             page.place(place)
-            page.screen()
+            page.at(place)
+            page.gone("#looking")
             assert FILM not in page.text("body")
         page.click("lock")
         page.at("locked")
