@@ -53,13 +53,15 @@ def the_bar_is_erased_before_the_output(laptop):
 
 
 def a_dry_run_finds_the_damage_that_the_revocation_would_find(laptop):
-    """The cache would hide it until the user has answered, and the key is revoked."""
+    """The cache would hide it until the key is revoked, too late to connect another disk."""
     shoot(laptop, 1)
     laptop.pull("b")
-    intact = laptop.say("", "seized", "--dry-run", "set")["work"]
+    damage = "no reachable keeper returns it"
+    assert damage not in with_progress_bar(laptop, "seized", "--dry-run", "set")
     entries = sorted((laptop.top / "c").glob("*/s/*/*"), key=os.path.getmtime)
     entries[-100].write_bytes(bytes(65536))
-    assert laptop.say("", "seized", "--dry-run", "set")["work"] != intact
+    assert damage not in with_progress_bar(laptop, "ls", "camera")  # It reads the cache.
+    assert damage in with_progress_bar(laptop, "seized", "--dry-run", "set")
 
 
 def the_app_shows_the_reading_after_a_raid(laptop):
