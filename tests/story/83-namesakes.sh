@@ -35,12 +35,22 @@ has_both() { has_proxy "$@" && has_clip "$@"; }
 daily() { turns_up "$1" && as admin restore --all --new edit && has_both "$1" "edit/$2"; }
 
 that "the_story__has_four_cards_of_one_name" set_up
+# A restore that was stopped has saved some clips, and no checksum manifest yet. Without one, a
+# clip is known by its size and time, so this card gets a time of its own.
+stopped_elsewhere() {
+    cp -a homes/admin homes/other && cp -a disks before && turns_up two &&
+        as other restore --all stopped && rm stopped/A001/ascmhl/* &&
+        touch "stopped/A001/$clips/C0001.MP4" && rm -r disks && mv before disks
+}
+that "  and_a_stopped_restore_from_other_disks" stopped_elsewhere
 without_footage() { # COMMAND...
     turns_up three && find disks -path '*/f/*' -type f -delete && "$@"
 }
 exits 4 "a_card_without_footage__fails" without_footage as admin restore --all --new edit
 that "  and_leaves_empty_folders" test -d edit/A001/ascmhl
 that "its_footage__goes_into_them_later" daily three A001
+that "a_stopped_restore__keeps_its_folder" as admin restore --all stopped
+that "  from_a_namesake" has_clip three stopped/A001~2
 roll=$(as admin restore --all --dry-run | grep ' camera/A001:' | grep -o '[0-9-]\{11\}')
 that "its_proxy__is_saved_alone" as admin restore --proxies cut
 that "an_older_namesake__gets_a_free_folder" daily two A001~2

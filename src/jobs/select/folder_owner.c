@@ -201,12 +201,10 @@ static sl_rc queue_folder(struct walk *w, const char *path, struct sl_err *err)
     return sl_paged_append(&w->pending, path, len, err);
 }
 
-/* Hidden files belong to an operating system. Empty files and folders show no card: a restore that
- * failed or was stopped leaves them. */
+/* Hidden files belong to an operating system. Empty files show no card: a restore that failed or
+ * was stopped leaves them. */
 static sl_rc examine_entries(struct walk *w, const char *folder, struct sl_err *err)
 {
-    const char *last_name = strrchr(folder, '/');
-    const bool is_for_checksums = last_name != NULL && strcasecmp(last_name, "/ascmhl") == 0;
     size_t files = 0;
     const struct sl_os *os = w->os;
     struct sl_os_entry entry;
@@ -225,10 +223,10 @@ static sl_rc examine_entries(struct walk *w, const char *folder, struct sl_err *
         if (os->fstatat(os->self, dir.fd, entry.name, &st) != 0) {
             SL_TRY(fail_unless_forbidden(path, err));
         } else if (S_ISDIR(st.st_mode)) {
+            w->content->has_checksums |= strcasecmp(entry.name, "ascmhl") == 0;
             SL_TRY(queue_folder(w, path, err));
         } else if (S_ISREG(st.st_mode) && st.st_size > 0) {
             files++;
-            w->content->has_checksums |= is_for_checksums;
             SL_TRY(examine_file(w, path, &st, err));
         }
     }

@@ -211,10 +211,11 @@ static sl_rc examine_folder(const struct chooser *c, struct namesakes *n,
         n->cards[i].has_proxy |= n->shares[i].has_proxy;
     struct card *owner = find_owner(n, folder->path);
     if (owner == NULL) {
-        /* Checksum manifests show a namesake that the connected keepers do not list. */
-        folder->is_taken = n->card_count > 1 ? content.has_files
-                                             : content.has_checksums && n->cards[0].is_listed &&
-                                                   c->job->is_due != NULL;
+        /* An ascmhl folder shows a namesake that the connected keepers do not list. That folder
+         * is still empty if the namesake's restore was stopped. */
+        const bool has_unlisted_card =
+            content.has_checksums && n->cards[0].is_listed && c->job->is_due != NULL;
+        folder->is_taken = content.has_files && (n->card_count > 1 || has_unlisted_card);
         return SL_OK;
     }
     const struct sl_folder_share share = n->shares[owner - n->cards];
