@@ -84,8 +84,9 @@ class Screens(Browser):
     def details(self) -> str:
         """Opens the Details of an evening's result, and returns their text."""
         self.has("#result-details")
-        self.run("part('result-details').open = true")
-        return self.text("#result-details")
+        # In one step, because a running job may replace the screen at any time.
+        return str(until(lambda: self.run("""((one) => one && (one.open = true, one.innerText))(
+            document.getElementById("result-details"))"""), self.text))
 
     def filled(self) -> set[str]:
         """Which of "green" and "amber" fill a large area of the page."""
