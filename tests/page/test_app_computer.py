@@ -29,6 +29,22 @@ SLOW_CLOSES = """Blob = new Proxy(Blob, {construct: (Real, [parts, how]) => new 
         WritableStream.prototype.close = async function () {
             await new Promise((done) => setTimeout(done, 300)); return close.call(this); }; }`,
         ...parts] : parts, how)});"""
+# On a fast computer, a screen of progress would end before the test has seen it.
+HOLD_PROGRESS = """{ const start = startCommand;
+    window.heldScreens = new Set(["test-proxy", "test-store", "test-restore"]);
+    startCommand = (...given) => {
+        const command = start(...given);
+        return { ...command, done: command.done.then(async (end) => {
+            while (heldScreens.has(part("screen").dataset.name))
+                await pause(50);
+            return end;
+        }) };
+    }; }"""
+
+
+def pass_progress(user, screen, heading):
+    user.reads(heading, f"#at-{screen} h1")
+    user.run(f"heldScreens.delete('{screen}')")
 
 
 def everything_in(folder):
@@ -77,7 +93,10 @@ def a_good_disk_needs_no_change_and_keeps_only_its_own_files(user, top):
     user.drop([disk])
     user.at("test-card")
     user.look("test-card")
+    user.run(HOLD_PROGRESS)
     user.list_folder(card)
+    pass_progress(user, "test-proxy", "Trying the card")
+    pass_progress(user, "test-store", "Storing made-up data")
     user.at("test-pull")
     stored = sum(path.stat().st_size for path in disk.rglob("*") if path.is_file())
     assert 400e6 < stored < 500e6, stored
@@ -88,6 +107,7 @@ def a_good_disk_needs_no_change_and_keeps_only_its_own_files(user, top):
     user.reads("That is not the disk of this test")
     user.look("test-return")
     user.drop([renamed])
+    pass_progress(user, "test-restore", "Restoring the same data")
     # A busy machine may well be called slow.
     assert advice(user) in ([], ["computer"]), report(user)
     user.look("test-result")
