@@ -41,6 +41,7 @@ class Life:
     def __init__(self, machine):
         self.machine, self.model = machine, Model()
         self.loot = {}  # stolen key: snapshots from the theft, and from the thief's latest act
+        self.in_hideout = False
 
     def snapshot(self):
         return self.machine.snapshot(), pickle.dumps(vars(self.model)), dict(self.loot)
@@ -106,7 +107,8 @@ class Life:
             for name_key, number in found.items():
                 if number in unnamed:
                     unnamed[number].name_key = name_key
-        self.find_rolls((result.got_entries | result.got_shards) & self.model.disks.keys())
+        if not self.in_hideout:  # A thief writes to copies, which may never reach the keepers.
+            self.find_rolls((result.got_entries | result.got_shards) & self.model.disks.keys())
 
     def find_rolls(self, keepers):
         model = self.model

@@ -171,6 +171,7 @@ def act_in_hideout(life, home, act, target):
     machine.roll_back(latest)
     model.plugged, model.blank = dict(hideout.plugged), set()
     hideout.acts += 1
+    life.in_hideout = True
     try:
         command, record, topic = FORGERIES[act](life, target or f"F{key}{hideout.acts}")
         with machine.false_clock(FALSE_CLOCKS[(hideout.acts + len(plugged)) % len(FALSE_CLOCKS)]):
@@ -183,7 +184,7 @@ def act_in_hideout(life, home, act, target):
     finally:
         machine.roll_back(present)
         model.plugged, model.blank = plugged, blank
-        life.find_rolls(model.disks if model.is_mixed else ())
+        life.in_hideout = False
     return record, topic, result
 
 
@@ -224,3 +225,5 @@ def forge(life, home, act, target=""):
         life.machine.plant(disk, *life.loot[model.hideouts[key].key])
         model.disks[disk].records |= {one for one, at in model.hideouts[key].records.items()
                                       if disk in at}
+    if model.is_mixed:  # The thief may also have sent what waited in the spool.
+        life.find_rolls(disks)
