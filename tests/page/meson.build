@@ -31,15 +31,11 @@ if 'cli' in module_dep
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
   foreach name, suite : {'web_keepers': ['root', 'browser'], 'keeper_try': 'long',
-                         'publish': ['root', 'browser']}
+                         'publish': ['root', 'browser'], 'every_screen': ['root', 'browser']}
     test(name.replace('web_', 'window ').replace('_', ' '), find_program('test_' + name + '.py'),
       suite: suite, protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
-  # It repeats cases from most of the browser tests above, so it needs more time than one of them.
-  test('every screen', find_program('test_every_screen.py'), suite: ['root', 'browser'],
-    protocol: 'tap', timeout: 7200, depends: safelight,
-    env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   test('long journal', find_program('test_long_journal.py'), suite: ['root', 'browser'],
     protocol: 'tap', timeout: 2400, depends: [safelight, bench_rolls],
     env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root(),
