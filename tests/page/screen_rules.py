@@ -23,7 +23,6 @@ IN_VIEW = """((one) => { const box = one.getBoundingClientRect();
     return [box.top + 2, box.bottom - 2].every((y) =>
         one.contains(document.elementFromPoint(box.x + box.width / 2, y))); })"""
 # A name is in <bdi>, and may be anything. The words of a code or passphrase are always English.
-# A card's notices can be long, and must be read before the copy, so they may push its button down.
 FAULTS = r"""(() => {
     const shown = (what) => [...document.querySelectorAll(what)]
         .filter((one) => one.checkVisibility());
@@ -37,8 +36,7 @@ FAULTS = r"""(() => {
     if (page.scrollWidth > page.clientWidth)
         faults.push("wider than the window");
     if (innerWidth > 900)
-        note("not in view", shown("h1, .order, .warning, .wrong, .stripe, .card-notices, " +
-            ".main:not(.card-notices ~ * *)")
+        note("not in view", shown("h1, .order, .warning, .wrong, .stripe, .card-notices, .main")
             .filter((one) => !one.closest("details") && !IN_VIEW(one)));
     note("a second filled button", shown(".main").slice(1));
     if (page.dir === "rtl")
