@@ -40,6 +40,8 @@ REGRESSIONS = (
     "setup:1,abc,v,trustees invite:admin,reza accept:reza signers:admin release:reza only:v "
     "look:cy wait look:cy only:ab check_in:reza only:v wait too_early:cy silence:cy "
     f"{NEW_TRUSTEES} {HANDOVER} old_share:cy",
+    "setup:1,abc,v kit:admin,cam only:ab offload:cam,R0 steal:cam only:v forge:cam,roll "
+    "table:admin",
 )
 
 
