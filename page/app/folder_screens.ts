@@ -26,6 +26,8 @@ import { parcelsInFolder } from "./parcels";
 interface Choosing {
     /** the page will write there */
     write?: boolean;
+    /** the dialog asks for the permission to write, but a read-only disk will do */
+    prefersWriting?: boolean;
     /** a card, which is read from a list of its files (PAGE-2) */
     list?: boolean;
     /** also read from a list: a handle hides some Persian names */
@@ -103,7 +105,7 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
                 await take({ handle });
     };
     const pick = () => byList ? part("folder-list").click() : window
-        .showDirectoryPicker({ mode: how.write ? "readwrite" : "read" }).then(
+        .showDirectoryPicker({ mode: how.write || how.prefersWriting ? "readwrite" : "read" }).then(
             (handle) => dropped([handle]),
             (why: Error) => why.name !== "AbortError" && unreadable());
     const listed = async (event: { target: HTMLInputElement }) => {

@@ -153,7 +153,9 @@ function noKeyIn(among: () => KeyFile[], disk: Folder) {
 /** @returns the keys that were added */
 async function askKeyFolder(wanted: KeyRequest, hiddenNames = false): Promise<KeyFile[] | Back> {
     const { among, view, more, fromPhrase } = wanted;
-    const how = { refuse: (disk: Folder) => noKeyIn(among, disk), hiddenNames };
+    // A kit saves its progress on its stick. Asking for that later would be a second prompt.
+    const how = { refuse: (disk: Folder) => noKeyIn(among, disk), hiddenNames,
+        prefersWriting: true };
     for (;;) {
         let chooser: View;
         const answer = await question<Folder | Back | string>("key", (done) => [
