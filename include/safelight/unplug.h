@@ -26,6 +26,9 @@ enum sl_unplug_step {
     SL_UNPLUG_EJECT,       /* eject `keepers` once more, after the last write */
     SL_UNPLUG_OFFER,       /* only to `unplug_offer`: make this a guided offload? */
     SL_UNPLUG_NEXT_CARD,   /* put another card in. Yes: the answer names it. No: there is none */
+    /* Only after SL_UNPLUG_GONE, once the disks are back: are the cards out, and was each disk's
+     * cable pulled? No: the disks are unplugged again. */
+    SL_UNPLUG_CLAIM,
 };
 struct sl_unplug_request {
     enum sl_unplug_step step;
@@ -48,6 +51,12 @@ enum sl_unplug_reply {
     SL_UNPLUG_YES,    /* yes, or done */
     SL_UNPLUG_FOLDER, /* only to SL_UNPLUG_SOURCE: it is not a card, and will be called "kept" */
     SL_UNPLUG_MORE,   /* only to SL_UNPLUG_PULL_CARD: yes, and another card follows */
+    /* To SL_UNPLUG_SOURCE or _PULL_CARD: it is a folder on this computer. It is read twice where it
+     * is, and will be called "kept". */
+    SL_UNPLUG_LOCAL,
+    /* To SL_UNPLUG_PULL_CARD or _PULL_DISK: it has disappeared, but the user has not said that it is
+     * pulled out. SL_UNPLUG_CLAIM asks that later. Another card may follow. */
+    SL_UNPLUG_GONE,
 };
 enum sl_unplug_shrink { SL_UNPLUG_SHRINK_SAME, SL_UNPLUG_SHRINK_YES, SL_UNPLUG_SHRINK_NO };
 struct sl_unplug_answer {

@@ -40,13 +40,17 @@ static struct desk {
         uint32_t pretends;         /* bit i: says "yes" to step i twice, does nothing, then "no" */
         uint32_t refuses;          /* bit i: says "no" to step i */
         bool folder;
+        uint32_t local_at; /* bit i: says at step i that the source is on this computer */
+        bool says_nothing; /* ejects one volume, which is reported as gone, and pulls it later */
+        unsigned denies;   /* how often the claim is refused */
         unsigned stops_at, dies_at;       /* number of the question, from 1; 0: never */
         void (*returning)(unsigned disk); /* just before a keeper or the card is plugged in */
         const char *card_at;              /* the card's new path */
     } user;
-    unsigned asked, asked_for[STEPS], asked_again;
+    unsigned asked, asked_for[SL_UNPLUG_CLAIM + 1], asked_again;
     uint64_t read_back[CARD + 1]; /* bytes read since the disk last returned */
     bool was_busy;                /* something was open on a disk that the user had to eject */
+    unsigned ejected, polls_out;  /* the keeper that is only ejected, from 1; polls since then */
     bool windows;                 /* Windows takes the place of the browser */
 } desk;
 
@@ -175,6 +179,59 @@ static inline void desk_plug(unsigned disk)
     }
 }
 
+/* Other partitions of its device stay mounted. */
+static inline void desk_eject(unsigned disk)
+{
+    const unsigned device = desk.user.device[disk];
+
+    desk.user.device[disk] = UINT32_MAX;
+    desk_pull(disk);
+    desk.user.device[disk] = device;
+}
+
+/* The user pulls an ejected disk out after a while, and plugs it in again 1.5 seconds later. */
+static inline void desk_sleep_ms(void *self, unsigned ms)
+{
+    machine_sleep_ms(self, ms);
+    if (desk.ejected == 0)
+        return;
+    if (++desk.polls_out == 25)
+        desk_pull(desk.ejected - 1);
+    if (desk.polls_out == 31 && (desk.user.stays_out >> (desk.ejected - 1) & 1) == 0)
+        desk_plug(desk.ejected - 1);
+    if (desk.polls_out == 31)
+        desk.ejected = 0;
+}
+
+/* The steps of a user who gives no answer until the claim. Returns false for any other step. */
+static inline bool desk_act_silently(const struct sl_unplug_request *r, enum sl_unplug_reply *ret)
+{
+    switch (r->step) {
+    case SL_UNPLUG_PULL_CARD:
+        desk_eject(CARD);
+        *ret = SL_UNPLUG_GONE;
+        return true;
+    case SL_UNPLUG_PULL_DISK:
+        for (size_t i = 0; i < r->keeper_count && *ret != SL_UNPLUG_GONE; i++) {
+            const unsigned k = (unsigned)(r->keepers[i][1] - '1');
+            if ((desk.user.built_in >> k & 1) != 0)
+                continue;
+            desk_eject(k);
+            desk.ejected = k + 1;
+            desk.polls_out = 0;
+            *ret = SL_UNPLUG_GONE;
+        }
+        return true;
+    case SL_UNPLUG_RETURN_DISK: *ret = SL_UNPLUG_YES; return desk.ejected != 0;
+    case SL_UNPLUG_CLAIM:
+        if (desk.user.local_at == 0)
+            desk_pull(CARD);
+        *ret = desk.asked_for[r->step] > desk.user.denies ? SL_UNPLUG_YES : SL_UNPLUG_NO;
+        return true;
+    default: return false;
+    }
+}
+
 /* Does the step, and returns false if the user cannot. */
 static inline bool desk_act(const struct sl_unplug_request *r)
 {
@@ -210,12 +267,16 @@ static inline sl_rc desk_answer(void *, const struct sl_unplug_request *r,
     *ret = (struct sl_unplug_answer){ .reply = SL_UNPLUG_NO };
     if (desk.m.dead || desk.asked == u->stops_at)
         ret->reply = SL_UNPLUG_STOP;
+    else if ((u->local_at >> r->step & 1) != 0)
+        ret->reply = SL_UNPLUG_LOCAL;
     else if (r->step == SL_UNPLUG_SOURCE && u->folder)
         ret->reply = SL_UNPLUG_FOLDER;
     else if ((u->pretends >> r->step & 1) != 0)
         ret->reply = times <= 2 ? SL_UNPLUG_YES : SL_UNPLUG_NO;
-    else if ((u->refuses >> r->step & 1) == 0 && times <= 3 * KEEPERS && desk_act(r))
-        ret->reply = SL_UNPLUG_YES;
+    else if ((u->refuses >> r->step & 1) != 0 || times > (u->says_nothing ? 6 : 3) * KEEPERS)
+        ret->reply = r->step == SL_UNPLUG_CLAIM ? SL_UNPLUG_STOP : SL_UNPLUG_NO;
+    else if (!u->says_nothing || !desk_act_silently(r, &ret->reply))
+        ret->reply = desk_act(r) ? SL_UNPLUG_YES : SL_UNPLUG_NO;
     if (r->step == SL_UNPLUG_RETURN_CARD && u->card_at != NULL)
         (void)snprintf(ret->card, sizeof ret->card, "%s", u->card_at);
     return SL_OK;
@@ -226,6 +287,7 @@ static inline sl_rc desk_answer(void *, const struct sl_unplug_request *r,
 static inline void desk_plug_all(void)
 {
     machine_boot(&desk.m, false);
+    desk.ejected = 0;
     for (unsigned i = 0; i < DISKS; i++)
         desk.m.disks[i].away = false;
 }
@@ -289,6 +351,7 @@ static inline void desk_found(void)
 
     machine_start(&desk.m, check_seed(52));
     desk.m.os.write = desk_write;
+    desk.m.os.sleep_ms = desk_sleep_ms;
     windows_boot(&desk.m, desk.windows);
     for (unsigned i = 0; i < DISKS; i++)
         (void)machine_disk(&desk.m, PATHS[i], PATHS[i]);
@@ -323,6 +386,7 @@ static inline void desk_reset(void)
     };
     desk.user = (struct user){ .device = { 0, 1, 2, 3, 4 } };
     desk.was_busy = false;
+    desk.ejected = 0;
     windows = (struct windows){ .self_blocked = windows.self_blocked };
     desk.m.jump_ns = 0;
     desk.m.trouble = NULL;

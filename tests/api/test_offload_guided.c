@@ -511,6 +511,81 @@ static void phone__is_kept_and_nothing_is_cleared(void)
     CHECK_EQ(world_offload_as(&desk.w, &desk.m.os, &job, NULL), SL_E_USAGE);
 }
 
+/* PAGE-16 */
+static void folder_on_this_computer__is_read_twice_where_it_is_and_kept(void)
+{
+    static const enum sl_unplug_step steps[] = { SL_UNPLUG_SOURCE, SL_UNPLUG_PULL_CARD };
+
+    for (unsigned i = 0; i < 2; i++) {
+        desk_reset();
+        desk.user.local_at = 1u << steps[i];
+        CHECK(desk_offload("A001") == SL_OK && desk.v.kept && desk.read_back[CARD] >= 2 * 70800);
+        CHECK(desk.asked_for[SL_UNPLUG_PULL_CARD] == i && !desk.asked_for[SL_UNPLUG_RETURN_CARD]);
+        CHECK_EQ(desk.asked_for[SL_UNPLUG_PULL_DISK], KEEPERS);
+        CHECK(strcmp(desk.v.remark_meanings[0].kinds[0], "read-in-place") == 0);
+        CHECK(desk_check("A001", false, false) == SL_OK && desk.v.kept);
+        CHECK(desk_restores("camera/A001"));
+    }
+    desk_reset();
+    desk.user.local_at = 1u << SL_UNPLUG_SOURCE;
+    desk.user.refuses = 1u << SL_UNPLUG_PULL_DISK;
+    CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("not-pulled"));
+}
+
+static int changes_before_its_second_read(struct machine *m, struct disk *, enum fault_call)
+{
+    struct disk *card = &m->disks[CARD];
+
+    if (desk.asked_for[SL_UNPLUG_PULL_CARD] > 0) {
+        desk_flip(&card->nodes[disk_look(card, 0, "CLIP/a.bin")], 40000);
+        m->trouble = NULL;
+    }
+    return 0;
+}
+
+/* PAGE-16 */
+static void folder_on_this_computer__that_reads_differently_is_not_kept(void)
+{
+    desk_reset();
+    desk.user.local_at = 1u << SL_UNPLUG_PULL_CARD;
+    desk.m.trouble = changes_before_its_second_read;
+    CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("card-differs"));
+}
+
+/* PAGE-15 */
+static void steps_without_an_answer__count_only_after_one_claim(void)
+{
+    desk_reset();
+    CHECK(desk_offload("A001") == SL_OK && desk.asked_for[SL_UNPLUG_CLAIM] == 0);
+    for (unsigned denies = 0; denies < 2; denies++) {
+        desk_reset();
+        desk.user.says_nothing = true;
+        desk.user.denies = denies;
+        CHECK(desk_offload("A001") == SL_OK && desk.unplugged.disks == KEEPERS);
+        CHECK_EQ(desk.asked_for[SL_UNPLUG_CLAIM], denies + 1);
+        CHECK_EQ(desk.asked_for[SL_UNPLUG_PULL_DISK], (denies + 1) * KEEPERS);
+    }
+    desk_reset();
+    desk.user.says_nothing = true;
+    desk.user.refuses = 1u << SL_UNPLUG_CLAIM;
+    CHECK(desk_offload("A001") == SL_E_UNSAFE && desk.v.proved == 0);
+    CHECK_EQ(desk_check("A001", false, false), SL_E_UNSAFE);
+}
+
+/* PAGE-15 */
+static void partitions_that_are_ejected_one_by_one__are_not_separate_disks(void)
+{
+    static const unsigned shares_with[] = { 0, CARD };
+
+    for (unsigned i = 0; i < 2; i++) {
+        desk_reset();
+        desk.user.says_nothing = true;
+        desk.user.device[1] = shares_with[i];
+        desk.user.device[3] = 2;
+        CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("too-few"));
+    }
+}
+
 /* PAGE-10 */
 static void disks_that_are_not_ejected_at_the_end__lose_only_the_last_entries(void)
 {
@@ -673,6 +748,10 @@ int main(void)
         CASE(no_to_a_question_about_the_card__withholds_the_verdict_here_and_in_check),
         CASE(yes_for_a_folder_that_cameras_put_on_cards__is_not_accepted_in_a_browser),
         CASE(phone__is_kept_and_nothing_is_cleared),
+        CASE(folder_on_this_computer__is_read_twice_where_it_is_and_kept),
+        CASE(folder_on_this_computer__that_reads_differently_is_not_kept),
+        CASE(steps_without_an_answer__count_only_after_one_claim),
+        CASE(partitions_that_are_ejected_one_by_one__are_not_separate_disks),
         CASE(disks_that_are_not_ejected_at_the_end__lose_only_the_last_entries),
         CASE(revoked_kit__cannot_make_a_roll_safe_by_its_declarations),
         CASE(kill_at_each_step__proves_nothing_and_the_next_run_reads_everything_again),

@@ -80,6 +80,7 @@ static void begin_life(unsigned cards)
     desk.user.refuses = draw(4 + life) == 0 ? 1u << draw(STEPS) : 0;
     desk.user.stays_out = draw(5) == 0 ? 1u << draw(KEEPERS) : 0;
     desk.user.stops_at = draw(8) == 0 ? 1 + draw(9 + 5 * cards) : 0;
+    desk.user.says_nothing = (seed + life) % 3 == 0;
     /* A large card takes long, so its later runs are more likely to reach a verdict. */
     if (packs == OPEN_PART_MANY_PACKS && life >= 2)
         desk.user.pretends = desk.user.refuses = desk.user.stays_out = desk.user.stops_at = 0;
@@ -253,7 +254,7 @@ static uint64_t from_environment(const char *name, uint64_t otherwise)
     return text != NULL ? strtoull(text, NULL, 10) : otherwise;
 }
 
-/* PAGE-13, PAGE-14 */
+/* PAGE-13, PAGE-14, PAGE-15 */
 static void hunt_evenings(uint64_t first)
 {
     const uint64_t evenings = from_environment("EVENINGS", EVENINGS);

@@ -215,7 +215,8 @@ sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err)
 
     while (reply == SL_UNPLUG_YES && is_subfolder_of_card(o))
         reply = ask_about_card(o, SL_UNPLUG_SOURCE, true);
-    u->is_folder = reply == SL_UNPLUG_FOLDER;
+    u->is_local = reply == SL_UNPLUG_LOCAL;
+    u->is_folder = reply == SL_UNPLUG_FOLDER || u->is_local;
     if (reply != SL_UNPLUG_YES && !u->is_folder)
         sl_verdict_set_reason_text(
             &u->card_facts, SL_UNSAFE_PARTIAL_CARD, SL_TAG("part-of-card"),
@@ -326,6 +327,11 @@ void sl_unplug_add_card_facts(const struct unplug *u, struct sl_verdict_facts *f
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_CARD_NOT_READ);
     else if (u->card == CARD_DIFFERS)
         sl_verdict_set_reason_from(f, SL_UNSAFE_CARD_DIFFERS, &u->card_error);
+    if (u->is_local && u->card == CARD_SAME)
+        sl_verdict_set_reason_text(
+            f, SL_REMARK, SL_TAG("read-in-place"),
+            _("this folder was read twice where it is, so the second read may have come from a "
+              "cache: do not delete the originals because of this backup"));
     if (u->not_ejected)
         sl_verdict_set_reason_text(
             f, SL_REMARK, SL_TAG("eject-disks"),

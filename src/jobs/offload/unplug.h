@@ -2,7 +2,7 @@
  *
  * The guided offload, for systems on which no cache can be bypassed (a browser, Windows). The user
  * unplugs the card and each disk, and everything is then read again. These files only observe and
- * record: verdict/ decides. The rules PAGE-1 to PAGE-14 are in docs/reference/safe-to-format.md.
+ * record: verdict/ decides. The rules PAGE-1 to PAGE-16 are in docs/reference/safe-to-format.md.
  *
  *   evening.c         the cards of one run, and the order of the work (evening.h)
  *   unplug.c          the questions before copying, and the facts for the verdict
@@ -37,7 +37,8 @@ struct sl_evening {
     enum sl_pull_state pull[SL_KEEPERS_MAX];
     uint32_t unplugged_with[SL_KEEPERS_MAX];
     uint32_t on_cards; /* formatting one of the cards would erase these */
-    bool wants_more;   /* the user announced another card */
+    bool wants_more;   /* the user may have another card */
+    bool needs_claim;  /* a card or disk has disappeared, but may only be ejected (PAGE-15) */
     bool copying_is_over, updates_are_read, gave_up;
 };
 
@@ -67,6 +68,7 @@ struct unplug {
     char card_path[SL_PATH_MAX + 1];
     char card_file[SL_PATH_MAX + 1]; /* a file that can be read only while the card is in */
     bool is_folder;                  /* the user said that the source is not a card */
+    bool is_local;        /* it is a folder on this computer, which is never pulled (PAGE-16) */
     bool seeks_card;      /* the card is looked for under other drive letters (SAFE-28) */
     bool content_differs; /* the card returned with the same listing, but with different content */
     bool finished;        /* the steps are over, so no more keepers can be verified */
@@ -110,7 +112,8 @@ void sl_unplug_set_keeper_facts(const struct unplug *u, size_t slot, struct sl_k
 
 /* No step fails: one that is skipped is merely missing from the facts. */
 
-/* Closes the copied card. Returns true if it can become safe, and the user has pulled it out. */
+/* Closes the copied card. Returns true if it can become safe, and the user has pulled it out. A
+ * folder on this computer is read again instead. */
 bool sl_unplug_guide_card_removal(struct offload *o);
 void sl_unplug_guide_disk_removals(struct sl_evening *e);
 /* Returns the waiting card that was read back with its roll, or that the user skipped. */

@@ -17,6 +17,7 @@
 /* PAGE-4: a disk counts as unplugged only if it stays absent for this long. */
 #define GONE_MS   3000u
 #define RETURN_MS 5000u /* This is long enough for a desktop to mount a disk that was plugged in. */
+#define RETEST_MS 1000u /* No disk is pulled out and mounted again in less time. */
 
 /* ---- detecting which disks are connected ---- */
 
@@ -153,25 +154,29 @@ ask_unless_given_up(const struct offload *o, struct sl_unplug_request request, u
     return answer;
 }
 
-/* Returns true if the user says that the step is done. */
-static bool ask_to_move_disk(const struct offload *o, enum sl_unplug_step step, uint32_t keepers,
-                             bool again)
+static enum sl_unplug_reply ask_about_disks(const struct offload *o, enum sl_unplug_step step,
+                                            uint32_t keepers, bool again)
 {
     const struct sl_unplug_request request = { .step = step, .again = again };
 
-    return ask_unless_given_up(o, request, keepers).reply == SL_UNPLUG_YES;
+    return ask_unless_given_up(o, request, keepers).reply;
 }
 
-/* Keepers that the user does not reconnect are marked as gone. */
-static void ask_to_reconnect_disks(const struct offload *o, uint32_t keepers)
+/* Keepers that the user does not reconnect are marked as gone. Meanwhile, the write test is
+ * repeated for `retested`: an ejected disk may be pulled out at any moment (PAGE-15). */
+static void ask_to_reconnect_disks(const struct offload *o, uint32_t keepers, uint32_t retested)
 {
     struct sl_evening *e = o->unplug->evening;
 
     for (bool again = false;
-         keepers != 0 && ask_to_move_disk(o, SL_UNPLUG_RETURN_DISK, keepers, again); again = true)
+         keepers != 0 && ask_about_disks(o, SL_UNPLUG_RETURN_DISK, keepers, again) == SL_UNPLUG_YES;
+         again = true)
         for (unsigned ms = 0; (keepers &= ~connected_keepers(e, keepers)) != 0 && ms < RETURN_MS;
-             ms += POLL_MS)
+             ms += POLL_MS) {
+            if (ms % RETEST_MS == 0)
+                mark_keepers_failing_write_test(e, retested);
             pause_between_polls(e);
+        }
     set_pull_state(e, keepers, SL_PULL_GONE);
 }
 
@@ -179,7 +184,7 @@ static void ask_to_reconnect_disks(const struct offload *o, uint32_t keepers)
  * that step. */
 static void ask_to_connect_missing(const struct offload *o, uint32_t keepers)
 {
-    ask_to_reconnect_disks(o, keepers & ~connected_keepers(o->unplug->evening, keepers));
+    ask_to_reconnect_disks(o, keepers & ~connected_keepers(o->unplug->evening, keepers), 0);
 }
 
 /* ---- pulling a card, and then the disks ---- */
@@ -219,6 +224,17 @@ static bool confirm_card_pulled(struct offload *o, uint32_t connected_before)
     return true;
 }
 
+/* PAGE-16. This cannot wait for the disks, because the user may go on working in the folder. */
+static bool reread_local_folder(struct offload *o)
+{
+    struct unplug *u = o->unplug;
+
+    u->is_local = u->is_folder = true;
+    u->card = CARD_PULLED;
+    sl_unplug_read_back(o, 0);
+    return u->card == CARD_SAME;
+}
+
 static bool ask_to_pull_card(struct offload *o)
 {
     struct sl_evening *e = o->unplug->evening;
@@ -232,10 +248,13 @@ static bool ask_to_pull_card(struct offload *o)
         const uint32_t before =
             usable_keepers(o, SL_PULL_NONE) | connected_keepers(e, keepers_expected_connected(e));
         const enum sl_unplug_reply reply = ask_unless_given_up(o, request, 0).reply;
-        if (reply != SL_UNPLUG_YES && reply != SL_UNPLUG_MORE)
+        if (reply == SL_UNPLUG_LOCAL)
+            return reread_local_folder(o);
+        if (reply != SL_UNPLUG_YES && reply != SL_UNPLUG_MORE && reply != SL_UNPLUG_GONE)
             return false;
         if (confirm_card_pulled(o, before)) {
-            e->wants_more = reply == SL_UNPLUG_MORE;
+            e->wants_more = reply != SL_UNPLUG_YES;
+            e->needs_claim |= reply == SL_UNPLUG_GONE;
             return true;
         }
     }
@@ -250,18 +269,21 @@ bool sl_unplug_guide_card_removal(struct offload *o)
     if (u->card_facts.reasons != 0)
         sl_unplug_reread_card_in_place(o);
     sl_unplug_close_card_for_removal(o);
-    return u->card_facts.reasons == 0 && ask_to_pull_card(o);
+    return u->card_facts.reasons == 0 &&
+           (u->is_local ? reread_local_folder(o) : ask_to_pull_card(o));
 }
 
-void sl_unplug_guide_disk_removals(struct sl_evening *e)
+static void ask_to_unplug_each_disk(struct sl_evening *e, const struct offload *first)
 {
-    const struct offload *first = sl_unplug_waiting_cards(e).at[0];
-
     for (bool again = false;;) {
         ask_to_connect_missing(first, keepers_expected_connected(e));
         const uint32_t before = keepers_expected_connected(e),
                        remaining = keepers_of_waiting_cards(e, SL_PULL_NONE);
-        if (remaining == 0 || !ask_to_move_disk(first, SL_UNPLUG_PULL_DISK, remaining, again))
+        if (remaining == 0)
+            return;
+        const enum sl_unplug_reply reply =
+            ask_about_disks(first, SL_UNPLUG_PULL_DISK, remaining, again);
+        if (reply != SL_UNPLUG_YES && reply != SL_UNPLUG_GONE)
             return;
         const uint32_t gone =
             confirm_devices_absent(e, (struct device_set){ before, NULL }).keepers;
@@ -272,19 +294,49 @@ void sl_unplug_guide_disk_removals(struct sl_evening *e)
             e->unplugged_with[i] |= (gone >> i & 1) != 0 ? gone : 0;
         mark_keepers_failing_write_test(e, before & ~gone);
         set_pull_state(e, gone, SL_PULL_RETURNED);
-        ask_to_reconnect_disks(first, gone);
+        e->needs_claim |= reply == SL_UNPLUG_GONE;
+        ask_to_reconnect_disks(first, gone, reply == SL_UNPLUG_GONE ? before & ~gone : 0);
     }
 }
-
-/* ---- reading back whichever card returns ---- */
 
 static bool are_all_cards_gone(const struct waiting_cards *waiting)
 {
     for (size_t i = 0; i < waiting->count; i++)
-        if (!sl_unplug_card_is_gone(waiting->at[i]))
+        if (!waiting->at[i]->unplug->is_local && !sl_unplug_card_is_gone(waiting->at[i]))
             return false;
     return true;
 }
+
+/* PAGE-15. Returns false if the user says no. Only now is each card known to be out of its reader,
+ * so the write test is repeated, and finds a keeper on another partition of a card. */
+static bool ask_for_claim(struct sl_evening *e, const struct waiting_cards *waiting)
+{
+    for (bool again = false;; again = true) {
+        ask_to_connect_missing(waiting->at[0], keepers_expected_connected(e));
+        const uint32_t keepers = keepers_expected_connected(e);
+        if (ask_about_disks(waiting->at[0], SL_UNPLUG_CLAIM,
+                            keepers_of_waiting_cards(e, SL_PULL_RETURNED), again) != SL_UNPLUG_YES)
+            return false;
+        if (are_all_cards_gone(waiting)) {
+            mark_keepers_failing_write_test(e, keepers);
+            return true;
+        }
+    }
+}
+
+void sl_unplug_guide_disk_removals(struct sl_evening *e)
+{
+    const struct waiting_cards waiting = sl_unplug_waiting_cards(e);
+
+    do {
+        ask_to_unplug_each_disk(e, waiting.at[0]);
+        if (!e->needs_claim || ask_for_claim(e, &waiting))
+            return;
+        set_pull_state(e, keepers_of_waiting_cards(e, SL_PULL_RETURNED), SL_PULL_NONE);
+    } while (!e->gave_up);
+}
+
+/* ---- reading back whichever card returns ---- */
 
 /* Any card may return under the path of any other. *problem is set if a finished card is found. */
 static struct offload *find_returned_card(const struct waiting_cards *waiting,
@@ -361,7 +413,7 @@ static void read_back_card_and_roll(struct offload *o)
             sl_unplug_read_back(o, slots_of_keepers(o, keepers_not_read_back(o)));
         /* SAFE-4: check that the card is still present and unchanged, because reading the disks may
          * have taken hours longer. */
-        if (u->card == CARD_SAME && !sl_unplug_card_is_back(o))
+        if (u->card == CARD_SAME && !u->is_local && !sl_unplug_card_is_back(o))
             u->card = CARD_PULLED;
     } while (!e->gave_up && u->card == CARD_SAME &&
              keepers_not_read_back(o) != connected_keepers(e, keepers_not_read_back(o)));
@@ -371,6 +423,11 @@ struct offload *sl_unplug_guide_read_back(struct sl_evening *e)
 {
     const struct waiting_cards waiting = sl_unplug_waiting_cards(e);
 
+    for (size_t i = 0; i < waiting.count; i++)
+        if (waiting.at[i]->unplug->is_local) {
+            read_back_card_and_roll(waiting.at[i]);
+            return waiting.at[i];
+        }
     for (;;) {
         struct offload *o = ask_to_reinsert_card(e, &waiting);
         if (o == NULL)

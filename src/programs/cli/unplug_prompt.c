@@ -30,6 +30,7 @@ static void print_step_json(struct sl_cli_out *o, const struct sl_unplug_request
         [SL_UNPLUG_EJECT] = "eject",
         [SL_UNPLUG_OFFER] = "offer",
         [SL_UNPLUG_NEXT_CARD] = "next-card",
+        [SL_UNPLUG_CLAIM] = "claim",
     };
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(LINE_BYTES);
     struct sl_err err = { 0 };
@@ -87,7 +88,7 @@ static const char *question_for_step(const struct sl_unplug_request *request)
                  "yes, or type no to continue without them");
     case SL_UNPLUG_SOURCE:
         return _("Is this folder the whole card, not a folder on it? Type yes or no; type folder "
-                 "if it is not a camera card");
+                 "for a phone or a USB stick, and local for a folder on this computer");
     case SL_UNPLUG_ONE_DRIVE:
         return _("Did exactly one drive appear when you put the card in? Type yes or no");
     case SL_UNPLUG_BEGIN:
@@ -104,6 +105,9 @@ static const char *question_for_step(const struct sl_unplug_request *request)
     case SL_UNPLUG_RETURN_DISK:
         return _("Plug the disk of these keepers in again. Type yes when it is mounted, or no to "
                  "continue without it");
+    case SL_UNPLUG_CLAIM:
+        return _("Are the cards out of the reader, and did you pull out the cable of each of these "
+                 "disks? Type yes, or no to unplug the disks again");
     case SL_UNPLUG_RETURN_CARD:
         if (request->waiting_count > 1)
             return _("Put any one of these cards in. Type yes when it is mounted, at PATH if it "
@@ -194,6 +198,12 @@ static bool parse_step_answer(const char *typed, const struct sl_unplug_request 
         (void)snprintf(ret->card, sizeof ret->card, "%s", sl_user_path_to_internal(typed + 3));
     else if (step == SL_UNPLUG_SOURCE && strcmp(typed, "folder") == 0)
         ret->reply = SL_UNPLUG_FOLDER;
+    else if ((step == SL_UNPLUG_SOURCE || step == SL_UNPLUG_PULL_CARD) &&
+             strcmp(typed, "local") == 0)
+        ret->reply = SL_UNPLUG_LOCAL;
+    else if ((step == SL_UNPLUG_PULL_CARD || step == SL_UNPLUG_PULL_DISK) &&
+             strcmp(typed, "gone") == 0)
+        ret->reply = SL_UNPLUG_GONE;
     else if (strcmp(typed, "no") == 0)
         ret->reply = SL_UNPLUG_NO;
     else if (strcmp(typed, "stop") == 0)

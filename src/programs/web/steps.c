@@ -133,7 +133,7 @@ static unsigned reply_with_next_card(const struct web_request *request, struct w
 
 unsigned web_handle_step_reply(const struct web_request *request)
 {
-    static const char *const REPLIES[] = { "yes", "no", "folder", "more", "stop" };
+    static const char *const REPLIES[] = { "yes", "no", "folder", "local", "more", "stop" };
     struct web_run *run = web_run_find_requested(request);
     int64_t number = 0;
 
