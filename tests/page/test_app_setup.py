@@ -46,7 +46,7 @@ def alone_from_nothing_to_the_first_verdict(film):
     steps.confirm("disks", name="disks-chosen")
     passphrases = choose_passphrases(user)
     steps.at("last-yes")
-    assert user.run("part('need').value") == "1"
+    assert "any 1 of 3" in user.text() and user.count("#screen select") == 0
     user.reads("To survive a raid, keep 1 of the disks")
     assert not list(key.parent.glob("*/*"))
     user.answer("last-yes")
@@ -279,6 +279,33 @@ def the_checklist_with_three_sockets(film):
     assert len(list(blue.glob("*/s/*/*"))) == len(list(e.glob("*/s/*/*"))) > 0
 
 
+def the_checklist_offers_only_what_lets_disks_be_away(film):
+    """Any 2 of 5 is offered, and does not outlast the removal of a disk."""
+    user = film.user
+    user.again()
+    user.click("new-film")
+    user.click("abroad")
+    user.drop_folders(film.stick("five/key"))
+    choose_passphrase(user, "film-passphrase")
+    user.answer("setup-people", trustee_0="bo")
+    user.at("setup-disks")
+    user.drop_folders(*(film.stick(f"five/{name}") for name in "abcde"))
+    name_disks(user, {})
+    user.click("change")
+    user.at("setup-rules")
+    assert user.run("[...part('need').options].map((one) => one.value)") == ["0", "1", "2"]
+    user.run("part('need').value = 2")
+    user.answer("setup-rules")
+    user.click("more-keeper-e")
+    user.click("yes")
+    user.reads("restore the film: any 1 of 4")
+    user.click("change")
+    user.at("setup-rules")
+    assert user.count("#need") == 0
+    user.answer("setup-rules")
+    user.reads("restore the film: any 1 of 4")
+
+
 def send(film, row, name):
     film.user.has(f"#setup-next[data-step={row}]")
     film.steps.click("checklist", "save")
@@ -382,7 +409,8 @@ def main():
         return run_cases("setup", [
             alone_from_nothing_to_the_first_verdict, alone_with_pulled_disks_a_lock_and_a_reload,
             alone_with_three_sockets, alone_with_three_sockets_in_persian,
-            the_checklist_with_three_sockets, the_checklist_leads_to_a_kit_that_works, *rules,
+            the_checklist_with_three_sockets, the_checklist_offers_only_what_lets_disks_be_away,
+            the_checklist_leads_to_a_kit_that_works, *rules,
         ], Film(pathlib.Path(top), user), short=[alone_from_nothing_to_the_first_verdict, *rules])
 
 

@@ -109,7 +109,7 @@ def a_built_in_disk_is_labelled_and_not_preselected(laptop: Laptop) -> None:
     name_disks(window, {})
     choose_passphrases(window)
     window.at("last-yes")
-    assert window.run("[...part('need').options].map((one) => one.value)") == ["1"]
+    window.shows("A raid during a backup would take the film.", ".warning")
 
 
 def setup_refuses_a_disk_that_stores_nothing(laptop: Laptop) -> None:
@@ -148,9 +148,7 @@ def the_setup_goes_on_after_a_break(laptop: Laptop) -> None:
     name_disks(window, {"RED": "red", "BLUE": "blue", "GREY": "grey"})
     film, _ = choose_passphrases(window)
     window.at("last-yes")
-    assert window.run("part('need').value") == "1"
-    window.run("part('need').value = 2; part('need').onchange()")
-    window.shows("A raid during a backup would take the film.", ".warning")
+    assert window.count("#screen select") == 0
     window.answer("last-yes")
     window.at("copy")
     window.close()
@@ -167,7 +165,7 @@ def the_setup_goes_on_after_a_break(laptop: Laptop) -> None:
     window.at("founded")
     the_first_card(laptop, window, film, "OLD", "STICK")
     assert len(os.listdir(laptop.top / "GREY")) == 1
-    assert laptop.say("OLD/safelight", "status", "--passphrase-file=words")["need"] == 2
+    assert laptop.say("OLD/safelight", "status", "--passphrase-file=words")["need"] == 1
 
 
 def a_second_kit_gets_a_name_of_its_own(laptop: Laptop) -> None:

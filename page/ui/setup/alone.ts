@@ -15,7 +15,7 @@ import { big, heading, pageHead, small, stepBar, warning, wrong } from "../core/
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, draw, go, moment, question, stage, type View } from "../core/screen";
 import { session } from "../core/session";
-import { alias, amount, named, say } from "../core/text";
+import { alias, named, say } from "../core/text";
 import { type Disk, world } from "../core/world";
 import { builtInWarnings, diskWarnings } from "../shoot/disk_trouble";
 import { oneKeeperWarning } from "../shoot/raid_lines";
@@ -39,7 +39,6 @@ interface FilmPlan {
     kitStick?: Disk;
     name: string;
     need: number;
-    proposedNeed: number;
 }
 
 interface Passphrases {
@@ -70,8 +69,7 @@ async function planDisks(disks: DiskPlan): Promise<FilmPlan | Back> {
         const need = await host.setup.allow([stick, spare, kitStick].filter(Boolean)) &&
             await host.setup.prepareKeepers(keepers) && await host.setup.proposeNeed(keepers);
         if (need)
-            return { keepers, stick, spare, kitStick, name: freeFilmName(), need,
-                proposedNeed: need };
+            return { keepers, stick, spare, kitStick, name: freeFilmName(), need };
     }
 }
 
@@ -86,27 +84,13 @@ async function askPassphrases(): Promise<Passphrases | undefined> {
     }
 }
 
-function needChoice(plan: FilmPlan) {
-    const all = plan.keepers.length, counted = countForVerdict(plan.keepers);
-    const free = Math.min(...plan.keepers.map(({ disk }) => disk.free_bytes ?? 0));
-    const onchange = () => {
-        plan.need = Number(typed("need"));
-        draw();
-    };
-    const option = (need: number) => make("option", { value: need, selected: need === plan.need },
-        make("span", {}, free > 0
-            ? say(_("Any %1$s of %2$s: space for %3$s of footage"), need, all, amount(need * free))
-            : say(_("Any %1$s of %2$s"), need, all)).textContent);
-    return [all === 2 ? big(say(_("Keepers needed to restore the film: any %1$s of %2$s."), 1, all))
-        : make("label field", {}, _("How many disks are needed to restore the film?"),
-            make("select", { id: "need", onchange },
-                Array.from({ length: counted - 1 }, (unused, i) => option(i + 1)))),
-    small(say(_("Each stores about %s percent of the film's size."), Math.ceil(100 / plan.need))),
-    plan.need > plan.proposedNeed || counted === 2
-        ? warning(_("A raid during a backup would take the film."))
-        : big(say(_("To survive a raid, keep %s of the disks up to date in another place."),
-            plan.need)),
-    oneKeeperWarning(plan.need)];
+function protectionLines({ keepers, need }: FilmPlan) {
+    return [big(say(_("Keepers needed to restore the film: any %1$s of %2$s."), need,
+        keepers.length)),
+    small(say(_("Each stores about %s percent of the film's size."), Math.ceil(100 / need))),
+    countForVerdict(keepers) === 2 ? warning(_("A raid during a backup would take the film."))
+        : big(say(_("To survive a raid, keep %s of the disks up to date in another place."), need)),
+    oneKeeperWarning(need)];
 }
 
 function confirmPlan(plan: FilmPlan) {
@@ -128,8 +112,8 @@ function confirmPlan(plan: FilmPlan) {
                 stickPicture(disk, _("holds the key; store it elsewhere"))),
             plan.kitStick && stickPicture(plan.kitStick, _("holds the kit; it stays with you"))),
             hubNote(plan.need, disks.length)),
-        make("div card stack", {}, needChoice(plan), filmNameField(plan.name), wrong(problem?.()),
-            actions(submit(_("Yes, create it")), back(done))))));
+        make("div card stack", {}, protectionLines(plan), filmNameField(plan.name),
+            wrong(problem?.()), actions(submit(_("Yes, create it")), back(done))))));
 }
 
 /** Returns the key's stick. Unless all is plugged in at once, the disks are prepared first. */

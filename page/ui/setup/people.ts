@@ -14,7 +14,7 @@ import { alias, languageName, named, noAlias, say } from "../core/text";
 import { type Checklist, type SetupPerson, type SetupRole } from "./answers";
 import { callStep, sendStep } from "./contact";
 import { openStep, type SetupTask } from "./rows";
-import { changeSetup, peopleWithRole, type Setup } from "./setup";
+import { changeSetup, highestNeed, peopleWithRole, type Setup } from "./setup";
 import { restartSetup } from "./steps";
 
 export function setupRoleName(role: SetupRole) {
@@ -103,8 +103,13 @@ export async function askFriend(setup: Setup) {
 export async function removeFromSetup(setup: Setup, name: string) {
     if (await question<true | Back>("setup-remove", (done) => [
         heading(say(_("Remove %s from the list?"), name)),
-        actions(button("yes", _("Remove"), () => done(true), "main"), back(done))]) !== BACK)
-        await changeSetup(setup, "setup-remove", { who: bytesOf(name) });
+        actions(button("yes", _("Remove"), () => done(true), "main"), back(done))]) === BACK)
+        return;
+    const keepers = setup.list.keepers.length;
+    await changeSetup(setup, "setup-remove", { who: bytesOf(name) });
+    const { list } = setup;
+    if (list.keepers.length < keepers && list.need_chosen && list.need > highestNeed(list))
+        await changeSetup(setup, "setup-set", { need: 0 });
 }
 
 /** Their share exists already, so the row cannot simply be removed. */

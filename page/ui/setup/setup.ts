@@ -86,6 +86,15 @@ export async function changeSetup(setup: Setup, job: keyof ChecklistAnswers, fie
     return answer.exit === 0;
 }
 
+/**
+ * The most keepers that a restore may need. A backup needs one more than that, while as many as a
+ * restore needs are away from the set. Only a server counts for both.
+ */
+export function highestNeed({ keepers }: Checklist) {
+    const all = keepers.length, servers = keepers.filter((one) => one.remote).length;
+    return Math.max(1, Math.min(all - 1, Math.floor((all + servers - 1) / 2)));
+}
+
 export function reloadSetup(setup: Setup) {
     return changeSetup(setup, "setup-show");
 }

@@ -23,7 +23,7 @@ import { type Checklist } from "./answers";
 import { createOnDisks } from "./checklist_disks";
 import { finishSetup, writeKeyCopy } from "./finish";
 import { type StepCard, thenReload } from "./rows";
-import { changeSetup, peopleWithRole, type Setup, setupKey } from "./setup";
+import { changeSetup, highestNeed, peopleWithRole, type Setup, setupKey } from "./setup";
 import { freeSocketAdvice, hubNote } from "./sockets";
 import { noRushes, storedBoxes, tickedStored } from "./start";
 
@@ -31,19 +31,22 @@ import { noRushes, storedBoxes, tickedStored } from "./start";
 function numberChoice(id: string, label: string, least: number, most: number, chosen: number) {
     return make("label field", {}, label, make("select", { id },
         Array.from({ length: Math.max(most, chosen) + 1 }, (unused, value) =>
-            (value === 0 || value >= least) && make("option", { value, selected: value === chosen },
+            (value === 0 || value === chosen || (value >= least && value <= most)) &&
+            make("option", { value, selected: value === chosen },
                 value === 0 ? _("Let Safelight choose") : digits(value)))));
 }
 
 export async function changeRules(setup: Setup) {
     const { list } = setup, shared = list.situation === "trustees";
+    const most = highestNeed(list), chosen = list.need_chosen ? list.need : 0;
+    const hasChoice = Math.max(most, chosen) > 1;
     const fields = await question<JobFields | Back>("setup-rules", (done) => form("rules",
-        () => done({ need: typed("need"), quorum: shared ? typed("quorum") : 0,
+        () => done({ need: hasChoice ? typed("need") : 0, quorum: shared ? typed("quorum") : 0,
             lockers: bytesOf(tickedStored().join()) }),
         heading(_("How the film is protected")),
-        numberChoice("need", _("How many keepers are needed to restore the film?"),
-            1, list.keepers.length, list.need_chosen ? list.need : 0),
-        small(_("With a lower number, more keepers may be lost, but each needs more space.")),
+        hasChoice && [numberChoice("need", _("How many keepers are needed to restore the film?"),
+            1, most, chosen),
+        small(_("With a lower number, more keepers may be lost, but each needs more space."))],
         shared && [numberChoice("quorum", _("How many trustees are needed to unlock the film?"),
             2, peopleWithRole(list, "trustee").length, list.quorum_chosen ? list.quorum : 0),
         small(_("With a lower number, more trustees may be absent, but fewer must be forced."))],
