@@ -53,6 +53,7 @@ def alone_from_nothing_to_the_first_verdict(film):
     steps.click("copy", "paper")
     write_phrase(user)
     steps.at("founded")
+    user.reads("Take Small away", "#first-trip")
     assert user.text("#places").split("\n") == ["Home", "Back up", "Keepers"]
     with unplugged(key):
         user.click("on")
@@ -113,6 +114,7 @@ def alone_with_pulled_disks_a_lock_and_a_reload(film):
         user.drop_folders(wrong)
         user.reads(wrong.name, ".wrong")
     user.drop_folders(kit)
+    user.has("#at-founded #first-trip")
     user.click("#at-founded .main")
     user.at("card")
     assert (kit / "film.kit").exists() and list(spare.glob("safelight/productions/*"))
@@ -277,6 +279,8 @@ def the_checklist_with_three_sockets(film):
         user.drop_folders(blue := f.with_name("blue"))
         user.has("[data-row=create][data-next=done]")
     assert len(list(blue.glob("*/s/*/*"))) == len(list(e.glob("*/s/*/*"))) > 0
+    user.click("close")
+    user.reads("Take blue away", "#at-setup-close #first-trip")
 
 
 def the_checklist_offers_only_what_lets_disks_be_away(film):

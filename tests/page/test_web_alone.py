@@ -162,7 +162,7 @@ def the_setup_goes_on_after_a_break(laptop: Laptop) -> None:
     window.look("window-copy")
     window.click("disk-STICK")
     choose_passphrase(window, "laptop-passphrase")
-    window.at("founded")
+    window.has("#at-founded #first-trip")
     the_first_card(laptop, window, film, "OLD", "STICK")
     assert len(os.listdir(laptop.top / "GREY")) == 1
     assert laptop.say("OLD/safelight", "status", "--passphrase-file=words")["need"] == 1
@@ -177,6 +177,7 @@ def a_second_kit_gets_a_name_of_its_own(laptop: Laptop) -> None:
     window = Window(laptop)
     film, _ = set_up_alone(window, "KEY", {"RED": "red", "BLUE": "blue"}, "SPARE")
     assert list(laptop.top.glob("SPARE/safelight/productions/*"))
+    assert window.count("#first-trip") == 0  # A backup needs both disks.
     (laptop.home / "film.kit").unlink()
     laptop.pull("SPARE")
     window.click("switch-key")

@@ -17,8 +17,8 @@ import { useKey } from "../core/open_key";
 import { big, heading, pageHead, row, soft, tile, warning } from "../core/parts";
 import { bytesOf, pathOf } from "../core/paths";
 import { type Back, BACK, moment, question, show, type View } from "../core/screen";
-import { discardSession } from "../core/session";
-import { loadStatus } from "../core/status";
+import { discardSession, session } from "../core/session";
+import { loadStatus, type Status } from "../core/status";
 import { unlock } from "../core/unlock";
 import { warningNotes } from "../core/warnings";
 import { type Disk, world } from "../core/world";
@@ -27,6 +27,7 @@ import { neededVersion, tell } from "../people/parts";
 import { writePhrase } from "../people/recovery_phrase";
 import { replaceUnusableLockers } from "../people/replacement";
 import { showSetupStep } from "./alone";
+import { firstTripAdvice } from "./first_trip";
 import { filmPassphrase, laptopPassphrase } from "./passphrase";
 import { completeDisks, freeSocketAdvice, stillEmpty } from "./sockets";
 import { firstFreeName } from "./start";
@@ -147,8 +148,9 @@ async function makeOwnKit(key: Key, prepared: Prepared) {
     return undefined;
 }
 
-function showReady(kit: Key, keySticks: Disk[], made: Answer) {
+function showReady(kit: Key, keySticks: Disk[], made: Answer, status?: Status) {
     show("founded", () => [heading(_("Your film is ready for its first card")),
+        firstTripAdvice(status),
         keySticks.length > 0 &&
             warning(_("Eject the key's USB stick, and hide it in another place. A backup never needs it.")),
         shelfOf(keySticks.map((disk) => stickPicture(disk, _("holds the key; store it elsewhere"))),
@@ -177,13 +179,14 @@ export async function finishSetup(file: KeyFile, prepared: Prepared = {}) {
     if (!result)
         return goHome();
     const made = needsCopy ? await completeDisks(key, result.made) : result.made;
+    const { status } = session;
     discardSession(); // The film's passphrase does not stay on set.
     useKey(result.kit);
     if (key.disk)
         host.setup.release(key.disk);
     if (needsCopy)
         showSetupStep(4);
-    return showReady(result.kit, key.disk ? [key.disk, ...copies] : copies, made);
+    return showReady(result.kit, key.disk ? [key.disk, ...copies] : copies, made, status);
 }
 
 export function protectKey() {

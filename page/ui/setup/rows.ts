@@ -22,7 +22,7 @@ import { finishSetup } from "./finish";
 import { addSetupPeople, personOptions, removeFromSetup, setupRoleName } from "./people";
 import { peopleWithRole, reloadSetup, type Setup, setupKey } from "./setup";
 import { completeDisks } from "./sockets";
-import { closeSetup, closingAdvice, copyAbroadCard, createProduction, restartSetup } from "./steps";
+import { closingCard, copyAbroadCard, createProduction, restartSetup } from "./steps";
 
 export type SetupTask = (setup: Setup) => unknown;
 export type StepCard = (done: (task: SetupTask) => void) => Content;
@@ -162,7 +162,7 @@ export function nextSetupStep(setup: Setup): SetupStep | undefined {
             task: restartSetup };
     if (list.stage === "done")
         return { id: "close", icon: "check", title: () => _("Finish the setup"),
-            about: () => closingAdvice(setup), task: closeSetup };
+            card: closingCard };
     if (missing.includes("trustees"))
         return { id: "people", icon: "people", title: () => _("Add people"),
             about: () => big(_("Waiting for more trustees")), task: addSetupPeople };

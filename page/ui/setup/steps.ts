@@ -13,6 +13,7 @@ import { goHome, goTo } from "../core/navigation";
 import { big, heading, pageHead, small, warning } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, go, moment, question, type View } from "../core/screen";
+import { loadStatus } from "../core/status";
 import { lockerContents } from "../core/terms";
 import { listed, say } from "../core/text";
 import { type Disk } from "../core/world";
@@ -22,6 +23,7 @@ import { oneKeeperWarning, raidLines } from "../shoot/raid_lines";
 import { type Checklist } from "./answers";
 import { createOnDisks } from "./checklist_disks";
 import { finishSetup, writeKeyCopy } from "./finish";
+import { firstTripAdvice } from "./first_trip";
 import { type StepCard, thenReload } from "./rows";
 import { changeSetup, highestNeed, peopleWithRole, type Setup, setupKey } from "./setup";
 import { freeSocketAdvice, hubNote } from "./sockets";
@@ -134,18 +136,25 @@ export async function restartSetup(setup: Setup) {
         await changeSetup(setup, "setup-restart");
 }
 
-export function closingAdvice(setup: Setup) {
-    return setup.list.stage !== "collecting" && setup.disk &&
-        warning(_("Store the USB stick with your key away from this laptop."));
+async function closingAdvice(setup: Setup): Promise<View> {
+    if (setup.list.stage === "collecting")
+        return () => false;
+    moment();
+    const status = await loadStatus(setupKey(setup));
+    return () => [firstTripAdvice(status),
+        setup.disk && warning(_("Store the USB stick with your key away from this laptop."))];
+}
+
+function confirmUnfinished(advice: View) {
+    return question<true | Back>("setup-close", (done) => [
+        heading(_("Close the unfinished checklist?")),
+        warning(_("The list is deleted. It will not remind you of missing steps.")), advice(),
+        actions(button("yes", _("Close the checklist"), () => done(true)), back(done))]);
 }
 
 export async function closeSetup(setup: Setup) {
     const { list } = setup, key = setupKey(setup);
-    const agreed = list.stage === "done" || await question<true | Back>("setup-close", (done) => [
-        heading(_("Close the unfinished checklist?")),
-        warning(_("The list is deleted. It will not remind you of missing steps.")),
-        closingAdvice(setup),
-        actions(button("yes", _("Close the checklist"), () => done(true)), back(done))]);
+    const agreed = list.stage === "done" || await confirmUnfinished(await closingAdvice(setup));
     if (agreed === BACK || !await changeSetup(setup, "setup-close"))
         return undefined;
     if (list.stage === "collecting")
@@ -155,4 +164,9 @@ export async function closeSetup(setup: Setup) {
     const { kits = [] } = await run("kits", {}, key);
     return list.stage === "done" && kits.every((kit) => kit.revoked) ? go(finishSetup, key)
         : goTo("people");
+}
+
+export async function closingCard(setup: Setup): Promise<StepCard> {
+    const advice = await closingAdvice(setup);
+    return (done) => [advice(), button("next", _("Continue"), () => done(closeSetup), "main")];
 }
