@@ -258,8 +258,10 @@ def lost_disks_lead_to_one_question(laptop: Laptop) -> None:
         window.click(button)
     window.at("lost-news")
     window.look("lost-news")
+    assert "team" not in window.text()  # She works alone.
     window.click("not-yet")
     window.reads("Paris", "[data-kind=news-lost]")
+    assert "team" not in window.text()
     window.click("lost-news")
     window.click("asked")
     window.has("#keeper-tasks")

@@ -92,7 +92,7 @@ async function useMemberKey(key: Key) {
 function keeperTasks(status: Status) {
     return make("section card list", { id: "keeper-tasks" }, status.can_read ? [
         warnedOf(status, "news-lost") &&
-            taskRow("lost-news", "alert", _("Ask your team what happened"), "",
+            taskRow("lost-news", "alert", _("Check for lost records"), "",
                 () => startTask(confirmTeamWasAsked)),
         taskRow("repair", "shield", _("Verify and repair"), _("Reads every copy"), verifyFilm),
         taskRow("update-disk", "save", _("Update a disk"), _("For a disk that was away"),

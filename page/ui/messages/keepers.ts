@@ -12,7 +12,7 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("Was %s erased? The disk in its place has none of its data. If it was, choose it under Keepers, and stop counting it."), "keeper"],
     "disk-not-gone": () => [_("%s is connected. Check that you chose the right keeper."), "keeper"],
     "server-unannounced": () =>
-        [_("These disks do not know of the server yet: %s. Ask your team not to export testimony until you have updated them."), "keepers"],
+        [_("These disks do not know of the server yet: %s. Update them before anybody exports testimony."), "keepers"],
     "keeper-refuses": () => [_("%s cannot store data."), "keeper"],
     "keeper-spooled": () =>
         [_("Data for %s is waiting on this computer. Send it when that keeper works again."), "keeper"],
@@ -90,7 +90,7 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("Too few keepers are reachable. Plug in their disks, or check the network.")],
     "connect-keepers": () => [_("Connect these keepers, and try again: %s."), "keepers"],
     "news-lost": () =>
-        [_("An arrest or a withdrawal of consent may be recorded only at %s. Connect them, or see “Ask your team what happened” under Keepers."), "keepers"],
+        [_("An arrest or a withdrawal of consent may be recorded only at %s. Connect them, or see “Check for lost records” under Keepers."), "keepers"],
     "news-may-be-missing": () =>
         [_("Some keepers did not answer, so recent rolls or the loss of a key may be unknown here.")],
     "unreachable": () => [_("The keeper is not connected.")],

@@ -56,7 +56,7 @@ async function askKeyAbroad(key: Key, status: Status): Promise<boolean> {
             button("no", _("No, or I do not know"), () => done(false)), back(done))]);
     const goesOn = hasKey === false ? await question<true | Back>("no-key-abroad", (done) => [
         heading(_("A key must be abroad too")),
-        warning(_("If every key and recovery phrase is taken, your team cannot open the parcels.")),
+        warning(_("If every key and recovery phrase is taken, nobody can open the parcels.")),
         big(_("Have somebody abroad invited to the film. Never send a key together with parcels.")),
         actions(button("invite", _("Invite somebody"), () => goTo("people"), "main"),
             button("anyway", _("Pack now, and arrange the key later"), () => done(true)),

@@ -91,7 +91,8 @@ export function mailPanels(team: Team, start: StartTask) {
     !hasKeeper(team) && make("section card stack", { id: "source", "data-source": state.source },
         byMail ? mailAge(state) : row(tile("disk", "warn"), _("No keeper is connected"),
             state.source === "outdated" ? _("Your journal file is out of date. Ask for a new one.")
-                : _("Connect a keeper, or ask somebody in the team for a journal file.")),
+                : (state.role !== "maker" || state.quorum > 0) &&
+                    _("Connect a keeper, or ask somebody in the team for a journal file.")),
         actions(button("keepers", _("Connect a keeper"),
             () => start(() => host.people.chooseKeepers(true))),
         button("open-journal", _("Open a journal file"),

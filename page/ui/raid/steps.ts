@@ -72,7 +72,7 @@ function takenStep(state: Aftermath): RaidStep {
     if (report.answered)
         return { ...step, others: [action("what-was-taken", _("Something else was taken"),
             reportTaken), warnedOf(status, "news-lost") && action("lost-news",
-            _("Ask your team what happened"), () => confirmTeamWasAsked(key))] };
+            _("Check for lost records"), () => confirmTeamWasAsked(key))] };
     return { ...step, title: begun ? _("Was anything else taken?") : step.title,
         lines: [...step.lines, naming(_("Blocked: %s."), revoked),
             key.memory && _("You need an empty USB stick for your key. Saving the film needs none.")],
