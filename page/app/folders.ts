@@ -11,6 +11,7 @@ import { type DiskUse } from "../ui/setup/disks";
 import { isAndroid } from "./android";
 import { type Unlisted } from "./backup_card";
 import { measureDisk } from "./disk_watch";
+import { type WriteObstacle } from "./engine/messages";
 import { type Findings, type Found, handleTree, listedTree, scanTree } from "./folder_scan";
 import { isPractice } from "./practice/mode";
 import { type FolderChoice, removeFolder, setFolder } from "./runner";
@@ -34,6 +35,8 @@ export interface Folder extends Omit<Disk, "files">, FolderSource {
     mounts: string[];
     /** The browser has allowed writing to it. */
     writable?: boolean;
+    /** The result of the last test of writing. */
+    obstacle?: WriteObstacle;
     /** Of a card: what only its handle shows. */
     unlisted?: Unlisted;
     /** What it will hold in a film that is not created yet, and as which keeper. */

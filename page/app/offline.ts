@@ -13,7 +13,7 @@ import { APART, named, say } from "../ui/core/text";
 import { canWriteFolders, dropFolder, type Folder, folders, mountFolder } from "./folders";
 import { isPausedOnline } from "./jobs";
 import { isPractice } from "./practice/mode";
-import { confirmSafeBrowsingOff, isReadOnlyFolder, mayWrite } from "./runner";
+import { confirmSafeBrowsingOff, mayWrite, testWriting } from "./runner";
 
 function offlineAdvice() {
     const confirmOff = () => {
@@ -96,20 +96,27 @@ export async function allowWriting(...disks: Folder[]): Promise<true | Back> {
     return true;
 }
 
-/** False also where the page may not test that yet. */
+function holdsFilmOrKey(disk: Folder) {
+    return Object.values(disk.found).flat().length > 0;
+}
+
+/**
+ * Whether the disk takes no new file; false also where the page may not test that yet. A full disk
+ * with a film or a key is left to the real work, which may need no space.
+ */
 export async function isReadOnly(disk: Folder) {
-    return !isPractice && disk.handle !== undefined && await isPermitted(disk) && mayWrite() &&
-        isReadOnlyFolder(disk.handle);
+    const obstacle = !isPractice && disk.handle && await isPermitted(disk) && mayWrite()
+        ? await testWriting(disk.handle) : undefined;
+    Object.assign(disk, { obstacle });
+    return holdsFilmOrKey(disk) ? obstacle === "read-only" : obstacle !== undefined;
 }
 
 /** It never advises formatting, because a page cannot see what else is on a folder's disk. */
-export function readOnlyRemedy() {
-    return _("This computer can only read the disk. Check its lock switch, or choose another disk: a Mac needs one that is formatted as exFAT.");
-}
-
 export function readOnlyAdvice(disk: Folder): Content {
-    return [named(disk.name), APART, Object.values(disk.found).flat().length > 0
-        ? messageText({ kind: "read-only", text: "" }) : readOnlyRemedy()];
+    const { obstacle: kind = "read-only" } = disk;
+    return [named(disk.name), APART, kind !== "read-only" || holdsFilmOrKey(disk)
+        ? messageText({ kind, text: "" })
+        : _("This computer can only read the disk. Check its lock switch, or choose another disk: a Mac needs one that is formatted as exFAT.")];
 }
 
 /** Like allowWriting(), for disks without which the work cannot be done. */
@@ -117,7 +124,8 @@ export async function requireWritable(...disks: Folder[]): Promise<true | Back> 
     if (await allowWriting(...disks) === BACK)
         return BACK;
     for (const disk of disks) {
-        if (!await within(isReadOnly(disk)))
+        // The setup asks for an unplugged disk when it needs that disk.
+        if (!await within(isReadOnly(disk)) || disk.obstacle === "disk-gone")
             continue;
         if (!filmFolders().includes(disk))
             dropFolder(disk);

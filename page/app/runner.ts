@@ -7,7 +7,9 @@ import { converterProblem, ConverterWorker } from "./converter_workers";
 import { keeperSpace, noteShardAdded } from "./disk_space";
 import { textIn, unpacked, workerScript } from "./embedded";
 import { readForWorker } from "./engine/blob_read";
-import { type Ending, type Handlers, type InputFiles, type ToPage } from "./engine/messages";
+import {
+    type Ending, type Handlers, type InputFiles, type ToPage, type WriteObstacle,
+} from "./engine/messages";
 import { type Chosen } from "./engine/volume";
 import { CommandListings, dropListings } from "./kept_journal";
 import { answerSimulatedCall } from "./practice/disks";
@@ -244,26 +246,26 @@ async function runScrypt(request: Uint8Array) {
     }).finally(() => worker.terminate());
 }
 
-/** Returns the answer of a new worker to one message, or false if that worker fails. */
-async function askNewWorker(message: object) {
+/** Returns the answer of a new worker to one message, or nothing if that worker fails. */
+async function askNewWorker<T>(message: object) {
     const { script } = await (engine.loaded ??= loadEngine());
     const worker = new Worker(script);
-    return new Promise<boolean>((resolve) => {
-        worker.onmessage = ({ data }) => resolve(data === true);
-        worker.onerror = () => resolve(false);
+    return new Promise<T | undefined>((resolve) => {
+        worker.onmessage = ({ data }) => resolve(data);
+        worker.onerror = () => resolve(undefined);
         worker.postMessage(message);
     }).finally(() => worker.terminate());
 }
 
 /** The page must never write a file itself (engine/small_file.ts). Returns whether it worked. */
-export function writeInWorker(folder: FileSystemDirectoryHandle, name: string, text: string) {
+export async function writeInWorker(folder: FileSystemDirectoryHandle, name: string, text: string) {
     const mayBeOnline = engine.safeBrowsingOff;
-    return askNewWorker({ type: "smallFile", folder, name, text, mayBeOnline });
+    return await askNewWorker({ type: "smallFile", folder, name, text, mayBeOnline }) === true;
 }
 
 /** Creates and removes an empty file. Call it only while the page may write. */
-export function isReadOnlyFolder(folder: FileSystemDirectoryHandle) {
-    return askNewWorker({ type: "writeTest", folder });
+export function testWriting(folder: FileSystemDirectoryHandle) {
+    return askNewWorker<WriteObstacle>({ type: "writeTest", folder });
 }
 
 /** Bytes are moved, so that no copy of a key stays in the page. */

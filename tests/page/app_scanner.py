@@ -69,7 +69,7 @@ IN_PAGE = """((inWorker) => {
         if (!["start", "writeTest"].includes(message.type))
             return post.call(this, message, moved);
         this.addEventListener("message", ({data}) =>
-            data.scannerRule !== undefined && rules[data.scannerRule].times--);
+            data?.scannerRule !== undefined && rules[data.scannerRule].times--);
         return post.call(this, {...message, scannerRules}, moved);
     };
 })"""

@@ -100,8 +100,8 @@ def a_lasting_failure_names_the_disk_and_the_next_try_is_safe(page):
         ends_safe_and_restores(page, world)
 
 
-def read_only(disk):
-    return rule("create", f"^{disk}/", error="NoModificationAllowedError", times=1000, ms=5000)
+def read_only(disk, error="NoModificationAllowedError"):
+    return rule("create", f"^{disk}/", error=error, times=1000, ms=5000)
 
 
 def a_read_only_disk_is_named_and_only_an_unused_one_may_be_formatted(page):
@@ -137,6 +137,59 @@ def a_read_only_disk_is_named_and_only_an_unused_one_may_be_formatted(page):
         page.reads("The disk is read-only: do not format it", "#at-not-safe")
         page.look("read-only-keeper")
         assert "virus" not in page.text()
+
+
+def a_new_disk_that_takes_no_file_is_refused_with_its_cause(page):
+    """Windows reports write protection with the error of a held file, but a hold ends."""
+    with new_world(page) as world:
+        for name in ("KEY", "KIT", "red"):
+            (world.top / name).mkdir()
+        page.click("new-film")
+        page.click("alone")
+        page.drop_folders(world.top / "KEY", world.top / "KIT")
+        for error, cause in (("InvalidStateError", "lock switch"), ("QuotaExceededError", "full"),
+                             ("NotFoundError", "not connected"), ("UnknownError", "lock switch")):
+            hold(page, read_only("red", error))
+            page.drop_folders(world.top / "red")
+            page.reads(cause, ".wrong")
+            assert page.count("[data-does=row-red]") == 0
+        hold(page, rule("create", "^red/", times=3))
+        page.drop_folders(world.top / "red")
+        page.has("[data-does=row-red]")
+        hold(page, read_only("KIT", "InvalidStateError"))
+        page.click("back")
+        page.click("test-computer")
+        page.at("test-disk")
+        page.drop([world.top / "KIT"])
+        page.reads("lock switch", "#at-read-only")
+        assert not list(world.top.rglob("safelight-test-*"))
+
+
+def write_protected_or_full_disks_still_restore_and_are_not_confused(page):
+    with new_world(page) as world:
+        world.offload("A001", CARD)
+        world.give(page, *KEEPERS)
+        for error, kind in ("InvalidStateError", "read-only"), ("QuotaExceededError", "disk-full"):
+            hold(page, *(read_only(disk, error) for disk in KEEPERS))
+            assert world.restore(page, "A001", f"/media/out/{error}").finish().exit == 0
+            assert files_in(world.top / "out" / error) == CARD
+            hold(page, read_only("out", error))
+            refused = world.restore(page, "A001", "/media/out/refused").finish()
+            assert f"'{kind}'" in str(refused.json), refused
+
+
+def a_write_protected_or_full_stick_still_opens(page):
+    for error in "InvalidStateError", "QuotaExceededError":
+        with new_world(page) as world:
+            hold(page, read_only("stick", error))
+            open_kit(page, world)
+            page.at("card")
+            page.again()
+            install(page)
+            hold(page, *(read_only(disk, error) for disk in ("home", *KEEPERS)))
+            page.open_film(world.top / "home", [world.top / name for name in KEEPERS])
+            page.place("keepers")
+            page.reads("Connected: 3 of 3")
 
 
 def parcels_are_packed_received_and_restored(page):
@@ -195,6 +248,9 @@ def main():
         return run_cases("scanner", [
             *short, a_lasting_failure_names_the_disk_and_the_next_try_is_safe,
             a_read_only_disk_is_named_and_only_an_unused_one_may_be_formatted,
+            a_new_disk_that_takes_no_file_is_refused_with_its_cause,
+            write_protected_or_full_disks_still_restore_and_are_not_confused,
+            a_write_protected_or_full_stick_still_opens,
             a_full_or_pulled_disk_is_not_retried_and_a_bad_one_only_once,
             a_clip_too_large_to_keep_in_memory_is_restored_again,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,

@@ -6,7 +6,6 @@ import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
 import { host } from "../../ui/core/host";
 import { say } from "../../ui/core/text";
-import { readOnlyRemedy } from "../offline";
 import { type Measurements, type ProxyTrial } from "./measurements";
 import { KEEPERS, MADE_UP_BYTES } from "./throwaway_film";
 
@@ -53,7 +52,6 @@ export function proxyEstimate(measured: Measurements) {
 }
 
 const FAILURES: Record<NonNullable<Measurements["failure"]>, () => Content> = {
-    "read-only": readOnlyRemedy,
     "full": () => _("This disk is full. Test a disk with 500 MB of free space."),
     "unplugged": () => _("The disk was unplugged too early. Check its cable, and test it again."),
     "altered": () => _("The data did not come back whole. Do not use this disk for a film: test another disk and cable."),

@@ -19,7 +19,7 @@ import { world } from "../../ui/core/world";
 import { folderChooser } from "../folder_screens";
 import { dropFolder, type Folder, folders } from "../folders";
 import { guard, stayAwake } from "../guard";
-import { allowWriting, askOffline, pausedBanner } from "../offline";
+import { allowWriting, askOffline, pausedBanner, requireWritable } from "../offline";
 import { tryCard } from "./card_trial";
 import { type Measurements, TestFailure } from "./measurements";
 import { showTestResult } from "./result_screen";
@@ -64,7 +64,7 @@ async function askSpareDisk(): Promise<FileSystemDirectoryHandle | Back> {
             return BACK;
         moment();
         problem = await unfitAsSpare(disk);
-        const isAllowed = !problem && await allowWriting(disk) !== BACK;
+        const isAllowed = !problem && await requireWritable(disk) !== BACK;
         dropFolder(disk);
         if (isAllowed && disk.handle)
             return disk.handle;
@@ -124,9 +124,7 @@ async function failureOf(error: unknown, folder: TestFolder, { errors }: Measure
         return "unplugged";
     if (errors.has("QuotaExceededError"))
         return "full";
-    const isCreated = await within(isPluggedIn(folder));
-    return !isCreated && errors.has("NoModificationAllowedError") ? "read-only"
-        : (error instanceof TestFailure && error.failure) || "other";
+    return (error instanceof TestFailure && error.failure) || "other";
 }
 
 async function measure(folder: TestFolder, film: ThrowawayFilm, measured: Measurements) {

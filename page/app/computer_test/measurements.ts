@@ -31,7 +31,7 @@ export interface Measurements {
     appleFiles?: number;
     /** The speed is absent if the card holds too little to measure. */
     card?: { isReadable: boolean, speed?: number, proxies?: ProxyAnswer };
-    failure?: "read-only" | "full" | "unplugged" | "altered" | "other";
+    failure?: "full" | "unplugged" | "altered" | "other";
     /** The names of the browser's errors, and the kinds of the commands' errors. */
     errors: Set<string>;
     /** The name of the test's folder, if it could not be removed. */

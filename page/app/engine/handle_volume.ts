@@ -6,7 +6,8 @@
 
 import { DiskFile } from "./disk_file";
 import { ERRNO, fail, isNamed } from "./errors";
-import { Retrier } from "./retry";
+import { mayBeHeld, Retrier } from "./retry";
+import { findWriteObstacle } from "./small_file";
 import { type OpenFile, type OpenMode } from "./volume";
 import { writeGate } from "./write_gate";
 
@@ -41,10 +42,14 @@ export class HandleVolume {
         return this.retrier.run(() => writeGate.pass(call));
     }
 
-    /** A virus scanner holds only files that exist, so a refusal here means a read-only disk. */
+    /**
+     * A virus scanner holds only files that exist, so a refusal here means a read-only disk. On
+     * Windows that disk gives the error of a held or damaged file, so a new name decides.
+     */
     private create<T>(call: () => Promise<T>) {
-        return this.change(call).catch((error) => {
-            if (isNamed(error, "NoModificationAllowedError"))
+        return this.change(call).catch(async (error) => {
+            if (isNamed(error, "NoModificationAllowedError") || (mayBeHeld(error) &&
+                await findWriteObstacle(this.top, this.retrier) === "read-only"))
                 fail(ERRNO.EROFS);
             throw error;
         });

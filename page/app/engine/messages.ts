@@ -35,6 +35,9 @@ export interface Ending {
     diskWork?: DiskWork;
 }
 
+/** Why a folder takes no new file. Each is also a kind of message. */
+export type WriteObstacle = "read-only" | "disk-full" | "disk-gone";
+
 export interface ToWorker {
     start: { module: WebAssembly.Module, args: string[], folders: Chosen[], files: InputFiles };
     folders: { folders: Chosen[] };

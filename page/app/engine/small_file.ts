@@ -4,19 +4,30 @@
 // of what wrote it. The page's address is its path, which has the user's name; a worker's has none.
 
 import { isNamed } from "./errors";
-import { type ToWorker } from "./messages";
+import { type ToWorker, type WriteObstacle } from "./messages";
 import { Retrier } from "./retry";
 
-/** A page cannot ask whether a disk is read-only. Any other error is left to the real work. */
-export async function refusesNewFile({ folder }: ToWorker["writeTest"]) {
+/**
+ * Creates and removes an empty file, because a page cannot ask whether a disk is read-only.
+ * @returns why the file cannot be created, or nothing if it can
+ */
+export async function findWriteObstacle(folder: FileSystemDirectoryHandle,
+    retrier = new Retrier()): Promise<WriteObstacle | undefined> {
     const name = "safelight-test-" + crypto.getRandomValues(new Uint32Array(1))[0];
+    // A virus scanner cannot forbid a new name, so that refusal is not worth a second try.
+    const create = () => folder.getFileHandle(name, { create: true }).then(() => true,
+        (error) => !isNamed(error, "NoModificationAllowedError") && Promise.reject(error));
     try {
-        await folder.getFileHandle(name, { create: true });
+        if (!await retrier.run(create))
+            return "read-only";
     } catch (error) {
-        return isNamed(error, "NoModificationAllowedError");
+        // Windows gives the same InvalidStateError for a write-protected disk and an absent one.
+        const isListed = await folder.keys().next().then(() => true, () => false);
+        return !isListed || isNamed(error, "NotFoundError") ? "disk-gone"
+            : isNamed(error, "QuotaExceededError") ? "disk-full" : "read-only";
     }
     await new Retrier().run(() => folder.removeEntry(name)).catch(() => {});
-    return false;
+    return undefined;
 }
 
 /** Chrome reports a file when it is closed, so the connection counts then (write_gate.ts). */

@@ -12,7 +12,7 @@ import { MemoryFile } from "./memory_volume";
 import { type Handlers, type InputFiles, type ToWorker } from "./messages";
 import { fileInPage, mounts } from "./mounts";
 import { askPage, takeAnswer, tellPage } from "./page_link";
-import { refusesNewFile, writeSmallFile } from "./small_file";
+import { findWriteObstacle, writeSmallFile } from "./small_file";
 import { standardInput } from "./standard_streams";
 import { type EngineExports, Threads } from "./threads";
 import { writeGate } from "./write_gate";
@@ -134,7 +134,7 @@ const MESSAGES: Handlers<ToWorker> = {
     start: runCommand,
     scrypt: runScrypt,
     smallFile: (file) => writeSmallFile(file).catch(() => false).then((done) => postMessage(done)),
-    writeTest: (test) => refusesNewFile(test).then((refuses) => postMessage(refuses)),
+    writeTest: ({ folder }) => findWriteObstacle(folder).then((found) => postMessage(found)),
     folders: ({ folders }) => mounts.set(folders),
     input: ({ text, ends }) => standardInput.add(text, ends),
     confirm: () => writeGate.confirm(),
