@@ -2,7 +2,8 @@
 """Drives app.html in a real Chromium: opened from a file, offline, with real folders.
 
 Without a window nobody can answer the browser's dialogs. So a folder's handle comes from dropping
-the folder on the page, and the test's own profile allows writing to it.
+the folder on the page, and the test's own profile allows writing to it. Only tests of the engine
+keep that permission: see app_permissions.py.
 """
 from __future__ import annotations
 
@@ -118,6 +119,8 @@ class Running:
 class App(browser.Browser):
     """The page, open and offline."""
 
+    first_script = ""  # It runs before the page's own, also after a reload.
+
     def __init__(self, *flags: str, page: pathlib.Path = PAGE, online: bool | None = False,
                  safe_browsing: bool = False) -> None:
         """`online` None leaves the browser with the machine's real connection."""
@@ -125,6 +128,7 @@ class App(browser.Browser):
             "profile": {"default_content_setting_values": {"file_system_write_guard": 1,
                                                            "automatic_downloads": 1}},
             "safebrowsing": {"enabled": safe_browsing}})
+        self.call("Page.addScriptToEvaluateOnNewDocument", source=self.first_script)
         self.open(page)
         if online is not None:
             self.set_online(online)
@@ -182,10 +186,6 @@ class App(browser.Browser):
     def take(self, name: str) -> None:
         """The opposite of give()."""
         self.run(f"removeFolder({json.dumps(name)})")
-
-    def answer_picker(self, path: pathlib.Path) -> None:
-        """From now on showDirectoryPicker() returns this folder."""
-        self.run(f"window.showDirectoryPicker = async () => {self.handle_of(path)}; true")
 
     def start(self, *args: str, files: dict[str, bytes | str] | None = None,
               **more: Any) -> Running:

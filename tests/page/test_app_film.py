@@ -91,7 +91,7 @@ def wrong_folders_and_passphrases_are_refused(user: AppUser, film: Film) -> None
     user.at("choose-keepers")
     user.look("no-keepers-chosen")
     for wrong in (film.top / "one", film.top / "passphrase"):
-        user.drop_folders(wrong)
+        user.drag_folder(wrong)
         assert user.count(".wrong") == 1 and user.count("[data-does=continue]") == 0
     user.pick_folder(film.keepers[0])
     user.drop_folders(film.disks[1], film.disks[2], film.disks[0], film.disks[0])

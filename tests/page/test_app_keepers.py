@@ -16,11 +16,6 @@ from app_screens import AppUser, run_cases
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
 FILM, CARD = "SaltRoad", {b"CLIP/C1.MXF": os.urandom(100_000)}
-# Stands in for the browser's question about writing, which a test cannot answer.
-REFUSE_ONCE = """{ const answers = ["prompt", "denied"];
-    const answer = async () => answers.shift() ?? "granted";
-    Object.assign(FileSystemHandle.prototype,
-        { queryPermission: answer, requestPermission: answer }); true }"""
 
 
 def open_keepers(page, world, key="home", disks=KEEPERS):
@@ -63,11 +58,12 @@ def an_old_backup_is_repaired_behind_the_lock(top):
         page.has("#health[data-level=unknown]")
         page.click("next-step")
         page.at("offline")
-        page.run(REFUSE_ONCE)
+        page.allows_writing = False
+        page.refuse_next_prompt()
         page.set_online(False)
         page.click("allow")
         page.reads("The browser did not allow it.", "#at-permission")
-        page.click("allow")
+        page.allows_writing = True
         page.has("#keeper-job")
         page.click("lock")
         page.at("locked")

@@ -17,6 +17,16 @@ from reading_keys import CONTROL, in_renderers, refers_to, workers
 from short_form import SHORT_FORM
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
+# Whether the page and the engine's worker can create a file.
+WRITE_TWICE = """(async (folder) => {
+    const worker = new Worker((await engine.loaded).script);
+    worker.postMessage({type: "smallFile", folder, name: "a", text: "a"});
+    const answer = await new Promise((done) => { worker.onmessage = done; });
+    worker.terminate();
+    return [await folder.getFileHandle("b", {create: true}).then(() => true, () => false),
+        answer.data];
+})"""
+
 
 class Film(Production):
     """With a roll of three packs."""
@@ -176,6 +186,25 @@ def a_download_is_finished_behind_the_lock(user, film):
     until(lambda: not workers(user))
 
 
+def a_folder_is_written_only_with_permission(user, film):
+    """Tests the imitation in app_permissions.py, on which all journeys rely."""
+    def write(folder):
+        user.command("--version")  # This loads the engine.
+        return user.run(f"{WRITE_TWICE}({user.handle_of(folder)})")
+
+    inner = film.folder("permitted/inner")
+    user.again()
+    user.click("open-film")
+    user.drag_folder(inner.parent)
+    assert write(inner) == [False, False] and not list(inner.iterdir())
+    user.answer_picker(inner.parent)
+    user.click("choose-folder")  # The stick's dialog asks for the permission to write.
+    until(lambda: user.asked() == (1, 1))
+    assert write(inner) == [True, True] and write(film.folder("beside")) == [False, False]
+    user.again()
+    assert write(inner) == [False, False]
+
+
 def main():
     """All cases share one film."""
     if why := app.missing():
@@ -186,8 +215,10 @@ def main():
             a_backup_reaches_its_verdict_without_reading_keys, a_save_keeps_its_key_until_it_ends,
             a_save_that_waits_loses_its_key_and_continues_later,
             another_key_reveals_no_name_of_a_locked_backup, a_download_is_finished_behind_the_lock,
+            a_folder_is_written_only_with_permission,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
-        ], user, Film(pathlib.Path(top)), short=[a_backup_reaches_its_verdict_without_reading_keys])
+        ], user, Film(pathlib.Path(top)), short=[a_backup_reaches_its_verdict_without_reading_keys,
+                                                 a_folder_is_written_only_with_permission])
 
 
 if __name__ == "__main__":

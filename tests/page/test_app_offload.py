@@ -364,7 +364,7 @@ def disks_that_are_pulled_together_count_as_one(laptop: Laptop) -> None:
     card = desk.card("G001", 5000)
     with Assistant(desk, *KEEPERS) as page:
         page.reads("A kit cannot show footage")
-        page.drop_folders(card)
+        page.drag_folder(card)
         page.reads("Click the button below", ".wrong")
         page.choose_card("G001", "G001")
         page.pull("pull-card", "G001")

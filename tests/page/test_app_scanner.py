@@ -127,11 +127,9 @@ def a_read_only_disk_is_named_and_only_an_unused_one_may_be_formatted(page):
         hold(page, read_only("a"))
         page.click("more-disks")
         page.at("choose-keepers")
-        page.run(f"window.showDirectoryPicker = async (how) => "
-                 f"(window.asked = how.mode, {page.handle_of(world.top / 'a')}); true")
-        page.click("choose-folder")
+        page.pick_folder(world.top / "a")
         page.reads("do not format it", ".wrong")
-        assert page.run("asked") == "readwrite"  # With a kit, one prompt is enough.
+        assert page.asked() == (4, 4)  # With a kit, one prompt for each folder is enough.
         page.click("continue")
         start_backup(page, world)
         page.reads("The disk is read-only: do not format it", "#at-not-safe")

@@ -85,7 +85,7 @@ def android_is_sent_to_a_computer_and_gets_no_folder_to_write(world):
         page.look("use-computer")
         page.again(device[2])
         page.click("open-film")
-        page.drop_folders(world.top / "out")
+        page.drag_folder(world.top / "out")
         page.reads("Dropping does not work here", ".wrong")
         assert page.count("#folder-list") == 1
 
