@@ -383,6 +383,7 @@ def a_second_tab_waits_for_the_first(user: AppUser, film: Film) -> None:
     user.session = user.call("Target.attachToTarget", targetId=second, flatten=True)["sessionId"]
     for part in ("Page", "Network", "Runtime", "Log"):
         user.call(f"{part}.enable")
+    user.call("Page.addScriptToEvaluateOnNewDocument", source=user.first_script)
     user.open(app.PAGE)
     user.set_online(False)
     user.at("other-tab")

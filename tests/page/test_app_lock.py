@@ -214,8 +214,8 @@ def main():
         return run_cases("app_lock", [
             a_backup_reaches_its_verdict_without_reading_keys, a_save_keeps_its_key_until_it_ends,
             a_save_that_waits_loses_its_key_and_continues_later,
-            another_key_reveals_no_name_of_a_locked_backup, a_download_is_finished_behind_the_lock,
-            a_folder_is_written_only_with_permission,
+            another_key_reveals_no_name_of_a_locked_backup,
+            a_folder_is_written_only_with_permission, a_download_is_finished_behind_the_lock,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
         ], user, Film(pathlib.Path(top)), short=[a_backup_reaches_its_verdict_without_reading_keys,
                                                  a_folder_is_written_only_with_permission])
