@@ -26,6 +26,7 @@ static sl_rc offload(const char *roll)
 
     job.unplug = desk_answer;
     job.rotation = &rotation;
+    job.unplugged = &desk.unplugged;
     memset(desk.asked_for, 0, sizeof desk.asked_for);
     return world_offload_as(&desk.w, &desk.m.os, &job, &desk.v);
 }
@@ -112,6 +113,29 @@ static void disk_that_fails_midway__gets_the_rest_by_an_update(void)
     CHECK(desk_restores("camera/A001"));
 }
 
+static bool is_only_copied(void)
+{
+    return !desk.v.safe && desk.unplugged.copied && desk.asked_for[SL_UNPLUG_PULL_CARD] == 0 &&
+           strcmp(desk.v.reason_kinds[0], "too-few") == 0 &&
+           sl_meaning_has_kind(&desk.v.reason_meanings[0], "too-few-copies");
+}
+
+/* SHOOT-13. The first two disks need no parity. */
+static void k_disks__get_a_copy_that_is_not_safe(void)
+{
+    for (uint32_t away = 3; away <= 12; away += 9) {
+        desk_reset();
+        desk_card(1, TWO_PACKS);
+        connect_all_but(away);
+        CHECK(offload("A001") == SL_E_UNSAFE && is_only_copied() && desk_shards(HOME) == 0);
+        for (unsigned i = 0; i < KEEPERS; i++)
+            CHECK_EQ((away >> i & 1) != 0 ? rotation.disks[i].lacks : rotation.disks[i].copied, 1);
+        CHECK(rotation.cards == 1 && rotation.cards_at_risk.count == 1);
+        CHECK(desk_restores("camera/A001"));
+        CHECK_EQ(desk_check("A001", false, false), SL_E_UNSAFE);
+    }
+}
+
 static void kit_that_finds_no_disk__says_that_it_may_be_old(void)
 {
     desk_reset();
@@ -128,6 +152,7 @@ int main(void)
         CASE(next_unplugging__verifies_an_update_and_keeps_its_own_verdict),
         CASE(roll_that_resumes_with_other_disks__reaches_the_one_that_left),
         CASE(disk_that_fails_midway__gets_the_rest_by_an_update),
+        CASE(k_disks__get_a_copy_that_is_not_safe),
         CASE(kit_that_finds_no_disk__says_that_it_may_be_old),
         CASE(desk_end),
     };

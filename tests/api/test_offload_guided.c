@@ -690,10 +690,10 @@ static void run_without_checksums__is_not_resumed(void)
 static void missing_keeper__is_asked_for_before_anything_is_written(void)
 {
     desk_reset();
-    desk.m.disks[0].away = desk.m.disks[1].away = true;
-    desk.user.stays_out = 3;
+    desk.m.disks[0].away = desk.m.disks[1].away = desk.m.disks[2].away = true;
+    desk.user.stays_out = 7;
     CHECK(desk_offload("A001") == SL_E_RETRY && strcmp(desk.w.err.kind, "too-few") == 0);
-    CHECK_EQ(desk_shards(2), 0);
+    CHECK_EQ(desk_shards(3), 0);
     desk.user.stays_out = 1;
     CHECK(desk_offload("A001") == SL_OK && desk.v.keepers == 3 && desk_shards(HOME) == 0);
 }

@@ -20,6 +20,8 @@ enum set_rank {
     SET_AWAY,
     SET_FEW_AND_FULL,
     SET_FEW_DISKS,
+    SET_COPY_CLOSED, /* this and the next have k disks, which take a copy that cannot be proved */
+    SET_COPY,
     SET_FULL,
     SET_CLOSED, /* this and the following can take the roll */
     SET_PARTLY_FULL,
@@ -29,6 +31,17 @@ enum set_rank {
 bool sl_offload_are_enough_keepers(const struct sl_offload_args *args, uint32_t keepers)
 {
     return __builtin_popcount(keepers) > args->vault->need;
+}
+
+static bool is_guided(const struct sl_offload_args *args)
+{
+    return args->unplug != NULL || (args->proxy_run != NULL && args->proxy_run->guided);
+}
+
+bool sl_offload_can_take_card(const struct sl_offload_args *args, uint32_t keepers)
+{
+    return is_guided(args) ? __builtin_popcount(keepers) >= args->vault->need
+                           : sl_offload_are_enough_keepers(args, keepers);
 }
 
 uint32_t sl_offload_keepers_of_set(const struct sl_offload_args *args, unsigned set)
@@ -67,6 +80,7 @@ static enum set_rank rank_set(const struct sl_offload_args *args, const struct d
 {
     const uint32_t keepers = sl_offload_keepers_of_set(args, set);
     const uint32_t here = keepers & disks->connected, servers = keepers & disks->servers;
+    const bool is_closed = (args->vault->full_sets >> set & 1) != 0;
     uint32_t fitting = 0;
 
     for (size_t i = 0; i < args->vault->keeper_count; i++)
@@ -74,10 +88,13 @@ static enum set_rank rank_set(const struct sl_offload_args *args, const struct d
     if (here == 0)
         return SET_AWAY;
     if (!sl_offload_are_enough_keepers(args, here | servers))
-        return fitting == 0 ? SET_FEW_AND_FULL : SET_FEW_DISKS;
+        return fitting == 0                               ? SET_FEW_AND_FULL
+               : !sl_offload_can_take_card(args, fitting) ? SET_FEW_DISKS
+               : is_closed                                ? SET_COPY_CLOSED
+                                                          : SET_COPY;
     if (fitting == 0 || !sl_offload_are_enough_keepers(args, fitting | servers))
         return SET_FULL;
-    if ((args->vault->full_sets >> set & 1) != 0)
+    if (is_closed)
         return SET_CLOSED;
     return fitting == here ? SET_FITS : SET_PARTLY_FULL;
 }
@@ -149,8 +166,11 @@ static unsigned select_set(struct offload *o, const struct disk_survey *disks)
     sl_wipe(&saved, sizeof saved);
     if (begun == 0)
         return best;
-    o->choice.leaves_set = rank_set(args, disks, begun, rest) < SET_CLOSED &&
-                           rank_set(args, disks, best, bytes_each) >= SET_CLOSED;
+    const enum set_rank old = rank_set(args, disks, begun, rest),
+                        other = rank_set(args, disks, best, bytes_each);
+    o->choice.leaves_set =
+        (old < SET_CLOSED && other >= SET_CLOSED) ||
+        (old < SET_COPY_CLOSED && (other == SET_COPY_CLOSED || other == SET_COPY));
     return o->choice.leaves_set ? best : begun;
 }
 
@@ -186,6 +206,22 @@ static void assign_keeper_slots(struct offload *o)
     }
 }
 
+/* SESSION-4: a session has at least k + 1 seats. With k disks, the last seat goes to a keeper that
+ * gets nothing now, if possible to a disk that can be updated. */
+static uint32_t find_spare_seat(const struct offload *o)
+{
+    const struct sl_vault *v = o->args->vault;
+    const uint32_t others =
+        sl_sets_members(v->keepers, v->keeper_count, o->choice.set) & ~o->choice.used;
+    const uint32_t best_first[] = { o->choice.absent & ~v->lost, o->choice.absent,
+                                    others & ~(v->cancelled | o->choice.entries_only) };
+
+    for (size_t i = 0; i < sizeof best_first / sizeof *best_first; i++)
+        if (best_first[i] != 0 && o->slot_count == v->need)
+            return 1u << __builtin_ctz(best_first[i]);
+    return 0;
+}
+
 sl_rc sl_offload_choose_keepers(struct offload *o, struct sl_err *err)
 {
     const struct sl_offload_args *args = o->args;
@@ -205,12 +241,14 @@ sl_rc sl_offload_choose_keepers(struct offload *o, struct sl_err *err)
     const uint32_t keepers = sl_offload_keepers_of_set(args, choice->set);
     /* With disks of two sets, the user means to have enough, and a spool would hide the mistake.
      * Testimony is never refused for that. */
-    if (!sl_offload_are_enough_keepers(args, keepers & (disks.connected | disks.servers)) &&
+    if (!sl_offload_can_take_card(args, keepers & (disks.connected | disks.servers)) &&
         (args->unplug != NULL || (choice->entries_only != 0 && !args->date_only)))
         return sl_offload_fail_too_few_disks(args, disks.connected, choice->set, err);
     choice->used = keepers & ~find_disks_to_skip(args, &disks, keepers);
     assign_keeper_slots(o);
-    if (o->slot_count <= v->need)
+    choice->spare_seat = find_spare_seat(o);
+    if (!sl_offload_can_take_card(args, choice->used) ||
+        !sl_offload_are_enough_keepers(args, choice->used | choice->spare_seat))
         return sl_fail_as(
             err, SL_E_USAGE, SL_TAG("too-few-keepers"),
             _("too few keepers remain: %zu; this production needs any %u to restore, so "

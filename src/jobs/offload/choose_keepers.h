@@ -15,6 +15,7 @@ struct keeper_choice {
     uint32_t used;         /* those that get the roll now or through the spool: the slots */
     uint32_t absent;       /* its other disks, which are updated later (absent_disks.c) */
     uint32_t entries_only; /* the connected disks of other sets */
+    uint32_t spare_seat;   /* with only k slots: one more keeper, which the session names */
     bool leaves_set;       /* an earlier run began the roll in another set */
 };
 
@@ -37,9 +38,14 @@ unsigned sl_offload_choose_set(const struct sl_offload_args *args, const struct 
 uint32_t sl_offload_keepers_of_set(const struct sl_offload_args *args, unsigned set);
 /* Returns whether these keepers are enough for an offload: k + 1. */
 bool sl_offload_are_enough_keepers(const struct sl_offload_args *args, uint32_t keepers);
+/* A guided offload copies a card to k disks too, although it cannot become safe (SHOOT-13). */
+bool sl_offload_can_take_card(const struct sl_offload_args *args, uint32_t keepers);
 
 /* ---- keeper_advice.c ---- */
 
+struct sl_verdict_facts;
+/* Adds the reason that the card was copied to only k disks, if it was. */
+void sl_offload_add_reason_if_too_few_copies(const struct offload *o, struct sl_verdict_facts *f);
 /* Explains why too few disks of this set are connected. */
 sl_rc sl_offload_fail_too_few_disks(const struct sl_offload_args *args, uint32_t connected,
                                     unsigned set, struct sl_err *err);

@@ -17,7 +17,7 @@ sl_rc sl_counterfeit_leave_out_disks(struct sl_offload_args *args, struct sl_err
     args->without |= disks;
     const struct disk_survey survey = sl_offload_survey_disks(args);
     const unsigned set = sl_offload_choose_set(args, &survey, SL_SHARD_BYTES);
-    if (sl_offload_are_enough_keepers(args, sl_offload_keepers_of_set(args, set)))
+    if (sl_offload_can_take_card(args, sl_offload_keepers_of_set(args, set)))
         return SL_OK;
     return sl_samples_refuse_counterfeit(v, disks, err);
 }

@@ -259,6 +259,7 @@ static void add_card_read_problems(const struct offload *o, struct sl_verdict_fa
 
 void sl_offload_add_card_facts(const struct offload *o, struct sl_verdict_facts *f)
 {
+    sl_offload_add_reason_if_too_few_copies(o, f);
     add_card_read_problems(o, f);
     mark_unsafe_if_other_partitions(o, true, f);
 }

@@ -597,7 +597,7 @@ struct sl_unplugged sl_offload_make_verdict(const struct offload *o, struct sl_v
 /* Gives the verdict for a dry run, in which each keeper would receive `bytes_each` bytes. */
 void sl_offload_make_dry_run_verdict(const struct offload *o, uint64_t bytes_each,
                                      struct sl_verdict *v);
-/* Adds what is known about the card. It must still be open. */
+/* Adds what is known before any unplugging. The card must still be open. */
 void sl_offload_add_card_facts(const struct offload *o, struct sl_verdict_facts *f);
 /* Returns the SL_VERDICT_... flags that hold whatever the user declared. */
 uint32_t sl_offload_verdict_flags(const struct offload *o);

@@ -43,17 +43,32 @@ sl_rc sl_offload_fail_too_few_disks(const struct sl_offload_args *args, uint32_t
         return sl_fail_as(err, SL_E_RETRY,
                           SL_TAG("disks-of-two-sets", .others = others.text, .wanted = wanted.text,
                                  .code = "too-few"),
-                          _("a card needs %u keepers of one set of disks, and these disks belong "
-                            "to another set: %s\n"
+                          _("nothing was copied: a card needs %u keepers of one set of disks, and "
+                            "these disks belong to another set: %s\n"
                             "  do not format the card; plug in more of these: %s"),
                           args->vault->need + 1u, others.text, wanted.text);
     return sl_fail_as(
         err, SL_E_RETRY,
         SL_TAG("too-few-connected", .count = SL_NUMBER(__builtin_popcount(connected)),
                .needed = SL_NUMBER(args->vault->need + 1u), .code = "too-few"),
-        _("too few keepers are connected: %u of the %u that an offload needs\n"
+        _("nothing was copied, because too few keepers are connected: %u of the %u that a safe "
+          "card needs\n"
           "  do not format the card; connect more disks, and run the same offload again"),
         (unsigned)__builtin_popcount(connected), args->vault->need + 1u);
+}
+
+void sl_offload_add_reason_if_too_few_copies(const struct offload *o, struct sl_verdict_facts *f)
+{
+    const struct disk_names names = list_disk_names(o->args->vault, o->choice.used);
+    const unsigned needed = o->args->vault->need + 1u;
+
+    if (!sl_offload_are_enough_keepers(o->args, o->choice.used))
+        sl_verdict_set_reason_text(
+            f, SL_UNSAFE_TOO_FEW_COPIES,
+            SL_TAG("too-few-copies", .keepers = names.text, .needed = SL_NUMBER(needed)),
+            _("the card was copied only to %s, and a safe card needs %u disks: keep the card; "
+              "when one more disk is here, the same offload finishes this roll"),
+            names.text, needed);
 }
 
 /* A kit cannot learn of later disks, and cannot distinguish them from another film's. */

@@ -42,8 +42,8 @@ static const struct sl_pipeline_stage STAGES[] = {
 
 /* ---- setting up an offload's session ---- */
 
-/* The session has slots only for the keepers of this run. Absent disks, and then the connected
- * disks of other sets, get further copies of its entries. */
+/* The session has seats only for the keepers of this run, and for the spare one. Absent disks, and
+ * then the connected disks of other sets, get further copies of its entries. */
 static sl_rc create_session_writer(struct offload *o, struct sl_err *err)
 {
     struct sl_vault *subset = calloc(1, sizeof *subset);
@@ -54,9 +54,13 @@ static sl_rc create_session_writer(struct offload *o, struct sl_err *err)
     subset->keeper_count = o->slot_count;
     for (size_t i = 0; i < o->slot_count; i++)
         subset->keepers[i] = *o->slots[i].info;
+    if (o->choice.spare_seat != 0)
+        subset->keepers[subset->keeper_count++] =
+            o->args->vault->keepers[__builtin_ctz(o->choice.spare_seat)];
     sl_rc rc = sl_session_writer_new(o->os, subset, &o->session, err);
     free(subset);
     SL_TRY(rc);
+    o->session->copied_seats = o->slot_count;
     o->session->round_to_day = o->args->date_only;
     for (size_t i = 0; i < o->absent.count; i++)
         sl_session_writer_add_copy(o->session, &o->absent.disks[i]->id);

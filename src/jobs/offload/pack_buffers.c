@@ -24,12 +24,12 @@ static sl_rc alloc_pack_buffer(struct offload *o, struct pack_buffer *buffer, st
 {
     SL_TRY(sl_pack_new(o->args->vault->need, &buffer->pack, err));
     buffer->shard_headers = sl_aligned_alloc(o->slot_count * SL_SHARD_HEADER_BYTES);
-    /* A run has more than k keepers, so some of them get parity shards. */
-    buffer->parity = sl_aligned_alloc(o->parity_count * (size_t)SL_SLICE_BYTES);
+    if (o->parity_count > 0)
+        buffer->parity = sl_aligned_alloc(o->parity_count * (size_t)SL_SLICE_BYTES);
     buffer->ranges.paths = sl_buf_upto(SIZE_MAX / 2);
     if (o->unplug != NULL)
         SL_TRY(sl_digest_set_new(&buffer->card_hash, err));
-    if (buffer->shard_headers == NULL || buffer->parity == NULL)
+    if (buffer->shard_headers == NULL || (o->parity_count > 0 && buffer->parity == NULL))
         return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
                           _("out of memory for pack buffers"));
     return SL_OK;

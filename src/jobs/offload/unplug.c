@@ -14,6 +14,7 @@
 #include "base/message.h"
 #include "base/mounts.h"
 #include "offload/internal.h"
+#include "update/whereabouts.h"
 
 bool sl_unplug_applies(const struct offload *o)
 {
@@ -129,14 +130,33 @@ sl_rc sl_offload_offer_unplugging(struct sl_offload_args *args, const struct sl_
 static void explain_too_few_disks(const struct sl_offload_args *args, uint32_t connected,
                                   unsigned set)
 {
+    const uint32_t keepers = sl_offload_keepers_of_set(args, set);
     struct sl_err cause = { 0 };
 
     if (connected == 0)
         sl_offload_warn_if_kit_may_be_old(args);
-    if ((connected & ~sl_offload_keepers_of_set(args, set)) == 0)
+    if ((connected & ~keepers) == 0 || sl_offload_can_take_card(args, connected & keepers))
         return;
     (void)sl_offload_fail_too_few_disks(args, connected, set, &cause);
     sl_reporter_warn(args->reporter, SL_CAUSE(&cause), "%s", cause.text);
+}
+
+/* Returns the disks that the user could still plug in. A server cannot be unplugged, and a wiped
+ * disk is no keeper any more. */
+static uint32_t find_disks_to_fetch(const struct sl_offload_args *args, uint32_t keepers,
+                                    uint32_t connected)
+{
+    const struct sl_whereabouts found = sl_whereabouts_find(args->os, args->vault, connected);
+
+    return keepers & ~(connected | found.gone | found.servers);
+}
+
+static sl_rc go_on_with_connected_disks(const struct sl_offload_args *args, uint32_t connected,
+                                        unsigned set, struct sl_err *err)
+{
+    return sl_offload_can_take_card(args, sl_offload_keepers_of_set(args, set) & connected)
+               ? SL_OK
+               : sl_offload_fail_too_few_disks(args, connected, set, err);
 }
 
 sl_rc sl_unplug_ask_to_connect_keepers(const struct sl_evening *e, struct sl_offload_args *args,
@@ -149,15 +169,16 @@ sl_rc sl_unplug_ask_to_connect_keepers(const struct sl_evening *e, struct sl_off
         const unsigned set = sl_offload_choose_set(args, &disks, SL_SHARD_BYTES);
         const uint32_t keepers = sl_offload_keepers_of_set(args, set);
         const bool enough = sl_offload_are_enough_keepers(args, keepers & disks.connected);
-        const uint32_t missing = keepers & ~disks.connected & ~(enough ? disks.elsewhere : 0);
+        const uint32_t missing = enough ? keepers & ~(disks.connected | disks.elsewhere)
+                                        : find_disks_to_fetch(args, keepers, disks.connected);
         if (missing == 0)
-            return enough ? SL_OK : sl_offload_fail_too_few_disks(args, disks.connected, set, err);
+            return go_on_with_connected_disks(args, disks.connected, set, err);
         /* The disks are ejected after each card, so at first it is normal to find none. */
         if (!enough && (request.again || disks.connected != 0))
             explain_too_few_disks(args, disks.connected, set);
         const enum sl_unplug_reply reply = sl_unplug_prompt_step(e, NULL, request, missing).reply;
         if (reply == SL_UNPLUG_NO && !enough)
-            return sl_offload_fail_too_few_disks(args, disks.connected, set, err);
+            return go_on_with_connected_disks(args, disks.connected, set, err);
         if (reply == SL_UNPLUG_NO)
             args->without |= missing;
         else if (reply != SL_UNPLUG_YES)

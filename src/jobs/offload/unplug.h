@@ -87,7 +87,8 @@ struct waiting_cards sl_unplug_waiting_cards(const struct sl_evening *e);
 /* Returns true in a guided offload, and in one that only a guided offload can finish (SAFE-26). */
 bool sl_unplug_applies(const struct offload *o);
 /* Waits until k + 1 disks of one set are connected, and then asks for no disk that is elsewhere
- * (SHOOT-4). Servers and failing disks are added to args->without, if the user agrees. */
+ * (SHOOT-4). Servers and failing disks are added to args->without, if the user agrees. The user
+ * may also go on with k disks (SHOOT-13). */
 sl_rc sl_unplug_ask_to_connect_keepers(const struct sl_evening *e, struct sl_offload_args *args,
                                        struct sl_err *err);
 sl_rc sl_unplug_new(struct sl_evening *e, struct offload *o, struct sl_err *err);

@@ -432,7 +432,7 @@ unsigned sl_verdict_count_disks_add_reasons(const struct sl_verdict_facts *f, st
     unsigned disks = judge_verified_disks(f, v);
     const bool copied = has_enough_cached_copies(f);
 
-    if (sl_verdict_has_too_few_disks(f))
+    if (sl_verdict_has_too_few_disks(f) && (f->reasons >> SL_UNSAFE_TOO_FEW_COPIES & 1) == 0)
         explain_too_few_disks(disks, v);
     for (size_t i = 0; i < f->keeper_count && f->basis != SL_BASIS_DRY_RUN; i++)
         explain_keeper_problems(f, &f->keepers[i], copied || disks > f->need, v);

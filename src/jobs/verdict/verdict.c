@@ -27,6 +27,7 @@ struct reason_info {
 static struct reason_info lookup_guided_reason(enum sl_verdict_reason reason)
 {
     const struct reason_info table[SL_UNSAFE_COUNT] = {
+        [SL_UNSAFE_TOO_FEW_COPIES] = { "too-few", SL_VERDICT_READS_AGREE, NULL, NULL },
         [SL_UNSAFE_CARD_NOT_PULLED] = { "card-not-pulled", SL_VERDICT_READS_AGREE,
                                         _("the card was not pulled out, so nothing was read back: "
                                           "run the same offload again, and do every step"),

@@ -31,6 +31,7 @@ enum sl_verdict_source {
  * are reported. verdict.c has the default messages. For those marked "caller's text", the caller
  * supplies the message, because only it knows the file or checksum manifest concerned. */
 enum sl_verdict_reason {
+    SL_UNSAFE_TOO_FEW_COPIES, /* caller's text: a guided offload had only k disks */
     SL_UNSAFE_REVOKED,
     SL_UNSAFE_NO_VERDICT,
     SL_UNSAFE_READ_UNCONFIRMED,

@@ -64,6 +64,7 @@ sl_rc sl_session_writer_new_with_name_key(const struct sl_os *os, const struct s
     sl_sign_get_public_key(&w->sign_key, w->session.session);
     w->session.need = v->need;
     w->session.slot_count = (uint8_t)v->keeper_count;
+    w->copied_seats = v->keeper_count;
     for (size_t i = 0; i < v->keeper_count; i++)
         w->session.slots[i] =
             (struct sl_keeper_slot){ .keeper = v->keepers[i].id, .shard = v->keepers[i].shard };
@@ -87,7 +88,7 @@ void sl_session_writer_free(struct sl_session_writer *w)
 
 void sl_session_writer_add_copy(struct sl_session_writer *w, const struct sl_id *keeper)
 {
-    assert(w->session.slot_count + w->extra_count < SL_KEEPERS_MAX);
+    assert(w->copied_seats + w->extra_count < SL_KEEPERS_MAX);
     w->extra_keepers[w->extra_count++] = *keeper;
 }
 
@@ -136,7 +137,7 @@ static sl_rc encrypt_for_each_keeper(const struct sl_session_writer *w,
                                      const struct sl_age_key *file_key,
                                      struct sl_encrypted_entry *out, struct sl_err *err)
 {
-    const size_t slots = w->session.slot_count;
+    const size_t slots = w->copied_seats;
 
     for (size_t i = 0; i < out->count; i++) {
         out->keepers[i] = i < slots ? w->session.slots[i].keeper : w->extra_keepers[i - slots];
@@ -158,7 +159,7 @@ sl_rc sl_session_writer_make_entry(struct sl_session_writer *w, const struct sl_
                                       .journal_body = args->journal_body };
     struct sl_entry_record record;
 
-    out.count = w->session.slot_count + w->extra_count;
+    out.count = w->copied_seats + w->extra_count;
     out.copies = calloc(out.count, SL_STORED_ENTRY_BYTES);
     SL_TRY(sl_check_alloc(out.copies, err));
     build_entry_record(w, args, &record);

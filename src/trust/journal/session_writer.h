@@ -21,7 +21,8 @@ struct sl_session_writer { /* a session that this process is writing */
     struct sl_session session; /* the session block, with its two keys zeroed */
     struct sl_secret *block;   /* the encoded session block, including the keys */
     struct sl_age_recipient journal_recipient;
-    struct sl_buf heads;                        /* encoded list of the heads seen */
+    struct sl_buf heads; /* encoded list of the heads seen */
+    size_t copied_seats; /* the first so many slots get a copy of each entry; at first all */
     struct sl_id extra_keepers[SL_KEEPERS_MAX]; /* their copies follow those of the slots */
     size_t extra_count;
     uint64_t next_number;
@@ -40,7 +41,7 @@ sl_rc sl_session_writer_new_with_name_key(const struct sl_os *os, const struct s
                                           struct sl_session_writer **ret, struct sl_err *err);
 void sl_session_writer_free(struct sl_session_writer *w); /* wipes the session's keys */
 SL_OWNED(session_writer)
-/* Encrypts the following entries also for a keeper of the production that has no slot. */
+/* Encrypts the following entries also for another keeper of the production. */
 void sl_session_writer_add_copy(struct sl_session_writer *w, const struct sl_id *keeper);
 
 /* For a setup entry, the production id is the hash of the journal body written by
