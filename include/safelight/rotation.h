@@ -74,6 +74,9 @@ struct sl_rotation {
     struct sl_rotation_storing {
         uint32_t take, store, update_there;
     } if_full;
+    /* The disks that the next backup needs leave no copy away from the set when they come. These
+     * are `bring`, or after the loss of a disk any that must come although no trip brings them. */
+    bool brings_all;
 };
 
 #endif

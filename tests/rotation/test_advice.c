@@ -83,6 +83,7 @@ static void shoot(unsigned need, unsigned disks, uint32_t forgetful)
         update(look(on_set).update & obeys, on_set);
         const struct sl_rotation r = look(on_set);
         CHECK_EQ(r.at_risk.count, count_lost_in_raid(on_set));
+        CHECK(!r.brings_all);
         CHECK_EQ((r.take & ~on_set) | (r.bring & on_set) | (r.take & r.update), 0);
         on_set &= ~r.take;
         CHECK(on_set != 0);
@@ -117,6 +118,21 @@ static void advice__says_when_too_few_disks_remain(void)
     CHECK_EQ(look(7).disks_short, 2);
     CHECK_EQ(count(look(3).take), 1);
     CHECK_EQ(look(3).bring, 0);
+}
+
+static void advice__says_when_the_next_backup_brings_every_copy(void)
+{
+    set_up(1, 3, 1);
+    back_up(7);
+    CHECK(!look(1).brings_all && !look(0).brings_all);
+    table.copies.keepers.gone = 2;
+    CHECK(look(1).brings_all && look(5).brings_all);
+    rolls[0].abroad = SL_ABROAD_VERIFIED;
+    CHECK(!look(1).brings_all);
+    set_up(1, 4, 1);
+    back_up(15);
+    table.copies.keepers.gone = 2;
+    CHECK(!look(1).brings_all);
 }
 
 static void advice__keeps_a_doubtful_disk_on_set(void)
@@ -276,6 +292,7 @@ int main(void)
         CASE(advice__keeps_every_earlier_day_out_of_a_raid),
         CASE(advice__recovers_from_forgotten_updates),
         CASE(advice__says_when_too_few_disks_remain),
+        CASE(advice__says_when_the_next_backup_brings_every_copy),
         CASE(advice__keeps_a_doubtful_disk_on_set),
         CASE(advice__does_not_wait_for_an_update_that_cannot_fit),
         CASE(survival__needs_a_verified_copy_on_a_disk_that_is_not_lost),

@@ -151,6 +151,22 @@ static uint32_t find_disks_to_fetch(const struct sl_offload_args *args, uint32_t
     return keepers & ~(connected | found.gone | found.servers);
 }
 
+/* SHOOT-6: the question names disks that may be at the safe place. */
+static void warn_if_all_disks_must_come(const struct sl_offload_args *args, uint32_t keepers,
+                                        uint32_t connected, uint32_t missing)
+{
+    int elsewhere = __builtin_popcount(missing);
+    const int need = args->vault->need, wanted = need + 1 - __builtin_popcount(keepers & connected);
+
+    for (size_t i = 0; i < args->vault->keeper_count; i++)
+        elsewhere +=
+            (keepers >> i & 1) != 0 && sl_keeper_is_server_url(args->vault->keepers[i].url);
+    if (elsewhere >= need && elsewhere - wanted < need)
+        sl_reporter_warn(args->reporter, SL_TAG("brings-all"),
+                         _("bringing the missing disks leaves no copy of the film away from the "
+                           "set: the administrator should add a disk"));
+}
+
 static sl_rc go_on_with_connected_disks(const struct sl_offload_args *args, uint32_t connected,
                                         unsigned set, struct sl_err *err)
 {
@@ -174,8 +190,10 @@ sl_rc sl_unplug_ask_to_connect_keepers(const struct sl_evening *e, struct sl_off
         if (missing == 0)
             return go_on_with_connected_disks(args, disks.connected, set, err);
         /* The disks are ejected after each card, so at first it is normal to find none. */
-        if (!enough && (request.again || disks.connected != 0))
+        if (!enough && (request.again || disks.connected != 0)) {
             explain_too_few_disks(args, disks.connected, set);
+            warn_if_all_disks_must_come(args, keepers, disks.connected, missing);
+        }
         const enum sl_unplug_reply reply = sl_unplug_prompt_step(e, NULL, request, missing).reply;
         if (reply == SL_UNPLUG_NO && !enough)
             return go_on_with_connected_disks(args, disks.connected, set, err);

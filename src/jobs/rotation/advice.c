@@ -206,6 +206,36 @@ void sl_rotation_advise_starting(const struct sl_copy_table *table, unsigned set
     rotation->bring |= pick_disks_to_bring(&s, s.here, rotation);
 }
 
+static bool may_restore(const struct disk_set *s, const struct sl_copies_row *roll,
+                        uint32_t keepers)
+{
+    return sl_rotation_count(keepers & ~roll->lacking) >= s->table->need;
+}
+
+/* A loss can leave too few disks to swap. No trip is advised then, but a backup still needs them. */
+bool sl_rotation_brings_all(const struct sl_copy_table *table, const struct sl_rotation *rotation)
+{
+    struct disk_set s = describe_set(table, rotation->set);
+    const uint32_t lost =
+        sl_sets_members(table->keepers, table->keeper_count, s.number) & ~s.keepers;
+    const uint32_t remote = table->remote & s.keepers;
+    bool loses_copy = false;
+
+    s.away |= s.here & (rotation->take | rotation->store);
+    const uint32_t bring = rotation->bring != 0 || lost == 0
+                               ? rotation->bring
+                               : pick_disks_to_bring(&s, s.keepers & ~s.away, rotation);
+    for (size_t i = 0; i < table->copies.row_count; i++) {
+        const struct sl_copies_row *roll = &table->copies.rows[i];
+        if (!is_relevant(&s, roll) || roll->abroad == SL_ABROAD_VERIFIED)
+            continue;
+        if (may_restore(&s, roll, (s.away & ~bring) | remote))
+            return false;
+        loses_copy |= may_restore(&s, roll, s.away | remote);
+    }
+    return loses_copy;
+}
+
 /* The new set needs the sockets, so a complete disk may be on set without being plugged in. */
 struct sl_rotation_storing sl_rotation_advise_for_older_kit(const struct sl_copy_table *table,
                                                             const struct sl_rotation *rotation)

@@ -20,6 +20,8 @@ void sl_rotation_advise(const struct sl_copy_table *table, unsigned set, bool is
 /* Adds the disks to bring, so that backups can begin on a set. */
 void sl_rotation_advise_starting(const struct sl_copy_table *table, unsigned set,
                                  struct sl_rotation *rotation);
+/* Returns `brings_all` for the rest of the advice in *rotation. */
+bool sl_rotation_brings_all(const struct sl_copy_table *table, const struct sl_rotation *rotation);
 /* Returns how to put the set in use away. The counts in *rotation must be complete. */
 struct sl_rotation_storing sl_rotation_advise_for_older_kit(const struct sl_copy_table *table,
                                                             const struct sl_rotation *rotation);

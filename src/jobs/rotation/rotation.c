@@ -201,5 +201,6 @@ void sl_rotation_evaluate(const struct sl_copy_table *table, struct sl_rotation 
         sl_rotation_advise(table, set, set < in_use || changes_set, ret);
     if (changes_set)
         sl_rotation_advise_starting(table, ret->next_set, ret);
+    ret->brings_all = sl_rotation_brings_all(table, ret);
     ret->if_full = sl_rotation_advise_for_older_kit(table, ret);
 }

@@ -85,6 +85,7 @@ void sl_cli_json_rotation(struct sl_json_writer *writer, const struct sl_rotatio
     write_names(writer, "store", r, r->store);
     write_names(writer, "update_there", r, r->update_there);
     write_names(writer, "bring", r, r->bring);
+    sl_json_put_bool(writer, "brings_all", r->brings_all);
     sl_json_put_u64(writer, "disks_short", r->disks_short);
     sl_json_begin_object(writer, "if_full");
     write_names(writer, "take", r, r->if_full.take);

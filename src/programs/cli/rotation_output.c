@@ -222,6 +222,10 @@ static void print_trip(struct sl_cli_out *o, const struct sl_rotation *r, const 
                              _("  too few disks then remain for the next backup; the "
                                "administrator should add %u more\n"),
                              r->disks_short);
+    if (r->brings_all)
+        sl_cli_print_wrapped(o, "%s",
+                             _("  bringing the disks for the next backup leaves no copy of the "
+                               "film away from the set\n"));
 }
 
 /* It is a question, because another disk may only have got the same name or drive letter. */
