@@ -93,6 +93,17 @@ static void proxy_roll__waits_for_the_user_and_skips_a_disk_that_is_left_out(voi
     CHECK(offload() == SL_OK && desk_shards(1) == 2 && desk_shards(HOME) == 0);
 }
 
+/* SHOOT-13 */
+static void proxy_roll__is_stored_on_only_k_disks(void)
+{
+    insert_card_with_proxy();
+    desk.m.disks[0].away = desk.m.disks[1].away = true;
+    desk.user.stays_out = 3;
+    CHECK(offload() == SL_E_UNSAFE && desk_shards(2) == 2 && desk_shards(HOME) == 0);
+    desk.user.stays_out = 1;
+    CHECK(offload() == SL_OK && desk_shards(2) == 2 && desk_shards(1) == 1);
+}
+
 static int space_for_one_pack(void *self, int fd, struct sl_os_space *ret)
 {
     const int rc = machine_space(self, fd, ret);
@@ -145,6 +156,7 @@ int main(void)
         CASE(desk_found),
         CASE(proxy_roll__adds_no_step_and_does_not_fail_a_check_of_the_film),
         CASE(proxy_roll__waits_for_the_user_and_skips_a_disk_that_is_left_out),
+        CASE(proxy_roll__is_stored_on_only_k_disks),
         CASE(proxy_roll__never_takes_the_space_that_the_card_needs),
         CASE(full_disk__stops_both_rolls_until_there_is_space),
         CASE(misread_card__has_its_proxy_clips_stored_again),

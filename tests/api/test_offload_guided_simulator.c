@@ -7,6 +7,7 @@
  *
  * An evening does the same with several cards, which return in any order, and checks each verdict.
  * Other worlds have a larger card, and are interrupted inside an open part (simulator_open_part.h).
+ * In yet others, the card is first copied to only k disks.
  *
  *     FIRST=101 RUNS=5000 EVENINGS=1000 test_api_offload_guided_simulator     other seeds, and more
  */
@@ -18,13 +19,17 @@
 #define EVENINGS  sample_size(40, 2)
 #define OPEN_RUNS sample_size(20, 0)
 #define LONG_RUNS sample_size(6, 0)
+#define FEW_RUNS  sample_size(60, 6)
 #define LIVES     4u
 
 static uint64_t seed, drawn, trouble_at;
 static unsigned life;
 static unsigned packs, interrupted; /* of a larger card, or 0; worlds whose first run ended early */
 static bool on_linux;               /* it syncs in earnest, and a life may end with a power cut */
-static uint32_t damaged;            /* keepers that a fault has changed */
+static bool has_few_disks;          /* some disks are elsewhere in each life */
+static uint32_t elsewhere;
+static unsigned finished_later; /* worlds that were safe without copying the card again */
+static uint32_t damaged;        /* keepers that a fault has changed */
 
 static unsigned draw(unsigned below)
 {
@@ -69,6 +74,20 @@ static void returning(unsigned disk)
     else if (!open)
         disk_copy(d, &desk.founded[disk]);
     desk_system(!on_linux);
+}
+
+/* SHOOT-13, SHOOT-14: the first life has only k disks, and a later one may begin with an update. */
+static void leave_disks_elsewhere(void)
+{
+    const int count = life == 0 ? 2 : draw(3) > 0;
+
+    for (elsewhere = 0; __builtin_popcount(elsewhere) < count;)
+        elsewhere |= 1u << draw(KEEPERS);
+    desk.user.stays_out |= elsewhere;
+    for (unsigned i = 0; i < KEEPERS; i++)
+        desk.m.disks[i].away |= (elsewhere >> i & 1) != 0;
+    if (life > 0 && draw(3) == 0)
+        (void)world_send(&desk.w, &desk.m.os, NULL);
 }
 
 static void begin_life(unsigned cards)
@@ -130,7 +149,7 @@ static bool survives(const char *name, uint32_t formatted)
     desk_plug_all();
     machine_boot(&desk.m, true);
     for (unsigned i = 0; i < KEEPERS; i++)
-        desk.m.disks[i].away = !counts(i);
+        desk.m.disks[i].away = !counts(i) || (elsewhere >> i & 1) != 0;
     desk.m.disks[HOME].away = true;
     lose_device(desk.user.device[CARD]);
     for (unsigned i = 0; i < CARDS; i++)
@@ -168,10 +187,13 @@ static bool hunt_one(void)
     desk.user.built_in = draw(5) == 0 && packs == 0 ? 1u << draw(KEEPERS) : 0;
     for (life = 0; life < LIVES; life++) {
         begin_life(1);
+        if (has_few_disks)
+            leave_disks_elsewhere();
         const sl_rc rc = desk_offload("A001");
         interrupted += life == 0 && open_part.struck ? 1 : 0;
         open_part_plan((struct open_part){ 0 });
         if (rc == SL_OK && !desk.m.dead) {
+            finished_later += desk.v.resumed_bytes > 0 ? 1 : 0;
             CHECK(desk.v.may_be_lost > 0 && survives("A001", 0));
             return true;
         }
@@ -293,6 +315,20 @@ static void hunt_with_open_parts(uint64_t first, unsigned card_packs, uint64_t r
     packs = 0;
 }
 
+static void hunt_with_few_disks(uint64_t first, uint64_t runs)
+{
+    has_few_disks = true;
+    finished_later = 0;
+    first += runs * (desk.windows ? 2 : on_linux ? 1 : 0);
+    for (seed = first; seed < first + runs && check_failures == 0; seed++)
+        (void)hunt_one();
+    printf("# last seed %ju with few disks; finished later %u\n", (uintmax_t)seed - 1,
+           finished_later);
+    CHECK(runs < 60 || finished_later > 0);
+    has_few_disks = false;
+    elsewhere = 0;
+}
+
 /* PAGE-1, PAGE-5, PAGE-6, PAGE-7, PAGE-11 */
 static void safe__is_never_said_wrongly(void)
 {
@@ -309,6 +345,7 @@ static void safe__is_never_said_wrongly(void)
     printf("# last seed %ju; safe %ju; with damage %ju\n", (uintmax_t)seed - 1, (uintmax_t)safe,
            (uintmax_t)with_damage);
     CHECK(runs < RUNS || (safe >= runs / 2 && with_damage >= runs / 4));
+    hunt_with_few_disks(first, from_environment("FEW_RUNS", FEW_RUNS));
     hunt_evenings(first);
 }
 

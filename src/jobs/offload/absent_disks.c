@@ -2,8 +2,9 @@
  *
  * Computes for each absent disk what only this run can, because it needs the session's keys: the
  * names and heads of its shards, and its copies of the entries (SHOOT-1). update/ later rebuilds
- * the rest from the other disks. An absent disk has no slot in the session, so after its update it
- * holds what `keeper fill` would have stored. A failure is only a warning (PLIST-3).
+ * the rest from the other disks. After its update, an absent disk holds what `keeper fill` would
+ * have stored. Its checksums are recorded too, so that a later run can read it back
+ * (updated_disks.c). A failure is only a warning (PLIST-3).
  */
 #include <stdlib.h>
 #include <string.h>
@@ -65,7 +66,9 @@ static sl_rc list_shard(struct offload *o, const struct pack_buffer *buffer, str
                           0, &name);
     memcpy(listed->name, name.name, sizeof listed->name);
     const struct sl_view pieces[] = { { head, sizeof head }, { slice, SL_SLICE_BYTES } };
-    return sl_digest_xxh128_of_pieces(pieces, 2, listed->xxh128, err);
+    SL_TRY(sl_digest_xxh128_of_pieces(pieces, 2, listed->xxh128, err));
+    return sl_unplug_queue_object_checksum(o, o->slot_count + disk, SL_OBJECT_SHARD, id.pack,
+                                           listed->xxh128, err);
 }
 
 void sl_offload_list_shards_of_absent_disks(struct offload *o, const struct pack_buffer *buffer,
@@ -73,6 +76,18 @@ void sl_offload_list_shards_of_absent_disks(struct offload *o, const struct pack
 {
     for (size_t i = 0; i < o->absent.count && p->heads_error.rc == SL_OK; i++)
         (void)list_shard(o, buffer, p, i, &p->heads_error);
+}
+
+/* A part's entry gets its checksum only if all its shards have theirs. */
+static sl_rc record_entry_checksum(struct offload *o, const struct sl_encrypted_entry *entry,
+                                   size_t copy, struct sl_err *err)
+{
+    const struct sl_view bytes = { entry->copies + copy * SL_STORED_ENTRY_BYTES,
+                                   SL_STORED_ENTRY_BYTES };
+    uint8_t xxh128[SL_CONTENT_XXH128_BYTES];
+
+    SL_TRY(sl_digest_xxh128_of_pieces(&bytes, 1, xxh128, err));
+    return sl_unplug_queue_object_checksum(o, copy, SL_OBJECT_ENTRY, entry->number, xxh128, err);
 }
 
 void sl_offload_save_supplements(struct offload *o, const struct sl_encrypted_entry *entry,
@@ -93,7 +108,8 @@ void sl_offload_save_supplements(struct offload *o, const struct sl_encrypted_en
             supplement.heads = head_in_part(p, i, 0);
         }
         if (sl_packing_lists_store_supplement(o->packing.lists, entry->hash, &entry->keepers[copy],
-                                              &supplement, &cause) != SL_OK)
+                                              &supplement, &cause) != SL_OK ||
+            record_entry_checksum(o, entry, copy, &cause) != SL_OK)
             sl_offload_warn_packing_list_not_saved(o, &cause);
     }
 }

@@ -52,5 +52,6 @@ sources = files(
   'unplug.c',
   'unplug_steps.c',
   'unreadable.c',
+  'updated_disks.c',
   'write_entries.c',
 )

@@ -30,6 +30,7 @@
 #include "offload/counterfeit.h"
 #include "offload/internal.h"
 #include "offload/proxies.h"
+#include "offload/updated_disks.h"
 
 static const struct sl_pipeline_stage STAGES[] = {
     /* Each row has the stage's function, its number of threads, and the length of its input
@@ -312,6 +313,7 @@ static sl_rc end_session(struct offload *o, struct sl_err *err)
     sl_offload_record_holders(o);
     if (o->unplug != NULL) {
         sl_uploader_free(SL_TAKE(o->uploader));
+        sl_updated_disks_read_entries_of_waiting_cards(o->unplug->evening);
         sl_unplug_finish_with_disks(o);
     }
     return SL_OK;

@@ -14,6 +14,7 @@
 #include "home/entry_names.h"
 #include "offload/internal.h"
 #include "offload/proxies.h"
+#include "offload/updated_disks.h"
 #include "update/update.h"
 
 void sl_offload_warn_packing_list_not_saved(struct offload *o, const struct sl_err *cause)
@@ -225,6 +226,7 @@ void sl_offload_record_holders(struct offload *o)
         return;
     sl_session_roll_number(o->state.first_session, note.number);
     classify_copies(o, &note);
+    sl_updated_disks_remove_supplements(o, note.verified);
     if (o->packing.has_warned)
         name_last_shard(o, &note);
     else if (o->reuse != NULL)

@@ -70,6 +70,12 @@ static struct checksum make_session_mark(const struct sl_name_key *name_key, enu
     return mark;
 }
 
+/* Returns a special checksum which records that a read-back found this keeper's copy damaged. */
+static struct checksum make_damage_mark(const struct offload *o, size_t slot)
+{
+    return (struct checksum){ o->slots[slot].info->id, o->state.roll };
+}
+
 /* ---- recording the checksums of uploaded objects for the read-back ---- */
 
 /* An ordinary offload records them while a keeper has unverified copies. It may be away now, and
@@ -89,14 +95,16 @@ static sl_rc queue_checksum_for_ledger(struct offload *o, const struct checksum 
     return rc;
 }
 
-sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
+sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t column, enum sl_object_kind kind,
                                       uint64_t number,
                                       const uint8_t xxh128[SL_CONTENT_XXH128_BYTES],
                                       struct sl_err *err)
 {
     if (!sl_unplug_records_checksums(o))
         return SL_OK;
-    const struct object_ref object = { &o->session->name_key, o->slots[slot].info, kind, number };
+    const struct sl_keeper_info *keeper =
+        column < o->slot_count ? o->slots[column].info : o->absent.disks[column - o->slot_count];
+    const struct object_ref object = { &o->session->name_key, keeper, kind, number };
     const struct checksum c = make_object_checksum(&object, xxh128);
     return queue_checksum_for_ledger(o, &c, err);
 }
@@ -166,6 +174,13 @@ bool sl_unplug_are_checksums_missing(const struct offload *o)
     return o->state.reused_bytes > 0 || has_session_where(o, HAS_CHECKSUMS, false);
 }
 
+bool sl_unplug_was_copy_damaged(const struct offload *o, size_t slot)
+{
+    const struct checksum mark = make_damage_mark(o, slot);
+
+    return is_checksum_recorded(o, &mark);
+}
+
 /* ---- reading the roll back from the keepers, and comparing checksums ---- */
 
 void sl_unplug_report_progress(struct offload *o, uint64_t added_bytes)
@@ -190,6 +205,7 @@ struct keeper_reader {
     size_t slot;
     struct sl_keeper *keeper;
     uint8_t *buffer;
+    bool only_entries;    /* it reads no shard, and reports no progress */
     bool read_from_cache; /* at least one read did not bypass the cache */
 };
 
@@ -252,7 +268,8 @@ static enum sl_copy_state verify_object_retry_if_missing(struct keeper_reader *r
     /* An ordinary offload verifies a spooled object when it sends it. */
     if (state == SL_COPY_MISSING && r->o->unplug == NULL && is_object_in_spool(r->o, object))
         state = SL_COPY_VERIFIED;
-    sl_unplug_report_progress(r->o, sl_object_bytes(object->kind));
+    if (!r->only_entries)
+        sl_unplug_report_progress(r->o, sl_object_bytes(object->kind));
     return state;
 }
 
@@ -271,6 +288,7 @@ static enum sl_copy_state verify_session_objects(struct keeper_reader *r, size_t
     for (object.number = 0; object.number < entries && state == SL_COPY_VERIFIED; object.number++)
         state = verify_object_retry_if_missing(r, &object);
     object.kind = SL_OBJECT_SHARD;
+    packs = r->only_entries ? 0 : packs;
     for (object.number = 0; object.number < packs && state == SL_COPY_VERIFIED; object.number++)
         state = verify_object_retry_if_missing(r, &object);
     sl_secret_free(name_key.bytes);
@@ -278,9 +296,12 @@ static enum sl_copy_state verify_session_objects(struct keeper_reader *r, size_t
 }
 
 /* A guided offload has seen the disk unplugged. Any other must sync it, and bypass its cache. */
-static enum sl_copy_state verify_roll_at_keeper(struct offload *o, size_t slot)
+static enum sl_copy_state verify_roll_at_keeper(struct offload *o, size_t slot, bool only_entries)
 {
-    struct keeper_reader r = { .o = o, .slot = slot, .buffer = sl_aligned_alloc(SL_SHARD_BYTES) };
+    struct keeper_reader r = { .o = o,
+                               .slot = slot,
+                               .buffer = sl_aligned_alloc(SL_SHARD_BYTES),
+                               .only_entries = only_entries };
     enum sl_copy_state state =
         r.buffer != NULL && reopen_keeper(&r) ? SL_COPY_VERIFIED : SL_COPY_UNREACHABLE;
 
@@ -292,6 +313,21 @@ static enum sl_copy_state verify_roll_at_keeper(struct offload *o, size_t slot)
     sl_keeper_free(r.keeper);
     free(r.buffer);
     return state;
+}
+
+enum sl_copy_state sl_unplug_compare_entries(struct offload *o, size_t slot)
+{
+    return verify_roll_at_keeper(o, slot, true);
+}
+
+void sl_unplug_set_read_back_result(struct offload *o, size_t slot, enum sl_copy_state result)
+{
+    const struct checksum mark = make_damage_mark(o, slot);
+
+    o->unplug->slots[slot].read_back = result;
+    /* Without the mark, the next run merely finds the damage again. */
+    if (sl_copy_is_lost(result))
+        (void)queue_checksum_for_ledger(o, &mark, NULL);
 }
 
 struct read_back_job {
@@ -309,7 +345,7 @@ static void run_read_back_task(void *ctx, size_t task)
     if (task == 0 && job->card)
         sl_unplug_verify_card(job->o);
     else if (task > 0 && (job->slots >> (task - 1) & 1) != 0)
-        job->results[task - 1] = verify_roll_at_keeper(job->o, task - 1);
+        job->results[task - 1] = verify_roll_at_keeper(job->o, task - 1, false);
 }
 
 static void read_back_in_parallel(struct read_back_job *job)
@@ -340,7 +376,7 @@ void sl_unplug_read_back(struct offload *o, uint32_t slots)
             sl_counterfeit_reread_samples(o, 1u << o->slots[i].queue.keeper_index,
                                           SL_SAMPLES_ALL) != 0)
             job.results[i] = sl_copy_worse_state(job.results[i], SL_COPY_UNREACHABLE);
-        o->unplug->slots[i].read_back = job.results[i];
+        sl_unplug_set_read_back_result(o, i, job.results[i]);
     }
 }
 

@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "offload/internal.h"
+#include "offload/updated_disks.h"
 
 static void report_reread_progress(struct offload *o, uint64_t bytes)
 {
@@ -241,9 +242,9 @@ static sl_rc restart_card_reader(struct offload *o, const char *reason, struct s
     return sl_offload_reader_init(o, err);
 }
 
-/* Resuming cannot give a keeper the data that it missed in an earlier run, because that run's keys
- * are gone. If such a keeper is reachable, it is worth sending the whole card again. If not, the
- * verdict reports what is missing. */
+/* Only an update can give a keeper the data that it missed in an earlier run, because that run's
+ * keys are gone. If a reachable keeper still lacks data, it is worth sending the whole card again.
+ * If it is unreachable, the verdict reports what is missing. */
 static bool reachable_keeper_lacks_data(const struct offload *o)
 {
     struct sl_connector connector;
@@ -294,6 +295,7 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
             _("an operating system changed its own files on the card while the "
               "roll was unfinished: the offload starts again from the beginning"),
             err);
+    SL_TRY(sl_updated_disks_add_to_roll(o, err));
     SL_TRY(sl_offload_check_earlier_uploads(o, err));
     sl_unplug_verify_copies_of_guided_runs(o);
     if (reachable_keeper_lacks_data(o))

@@ -131,8 +131,9 @@ bool sl_unplug_guide_ejection(const struct sl_evening *e, const struct offload *
 
 /* If this is false, the next three do nothing. */
 bool sl_unplug_records_checksums(const struct offload *o);
-/* Records the checksum of an object for a keeper slot. Thread-safe; the mutex must not be held. */
-sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
+/* Records the checksum of an object. `column` is a slot, or an absent disk. Thread-safe; the mutex
+ * must not be held. */
+sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t column, enum sl_object_kind kind,
                                       uint64_t number,
                                       const uint8_t xxh128[SL_CONTENT_XXH128_BYTES],
                                       struct sl_err *err);
@@ -142,6 +143,11 @@ sl_rc sl_unplug_mark_session_checksummed(struct offload *o, struct sl_err *err);
 sl_rc sl_unplug_save_checksums_to_ledger(struct offload *o, struct sl_err *err);
 /* Returns true if an earlier run of this roll sent data without recording checksums. */
 bool sl_unplug_are_checksums_missing(const struct offload *o);
+/* Returns true if an earlier run read this keeper's copy back, and found it damaged. */
+bool sl_unplug_was_copy_damaged(const struct offload *o, size_t slot);
+/* Compares only the roll's entries at a keeper with their checksums. */
+enum sl_copy_state sl_unplug_compare_entries(struct offload *o, size_t slot);
+void sl_unplug_set_read_back_result(struct offload *o, size_t slot, enum sl_copy_state result);
 /* Reads the card if it is CARD_PULLED, and the whole roll at each of `slots`, in parallel. */
 void sl_unplug_read_back(struct offload *o, uint32_t slots);
 /* Call this when an ordinary offload resumes a guided one, which did not verify its shards. Reads

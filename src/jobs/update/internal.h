@@ -33,6 +33,8 @@ struct update_worker {
 struct update {
     const struct sl_update_args *args;
     bool is_read_back; /* the disks were unplugged, so every read counts, and no shard is rebuilt */
+    const struct sl_id *only_roll; /* NULL: every roll */
+    uint32_t only_read;            /* disks that are merely sources */
     struct sl_roll_index index;
     struct sl_open_disks disks;
     struct update_worker workers[UPDATE_WORKERS];

@@ -49,6 +49,10 @@ static bool has_work(const struct update *u, const struct sl_indexed_roll *roll)
         return false;
     if ((sl_samples_counterfeit_disks(u->args->vault) >> u->target & 1) != 0)
         return false;
+    if (u->only_roll != NULL &&
+        (!sl_id_equal(&roll->id, u->only_roll) || sl_holding_is_whole(copy->state) ||
+         (u->only_read >> u->target & 1) != 0))
+        return false;
     /* With two copies of the keeper's folder connected, a read verifies nothing. */
     if (u->is_read_back)
         return sl_holding_is_whole(copy->state) && k->duplicate_path[0] == '\0';
@@ -364,6 +368,17 @@ sl_rc sl_update_disks(const struct sl_update_args *args, struct sl_updated *ret,
     SL_TRY(run_update(&u, UINT32_MAX, ret, err));
     return args->dry_run ? SL_OK
                          : sl_samples_refuse_counterfeit(args->vault, u.disks.connected, err);
+}
+
+sl_rc sl_update_one_roll(const struct sl_update_args *args, const struct sl_id *roll,
+                         uint32_t targets, struct sl_err *err)
+{
+    __attribute__((cleanup(update_clear))) struct update u = {
+        .args = args, .only_roll = roll, .only_read = ~targets, .progress.task = "update"
+    };
+    struct sl_updated summary = { 0 };
+
+    return run_update(&u, UINT32_MAX, &summary, err);
 }
 
 sl_rc sl_update_read_back(const struct sl_update_args *args, uint32_t unplugged, struct sl_err *err)

@@ -90,6 +90,11 @@ struct sl_update_args {
 sl_rc sl_update_disks(const struct sl_update_args *args, struct sl_updated *ret,
                       struct sl_err *err);
 
+/* Brings one roll to those of `targets` that lack it. SL_OK does not mean that they hold it: no
+ * work is done if its sources or its records are missing. */
+sl_rc sl_update_one_roll(const struct sl_update_args *args, const struct sl_id *roll,
+                         uint32_t targets, struct sl_err *err);
+
 /* Verifies what earlier updates copied to these disks. The caller must have seen each of them
  * unplugged since. A damaged copy is a failure, and the disk is then behind again. Progress has
  * the task "update-read-back". */
