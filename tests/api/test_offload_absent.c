@@ -136,6 +136,34 @@ static void k_disks__get_a_copy_that_is_not_safe(void)
     }
 }
 
+static void mark_lost(const char *keeper)
+{
+    const struct sl_home_at at = world_offload_job(&desk.w, "A001").at;
+    struct sl *sl = world_start(&desk.w, &desk.m.os);
+
+    CHECK_EQ(world_finish(&desk.w, sl, sl_keeper_lost_one(sl, &at, keeper, &desk.w.err)), SL_OK);
+}
+
+static void disks_that_are_lost__are_not_asked_for(void)
+{
+    desk_reset();
+    connect_all_but(12);
+    mark_lost("k3");
+    CHECK(offload("A001") == SL_E_UNSAFE && is_only_copied());
+    CHECK_EQ(desk.asked_for[SL_UNPLUG_CONNECT], 1);
+    mark_lost("k4");
+    CHECK(offload("A001") == SL_E_UNSAFE && is_only_copied());
+    CHECK_EQ(desk.asked_for[SL_UNPLUG_CONNECT], 0);
+}
+
+/* SHOOT-6: one of the two absent disks would have to come. */
+static void connect_step__says_when_no_copy_would_stay_away(void)
+{
+    desk_reset();
+    connect_all_but(12);
+    CHECK(offload("A001") == SL_E_UNSAFE && world_said(&desk.w, "no copy of the film"));
+}
+
 static void copy_to_first_two_disks(void)
 {
     desk_reset();
@@ -244,7 +272,7 @@ static int kill_at_call(struct machine *m, struct disk *, enum fault_call)
 
 static void killed_run__is_finished_without_a_second_roll(void)
 {
-    for (dies_at = 1 + check_seed(1) % 50;; dies_at += sample_size(7, 150)) {
+    for (dies_at = sample_first(1, 300);; dies_at += sample_step(7, 300)) {
         copy_to_first_two_disks();
         connect_all_but(1u << 2);
         desk.m.trouble = kill_at_call;
@@ -255,7 +283,7 @@ static void killed_run__is_finished_without_a_second_roll(void)
         connect_all_but(1u << 2);
         CHECK(offload("A001") == SL_OK && (had_verdict || rotation.cards == 1));
     }
-    CHECK(dies_at > 500);
+    CHECK(sample_injected(dies_at, 1, 300));
 }
 
 static void kit_that_finds_no_disk__says_that_it_may_be_old(void)
@@ -275,6 +303,8 @@ int main(void)
         CASE(complete_roll__is_finished_with_other_disks),
         CASE(disk_that_fails_midway__gets_the_rest_by_an_update),
         CASE(k_disks__get_a_copy_that_is_not_safe),
+        CASE(disks_that_are_lost__are_not_asked_for),
+        CASE(connect_step__says_when_no_copy_would_stay_away),
         CASE(further_disk__finishes_the_same_roll),
         CASE(damaged_update__is_not_safe_and_the_card_is_copied_again),
         CASE(too_few_sources__make_the_offload_start_again),
