@@ -2,7 +2,7 @@
  *
  * A new roll goes to the oldest set that has room and k + 1 connected keepers. A resumed roll keeps
  * its set, unless only another one can take it. If no set can, the nearest to it is chosen, so that
- * the spool or the refusal is for the right disks.
+ * the spool, the copy to k disks or the refusal is for the right disks.
  */
 #include "offload/choose_keepers.h"
 

@@ -67,7 +67,7 @@ void sl_offload_add_reason_if_too_few_copies(const struct offload *o, struct sl_
             f, SL_UNSAFE_TOO_FEW_COPIES,
             SL_TAG("too-few-copies", .keepers = names.text, .needed = SL_NUMBER(needed)),
             _("the card was copied only to %s, and a safe card needs %u disks: keep the card; "
-              "when one more disk is here, the same offload finishes this roll"),
+              "when one more disk is here, the same offload finishes the backup"),
             names.text, needed);
 }
 

@@ -8,6 +8,7 @@
  *   unplug.c          the questions before copying, and the facts for the verdict
  *   unplug_steps.c    watches the card and the disks go and return
  *   read_back.c       records a checksum of each object, and compares the disks with them
+ *   updated_disks.c   finishes a roll with disks that were absent during its copy
  *   read_back_card.c  recognises the card, and compares it with what was sent
  */
 #pragma once

@@ -212,7 +212,7 @@ static bool may_restore(const struct disk_set *s, const struct sl_copies_row *ro
     return sl_rotation_count(keepers & ~roll->lacking) >= s->table->need;
 }
 
-/* A loss can leave too few disks to swap. No trip is advised then, but a backup still needs them. */
+/* After a loss, no trip may be advised, but a backup still needs k + 1 disks. */
 bool sl_rotation_brings_all(const struct sl_copy_table *table, const struct sl_rotation *rotation)
 {
     struct disk_set s = describe_set(table, rotation->set);
