@@ -280,6 +280,10 @@ struct sl_offload {
      * order in which the cards return. It gets the queue's `who`. `shrunk` must then have
      * SL_UNPLUG_CARDS_MAX elements. */
     sl_card_notify *more_cards;
+    bool one_card; /* `more_cards` gets its events, but no further card is taken */
+    /* If set, a guided sl_offload_queue() updates the connected disks after its last verdict, and
+     * stores the result here (safelight/plugged.h). `rotation` is then filled once more. */
+    struct sl_offload_update *update;
 };
 
 #define SL_REASON_MAX  24u
@@ -290,6 +294,9 @@ struct sl_offload {
  * name. */
 sl_rc sl_offload_forget(struct sl *sl, const struct sl_home_at *at, const char *roll, bool dry_run,
                         unsigned *dropped, struct sl_err *err);
+/* The same for one run, which is chosen by its time in `unfinished_times` of struct sl_status. */
+sl_rc sl_offload_forget_at(struct sl *sl, const struct sl_home_at *at, int64_t time, bool dry_run,
+                           struct sl_err *err);
 
 /* the card compared with its checksum manifests (MHL); all 0 if it has none */
 struct sl_verdict_mhl {
@@ -589,6 +596,7 @@ struct sl_status {
     uint32_t have_all; /* the keepers in `here` that are `full` in every roll */
     /* When the last of the `unfinished` offloads stopped, by the date of its state, or 0. */
     int64_t unfinished_at;
+    int64_t *unfinished_times; /* the same for each, oldest first; freed by sl_status_clear */
 };
 /* Get the status from scratch: fetch every keeper's listings and all journal entries. */
 sl_rc sl_status_of(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,

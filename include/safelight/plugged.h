@@ -123,6 +123,16 @@ struct sl_updated {
     unsigned count;
     struct sl_updated_disk disks[32];
 };
+/* The update at the end of a guided offload. Its failure changes no verdict. */
+struct sl_offload_update {
+    bool attempted; /* false: no card got a verdict, or the user stopped or gave up */
+    struct sl_updated updated;
+    struct sl_err outcome; /* SL_OK: it finished. SL_E_CANCELLED: the user stopped it */
+    /* As in struct sl_status, when the offload ended. The caller frees the times. */
+    bool has_unfinished_times;
+    unsigned unfinished;
+    int64_t *unfinished_times;
+};
 /* sl_send_as() is like sl_send_where(). With `stay`, it runs until the spool is empty or it is
  * stopped, and retries unreachable keepers every few seconds. All three functions also update
  * each connected disk that was away during an offload with this key. */

@@ -6,6 +6,8 @@
  */
 #include "api/offload.h"
 
+#include <safelight/plugged.h>
+
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
@@ -249,6 +251,21 @@ sl_rc sl_offload_forget(struct sl *sl, const struct sl_home_at *at, const char *
     SL_TRY(sl_state_delete_by_roll_name(prod.home, prod.vault, roll, dry_run, dropped, err));
     if (*dropped == 0)
         return sl_fail(err, SL_E_MISSING, _("this machine has no unfinished roll '%s'"), roll);
+    return SL_OK;
+}
+
+sl_rc sl_offload_forget_at(struct sl *sl, const struct sl_home_at *at, int64_t time, bool dry_run,
+                           struct sl_err *err)
+{
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    unsigned dropped = 0;
+
+    SL_TRY(sl_production_open(sl, at, &prod, err));
+    SL_TRY(sl_state_delete_by_time(prod.home, prod.vault, time, dry_run, &dropped, err));
+    if (dropped == 0)
+        return sl_fail(err, SL_E_MISSING,
+                       _("this machine has no unfinished offload with that time\n"
+                         "  to list the times: safelight status"));
     return SL_OK;
 }
 
@@ -595,7 +612,11 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     struct sl_clear_consent *consents = NULL;
     struct sl_offload_args args;
 
+    if (job->update != NULL)
+        *job->update = (struct sl_offload_update){ 0 };
     SL_TRY(validate_queued_cards(sl_context_os(sl), cards, count, err));
+    if (job->update != NULL && job->unplug == NULL)
+        return sl_fail(err, SL_E_USAGE, _("--update-disks works only with --unplug"));
     if (job->unplug != NULL && count > 1)
         return sl_fail(err, SL_E_USAGE,
                        _("--unplug starts with only one card: name that card, and add the others "
@@ -611,7 +632,8 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     const bool can_guide = count == 1 && !job->dry_run && !job->clear && !job->proxies;
     SL_TRY(sl_offload_offer_unplugging(&args, cards, count, can_guide ? job->unplug_offer : NULL,
                                        err));
-    if (args.unplug != NULL && job->more_cards != NULL && !job->dry_run) {
+    if (args.unplug != NULL && (job->more_cards != NULL || job->update != NULL) && !job->dry_run) {
+        args.update_follows = job->update != NULL;
         const struct sl_offload_evening evening = { sl, job, &args, pending, callback, ctx };
         struct sl_err worst = { 0 };
         SL_TRY(sl_offload_run_evening(&evening, cards, &worst, err));

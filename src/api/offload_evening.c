@@ -2,8 +2,11 @@
  *
  * `safelight offload --unplug --more-cards`: takes cards for as long as the user brings them, and
  * reports each verdict as soon as it is known. offload/evening.h does the copying and the proof.
- * This file adds what surrounds each card: its locker, its local report and its proxy clips.
+ * This file adds what surrounds each card: its locker, its local report and its proxy clips. With
+ * --update-disks, it updates the disks after the last verdict.
  */
+#include <safelight/plugged.h>
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +17,7 @@
 #include "offload/proxies.h"
 #include "reporting/report.h"
 #include "transfer/samples.h"
+#include "update/update.h"
 
 /* A card's offload points into this struct while it waits. */
 struct card {
@@ -39,11 +43,18 @@ struct run {
     struct sl_card_result results[SL_UNPLUG_CARDS_MAX];
     size_t count;
     struct sl_verdict verdict; /* the latest, before it is known to which card it belongs */
+    size_t last_reported;
     uint32_t named_slow_keepers, known_counterfeits;
     bool any_safe, has_unsampled_writes;
 };
 
 /* ---- a card's result ---- */
+
+static void notify(const struct run *r, enum sl_card_event event, size_t number)
+{
+    if (r->setup->job->more_cards != NULL)
+        r->setup->job->more_cards(r->setup->ctx, event, number, &r->cards[number].queued);
+}
 
 /* The user may format a safe card long before sl_offload_done(). If the run is killed meanwhile,
  * that card's roll must not be listed as unfinished. */
@@ -70,6 +81,7 @@ static sl_rc report_card(struct run *r, size_t number, const struct sl_err *outc
     sl_report_local_free(SL_TAKE(card->report));
     result->verdict = r->verdict;
     result->outcome = *outcome;
+    r->last_reported = number;
     if (has_verdict) /* A verdict has allowed for them. */
         r->known_counterfeits = sl_samples_counterfeit_disks(s->args->vault);
     else
@@ -90,10 +102,10 @@ static sl_rc report_card(struct run *r, size_t number, const struct sl_err *outc
     /* The card is still in the reader, so its small proxies cost no further plug movement. */
     sl_offload_complete_proxy_rolls(&card->job, proxies, result, 1);
     if (*proxies != NULL && card->job.shrink)
-        s->job->more_cards(s->ctx, SL_CARD_RELEASED, number, &card->queued);
+        notify(r, SL_CARD_RELEASED, number);
     if (*proxies != NULL && !s->job->remember)
         sl_proxy_roll_drop_progress_if_complete(*proxies, false);
-    if (s->pending->states[number] != NULL && r->count > 1)
+    if (s->pending->states[number] != NULL && !sl_evening_ejects_before_verdict(r->evening))
         retire_state_early(s->pending->states[number], *proxies);
     return SL_OK;
 }
@@ -150,7 +162,7 @@ static sl_rc copy_card(struct run *r, const char *roll, struct sl_err *refusal, 
         return SL_OK;
     if (number == r->count)
         r->count++;
-    r->setup->job->more_cards(r->setup->ctx, SL_CARD_ADDED, number, &r->cards[number].queued);
+    notify(r, SL_CARD_ADDED, number);
     return state == SL_EVENING_FINISHED ? report_card(r, number, &outcome, err) : SL_OK;
 }
 
@@ -198,14 +210,86 @@ static sl_rc copy_all_cards(struct run *r, const struct sl_queued *first, struct
     return SL_OK;
 }
 
+/* ---- updating the disks ---- */
+
+/* Returns any card's verdict, or NULL if no update should follow. Without a verdict, the user needs
+ * the error at once, and not after an hour of copying. */
+static const struct sl_verdict *find_verdict_before_update(const struct run *r)
+{
+    const struct sl_verdict *verdict = NULL;
+
+    if (sl_evening_was_given_up(r->evening) || sl_check_cancelled(r->setup->sl, NULL) != SL_OK)
+        return NULL;
+    for (size_t i = 0; i < r->count; i++) {
+        if (r->results[i].outcome.rc == SL_E_CANCELLED)
+            return NULL;
+        if (r->results[i].verdict.sentence[0] != '\0')
+            verdict = &r->results[i].verdict;
+    }
+    return verdict;
+}
+
+static void update_disks(const struct run *r, struct sl_offload_update *ret)
+{
+    const struct sl_offload_args *from = r->setup->args;
+    const struct sl_update_args args = { .os = from->os,
+                                         .reporter = from->reporter,
+                                         .home = from->home,
+                                         .vault = from->vault,
+                                         .one_thread = from->one_thread,
+                                         .low_memory = from->low_memory,
+                                         .without = from->without };
+
+    ret->attempted = true;
+    if (sl_update_disks(&args, &ret->updated, &ret->outcome) == SL_OK)
+        ret->outcome = (struct sl_err){ 0 };
+}
+
+static void list_unfinished_offloads(const struct sl_offload_evening *s)
+{
+    struct sl_offload_update *update = s->job->update;
+    struct sl_err cause = { 0 };
+
+    update->has_unfinished_times =
+        sl_state_list_times(s->args->home, s->args->vault, &update->unfinished_times,
+                            &update->unfinished, &cause) == SL_OK;
+    if (!update->has_unfinished_times)
+        sl_warn(s->sl, SL_CAUSE(&cause), "%s", cause.text);
+}
+
 /* ---- the whole evening ---- */
+
+static sl_rc finish_with_disks(struct run *r, struct sl_err *err)
+{
+    const struct sl_offload_evening *s = r->setup;
+    const struct sl_vault *vault = s->args->vault;
+    const struct sl_verdict *verdict =
+        s->job->update != NULL ? find_verdict_before_update(r) : NULL;
+
+    if (verdict != NULL) {
+        update_disks(r, s->job->update);
+        r->has_unsampled_writes |= s->job->update->outcome.rc == SL_E_CANCELLED;
+    }
+    /* SAFE-34: small proxies, the last entries of a card that was not read back, or an update may
+     * have overwritten a safe card. An update that is not stopped reads the samples itself. */
+    if (r->has_unsampled_writes)
+        (void)sl_samples_reread(vault, UINT32_MAX, SL_SAMPLES_ALL, true, s->args->reporter);
+    if (verdict != NULL)
+        sl_offload_report_rotation(s->sl, s->job, &s->pending->prod, verdict,
+                                   &r->results[r->last_reported].outcome);
+    if (r->has_unsampled_writes || verdict != NULL)
+        SL_TRY(sl_samples_refuse_counterfeit(vault, ~r->known_counterfeits, err));
+    sl_evening_ask_to_eject(r->evening);
+    return SL_OK;
+}
 
 static sl_rc copy_and_prove(struct run *r, const struct sl_queued *first, struct sl_err *err)
 {
     const struct sl_offload_args *args = r->setup->args;
+    const bool takes_more = r->setup->job->more_cards != NULL && !r->setup->job->one_card;
 
     r->known_counterfeits = sl_samples_counterfeit_disks(args->vault);
-    SL_TRY(sl_evening_new(args, SL_UNPLUG_CARDS_MAX, &r->evening, err));
+    SL_TRY(sl_evening_new(args, takes_more ? SL_UNPLUG_CARDS_MAX : 1, &r->evening, err));
     SL_TRY(copy_all_cards(r, first, err));
     while (sl_evening_has_waiting_card(r->evening)) {
         struct sl_err outcome = { 0 };
@@ -215,14 +299,7 @@ static sl_rc copy_and_prove(struct run *r, const struct sl_queued *first, struct
             outcome = (struct sl_err){ 0 };
         SL_TRY(report_card(r, number, &outcome, err));
     }
-    /* SAFE-34: small proxies, or the last entries of a card that was not read back, may have
-     * overwritten a safe card. */
-    if (r->has_unsampled_writes) {
-        (void)sl_samples_reread(args->vault, UINT32_MAX, SL_SAMPLES_ALL, true, args->reporter);
-        SL_TRY(sl_samples_refuse_counterfeit(args->vault, ~r->known_counterfeits, err));
-    }
-    sl_evening_ask_to_eject(r->evening);
-    return SL_OK;
+    return finish_with_disks(r, err);
 }
 
 sl_rc sl_offload_run_evening(const struct sl_offload_evening *setup, const struct sl_queued *first,
@@ -238,6 +315,8 @@ sl_rc sl_offload_run_evening(const struct sl_offload_evening *setup, const struc
     if (rc == SL_OK)
         (void)sl_offload_fail_with_worst_result(r->results, r->count, worst);
     sl_evening_free(r->evening);
+    if (setup->job->update != NULL)
+        list_unfinished_offloads(setup);
     for (size_t i = 0; i < SL_UNPLUG_CARDS_MAX; i++)
         sl_report_local_free(r->cards[i].report);
     free(r);

@@ -227,9 +227,19 @@ sl_rc sl_evening_finish_next_card(struct sl_evening *e, size_t *number, struct s
     return conclude_card(o, verdict, err);
 }
 
+bool sl_evening_was_given_up(const struct sl_evening *e)
+{
+    return e->gave_up;
+}
+
+bool sl_evening_ejects_before_verdict(const struct sl_evening *e)
+{
+    return e->count == 1 && !e->args->update_follows;
+}
+
 void sl_evening_ask_to_eject(struct sl_evening *e)
 {
-    if (e->count > 1 && !sl_unplug_guide_ejection(e, NULL))
+    if (!sl_evening_ejects_before_verdict(e) && !sl_unplug_guide_ejection(e, NULL))
         sl_reporter_warn(e->args->reporter, SL_TAG("eject-disks"),
                          _("the disks were written to after they were read back: eject each one "
                            "before you unplug it, or it may be damaged"));

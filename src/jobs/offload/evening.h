@@ -46,7 +46,10 @@ bool sl_evening_has_waiting_card(const struct sl_evening *e);
  * sl_offload_run(). *number is always set. No card can be copied afterwards. */
 sl_rc sl_evening_finish_next_card(struct sl_evening *e, size_t *number, struct sl_verdict *verdict,
                                   struct sl_err *err);
-/* Call this after the last write. An evening of one card has already asked, before its verdict. */
+bool sl_evening_was_given_up(const struct sl_evening *e);
+/* Returns true if there is only one card, and no update follows. */
+bool sl_evening_ejects_before_verdict(const struct sl_evening *e);
+/* Call this after the last write. It asks nothing if the evening asked before its verdict. */
 void sl_evening_ask_to_eject(struct sl_evening *e);
 
 /* All of the above, for sl_offload_run(). */

@@ -105,6 +105,7 @@ struct sl_offload_args {
     void *clear_ctx;
     sl_unplug_ask *unplug; /* makes this a guided offload (offload/unplug.h); or NULL */
     void *unplug_ctx;
+    bool update_follows;   /* the caller updates the disks, and only then asks to eject them */
     bool needs_unplugging; /* only a guided offload, now or later, can make the card safe */
     /* receives the details of a guided offload's verdict; may be NULL */
     struct sl_unplugged *unplugged;

@@ -123,7 +123,7 @@ struct offload *sl_unplug_guide_read_back(struct sl_evening *e);
 /* Fixes what the steps have shown about this card's keepers, for its verdict. */
 void sl_unplug_end_steps(struct offload *o);
 /* Call this after a card's last entry. Verifies what `send` copied earlier to the unplugged disks
- * (SHOOT-2). If there is no other card, asks the user to eject them (PAGE-10). */
+ * (SHOOT-2). If nothing else follows, asks the user to eject them (PAGE-10). */
 void sl_unplug_finish_with_disks(struct offload *o);
 /* Returns true if no disk is left to eject. `o` is the evening's only card, or NULL. */
 bool sl_unplug_guide_ejection(const struct sl_evening *e, const struct offload *o);

@@ -500,6 +500,6 @@ bool sl_unplug_guide_ejection(const struct sl_evening *e, const struct offload *
 void sl_unplug_finish_with_disks(struct offload *o)
 {
     read_back_updates(o);
-    if (o->unplug->evening->count == 1)
+    if (sl_evening_ejects_before_verdict(o->unplug->evening))
         o->unplug->not_ejected = !sl_unplug_guide_ejection(o->unplug->evening, o);
 }

@@ -290,9 +290,10 @@ static sl_rc count_pending_work(const struct sl_production *prod, struct sl_stat
         SL_TRY(sl_spool_count_unverified(spool, keeper, &status->lines[i].answered, err));
         status->waiting_objects += status->lines[i].waiting;
     }
-    SL_TRY(sl_state_count_resume_files(prod->home, prod->vault, &status->unfinished, err));
+    SL_TRY(sl_state_list_times(prod->home, prod->vault, &status->unfinished_times,
+                               &status->unfinished, err));
     if (status->unfinished > 0)
-        status->unfinished_at = sl_state_last_saved_at(prod->home, prod->vault);
+        status->unfinished_at = status->unfinished_times[status->unfinished - 1];
     return SL_OK;
 }
 
@@ -603,7 +604,7 @@ bool sl_status_has_received_copy(const struct sl_status_rolls *rolls)
 sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool list_all,
                      sl_status_shown *show, void *ctx, struct sl_err *err)
 {
-    struct sl_status status;
+    SL_AUTO_CLEAR(status) status = { 0 };
 
     return run_status(sl, at, list_all ? LIST_ALL : SPOT_CHECK, &status, show, ctx, err);
 }
@@ -611,7 +612,7 @@ sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool list_all,
 sl_rc sl_status_show_without_journal(struct sl *sl, const struct sl_home_at *at,
                                      sl_status_shown *show, void *ctx, struct sl_err *err)
 {
-    struct sl_status status;
+    SL_AUTO_CLEAR(status) status = { 0 };
 
     return run_status(sl, at, WITHOUT_JOURNAL, &status, show, ctx, err);
 }
@@ -662,6 +663,7 @@ sl_rc sl_status_known(struct sl *sl, const struct sl_home_at *at, struct sl_stat
 
 void sl_status_clear(struct sl_status *status)
 {
+    free(status->unfinished_times);
     free(status->rolls);
     free(status->revoked);
     *status = (struct sl_status){ 0 };

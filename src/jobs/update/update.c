@@ -365,7 +365,7 @@ sl_rc sl_update_disks(const struct sl_update_args *args, struct sl_updated *ret,
     __attribute__((cleanup(update_clear))) struct update u = { .args = args,
                                                                .progress.task = "update" };
 
-    SL_TRY(run_update(&u, UINT32_MAX, ret, err));
+    SL_TRY(run_update(&u, ~args->without, ret, err));
     return args->dry_run ? SL_OK
                          : sl_samples_refuse_counterfeit(args->vault, u.disks.connected, err);
 }

@@ -81,7 +81,8 @@ struct sl_update_args {
     struct sl_home *home;
     const struct sl_vault *vault;
     bool one_thread, low_memory;
-    bool dry_run; /* only count what would be copied */
+    bool dry_run;     /* only count what would be copied */
+    uint32_t without; /* keepers that sl_update_disks() neither reads nor writes */
 };
 
 /* Updates each connected disk that is behind, with the rolls that k connected disks hold. A failure

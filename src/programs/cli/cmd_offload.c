@@ -6,6 +6,7 @@
 #include <safelight/plugged.h>
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "api/report_folder.h"
@@ -36,6 +37,7 @@ const char *sl_cmd_offload_help(void)
              "                         [--leave-out PATH]... [--deleted PATH]... [--clear]\n"
              "       safelight offload CARD --clear\n"
              "       safelight offload --forget ROLL [--kit FILE] [--dry-run]\n"
+             "       safelight offload --forget-at TIME [--kit FILE] [--dry-run]\n"
              "\n"
              "Reads the folder CARD twice, encrypts it, spreads it over the keepers and\n"
              "verifies their copies. Exit 0: every card is safe to format (except after\n"
@@ -45,6 +47,7 @@ const char *sl_cmd_offload_help(void)
              "      --roll NAME       the name of the roll (A001); once for each card\n"
              "      --kit FILE        write with this kit (see safelight-kit)\n"
              "      --forget ROLL     discard an unfinished roll; needs no card\n"
+             "      --forget-at TIME  the same, by the time that 'status' prints for it\n"
              "      --without KEEPER  skip this keeper in this run (may be repeated)\n"
              "      --connected-only  spool nothing for disks that are elsewhere; 'send'\n"
              "                        updates them when they return\n"
@@ -68,6 +71,8 @@ const char *sl_cmd_offload_help(void)
              "                        cannot be bypassed; the verdict depends on your answers\n"
              "      --more-cards      like --unplug, but copy several cards before the disks\n"
              "                        are unplugged. At a terminal, --unplug offers this too\n"
+             "      --update-disks    with --unplug: after the last verdict, update the\n"
+             "                        connected disks that are behind, as 'send' does\n"
              "      --dry-run         check the card, key folder and keepers; write nothing\n"
              "  -v, --verbose         also print the details behind a good result\n"
              "\n"
@@ -86,25 +91,72 @@ const char *sl_cmd_offload_help(void)
              "      --report-from TEXT     record where the card was\n");
 }
 
-/* Implements --forget, which cannot be combined with the options of a real offload. */
+/* The arguments that are not part of struct sl_offload. */
+struct offload_args {
+    const char *const *cards, *const *rolls;
+    size_t card_count, roll_count;
+    const char *roll_to_forget, *time_to_forget;
+    struct sl_cli_found_cards *detected;
+    bool more_cards, update_disks;
+    bool measure;
+};
+
+/* ---- discarding an unfinished offload ---- */
+
+/* `option` cannot be combined with the options of a real offload. */
+static sl_rc refuse_offload_options(struct sl_cli *c, const struct sl_offload *job,
+                                    const struct offload_args *args, const char *option,
+                                    struct sl_err *err)
+{
+    const struct {
+        bool is_given;
+        const char *name;
+    } others[] = {
+        { args->roll_count > 0, "--roll" },
+        { job->locker != NULL, "--to" },
+        { job->without_count > 0, "--without" },
+        { job->leave_out_count > 0, "--leave-out" },
+        { job->deleted_count > 0, "--deleted" },
+        { job->clear, "--clear" },
+        { job->proxies, "--proxies" },
+        { job->shrink, "--shrink" },
+        { job->unplug != NULL, "--unplug" },
+        { args->update_disks, "--update-disks" },
+        { args->roll_to_forget != NULL && args->time_to_forget != NULL, "--forget-at" },
+    };
+
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+        SL_TRY(sl_cli_check_option_allowed(others[i].is_given, false, others[i].name, option, err));
+    return sl_cli_get_args(c, 0, 0, "", NULL, err);
+}
+
+static sl_rc forget_offload_at(struct sl_cli *c, const struct sl_offload *job, const char *text,
+                               struct sl_err *err)
+{
+    char *end = NULL;
+    const int64_t time = strtoll(text, &end, 10);
+
+    if (end == text || *end != '\0')
+        return sl_fail(err, SL_E_USAGE,
+                       _("--forget-at needs a time in seconds, as `safelight status` prints it"));
+    SL_TRY(sl_offload_forget_at(c->sl, &c->at, time, job->dry_run, err));
+    sl_cli_print(&c->out,
+                 job->dry_run ? _("the unfinished offload of %s would be discarded\n")
+                              : _("the unfinished offload of %s was discarded\n"),
+                 sl_cli_format_local_time(time).text);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "offload");
+    sl_json_put_i64(writer, "forgot_at", time);
+    sl_json_put_bool(writer, "dry_run", job->dry_run);
+    sl_json_put_u64(writer, "dropped", 1);
+    return SL_OK;
+}
+
 static sl_rc forget_unfinished_roll(struct sl_cli *c, const struct sl_offload *job,
                                     const char *roll, struct sl_err *err)
 {
     struct sl_verdict_line verdict_line = { 0 };
     unsigned dropped = 0;
 
-    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
-    SL_TRY(sl_cli_check_option_allowed(job->locker != NULL, false, "--to", "--forget", err));
-    SL_TRY(
-        sl_cli_check_option_allowed(job->without_count > 0, false, "--without", "--forget", err));
-    SL_TRY(sl_cli_check_option_allowed(job->leave_out_count > 0, false, "--leave-out", "--forget",
-                                       err));
-    SL_TRY(
-        sl_cli_check_option_allowed(job->deleted_count > 0, false, "--deleted", "--forget", err));
-    SL_TRY(sl_cli_check_option_allowed(job->clear, false, "--clear", "--forget", err));
-    SL_TRY(sl_cli_check_option_allowed(job->proxies, false, "--proxies", "--forget", err));
-    SL_TRY(sl_cli_check_option_allowed(job->shrink, false, "--shrink", "--forget", err));
-    SL_TRY(sl_cli_check_option_allowed(job->unplug != NULL, false, "--unplug", "--forget", err));
     SL_TRY(sl_offload_forget(c->sl, &c->at, roll, job->dry_run, &dropped, err));
     /* The roll will never be finished, so the verdict on its card is "do not format". */
     sl_verdict_line_add_card(&verdict_line, roll, false);
@@ -123,16 +175,6 @@ static sl_rc forget_unfinished_roll(struct sl_cli *c, const struct sl_offload *j
 }
 
 /* ---- offloading a queue of cards ---- */
-
-/* The arguments that are not part of struct sl_offload. */
-struct offload_args {
-    const char *const *cards, *const *rolls;
-    size_t card_count, roll_count;
-    const char *roll_to_forget;
-    struct sl_cli_found_cards *detected;
-    bool more_cards;
-    bool measure;
-};
 
 /* A warning alone would come too late, because hidden files are copied first. A guided offload
  * has its own question before it starts. */
@@ -182,6 +224,7 @@ static sl_rc offload_cards(struct sl_cli *c, const struct sl_offload *job,
         .rolls = args->rolls,
         .count = args->card_count,
         .detected = args->detected,
+        .update_disks = args->update_disks,
         .more_cards =
             args->more_cards || (sl_cli_can_ask(&c->out) && c->out.progress != SL_CLI_PROGRESS_JSON)
     };
@@ -234,6 +277,7 @@ static sl_rc parse_offload_options(struct sl_cli *c, struct sl_offload *job,
         { "deleted", .list = &job->deleted, .count = &job->deleted_count },
         { "kit", .text = &c->at.kit },
         { "forget", .text = &args->roll_to_forget },
+        { "forget-at", .text = &args->time_to_forget },
         { "dry-run", .flag = &job->dry_run },
         { "connected-only", .flag = &job->connected_only },
         { "send-all", .flag = &job->send_all },
@@ -243,6 +287,7 @@ static sl_rc parse_offload_options(struct sl_cli *c, struct sl_offload *job,
         { "measure", .flag = &args->measure },
         { "unplug", .flag = &unplug },
         { "more-cards", .flag = &args->more_cards },
+        { "update-disks", .flag = &args->update_disks },
         { "mhl-hash", .text = &hash },
         { "mhl-author", .text = &job->mhl.author },
         { "mhl-location", .text = &job->mhl.location },
@@ -290,7 +335,8 @@ static sl_rc offload_detected_cards(struct sl_cli *c, const struct sl_offload *b
                                        .card_count = detected.count,
                                        .roll_count = detected.count,
                                        .detected = &detected,
-                                       .more_cards = given->more_cards };
+                                       .more_cards = given->more_cards,
+                                       .update_disks = given->update_disks };
     SL_TRY(check_single_card_options(&job, &args, err));
     /* The commands that the advice suggests must name the kit that was found. */
     c->at.kit = job.at.kit;
@@ -332,9 +378,15 @@ sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
         return sl_fail(err, SL_E_USAGE,
                        _("--measure works only as: offload CARD --shrink --dry-run --measure"));
     if (args.roll_to_forget != NULL) {
-        SL_TRY(sl_cli_check_option_allowed(args.roll_count > 0, false, "--roll", "--forget", err));
+        SL_TRY(refuse_offload_options(c, &job, &args, "--forget", err));
         return forget_unfinished_roll(c, &job, args.roll_to_forget, err);
     }
+    if (args.time_to_forget != NULL) {
+        SL_TRY(refuse_offload_options(c, &job, &args, "--forget-at", err));
+        return forget_offload_at(c, &job, args.time_to_forget, err);
+    }
+    if (args.update_disks && job.unplug == NULL)
+        return sl_fail(err, SL_E_USAGE, _("--update-disks works only with --unplug"));
     SL_TRY(sl_cli_check_option_allowed(job.clear, !job.proxies, "--clear", "--proxies", err));
     SL_TRY(sl_cli_check_option_allowed(job.clear, !job.shrink, "--clear", "--shrink", err));
     SL_TRY(sl_cli_check_option_allowed(job.clear, job.unplug == NULL, "--clear", "--unplug", err));

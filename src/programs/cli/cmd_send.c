@@ -15,6 +15,7 @@
 #include "cli/find_keys.h"
 #include "cli/rotation_output.h"
 #include "cli/send_parcels.h"
+#include "cli/update_output.h"
 
 const char *sl_cmd_send_help(void)
 {
@@ -119,37 +120,6 @@ static sl_rc copy_spool_to_disk(struct sl_cli *c, const char *option_value, stru
     return SL_OK;
 }
 
-static void print_updated_disks(struct sl_cli *c, const struct sl_updated *updated, bool dry_run)
-{
-    for (unsigned i = 0; i < updated->count; i++) {
-        const struct sl_updated_disk *disk = &updated->disks[i];
-        sl_cli_print(&c->out,
-                     dry_run ? _("would update disk '%s': rolls %u, %s\n")
-                     : disk->verified
-                         ? _("updated disk '%s': rolls %u, %s, verified\n")
-                         : _("updated disk '%s': rolls %u, %s, copied, not verified\n"),
-                     disk->name, disk->rolls, sl_amount_format_bytes(disk->bytes).text);
-        if (!dry_run && !disk->verified)
-            sl_cli_print_wrapped(
-                &c->out, "%s",
-                _("  the next offload that asks you to unplug this disk verifies the copies\n"));
-    }
-}
-
-static void write_updated_disks(struct sl_json_writer *writer, const struct sl_updated *updated)
-{
-    sl_json_begin_array(writer, "updated");
-    for (unsigned i = 0; i < updated->count; i++) {
-        sl_json_begin_object(writer, NULL);
-        sl_json_put_string(writer, "name", updated->disks[i].name);
-        sl_json_put_u64(writer, "rolls", updated->disks[i].rolls);
-        sl_json_put_u64(writer, "bytes", updated->disks[i].bytes);
-        sl_json_put_bool(writer, "verified", updated->disks[i].verified);
-        sl_json_end(writer);
-    }
-    sl_json_end(writer);
-}
-
 static void print_spool_result(struct sl_cli *c, const struct sl_sent *sent, bool is_brief)
 {
     sl_cli_print(&c->out, N_("sent: %llu object, %s", "sent: %llu objects, %s", sent->objects),
@@ -221,7 +191,7 @@ static sl_rc run_send(struct sl_cli *c, struct sl_send job, struct sl_err *err)
     const bool is_brief = !c->out.verbose && !c->out.json && !job.dry_run &&
                           rotation.disk_count > 0 && (rc == SL_OK || waits_for_disk);
     if (!is_brief)
-        print_updated_disks(c, &updated, job.dry_run);
+        sl_cli_update_print_disks(c, &updated, job.dry_run);
     else if (rc == SL_OK || updated.count > 0)
         sl_cli_print_rotation_disks(&c->out, &rotation,
                                     updated.count > 0 ? find_updated_disks(&updated, &rotation)
@@ -238,7 +208,7 @@ static sl_rc run_send(struct sl_cli *c, struct sl_send job, struct sl_err *err)
     sl_json_put_u64(writer, "objects", sent.objects);
     sl_json_put_u64(writer, "bytes", sent.bytes);
     sl_json_put_u64(writer, "waiting", sent.waiting);
-    write_updated_disks(writer, &updated);
+    sl_cli_update_json_disks(writer, &updated);
     sl_cli_json_rotation(writer, &rotation);
     return rc;
 }

@@ -11,6 +11,7 @@
 #include "cli/cmd.h"
 #include "cli/find_keys.h"
 #include "cli/health_line.h"
+#include "cli/offload_json.h"
 #include "cli/replies.h"
 #include "cli/status_copies.h"
 #include "cli/status_keepers.h"
@@ -378,8 +379,10 @@ static void print_production(struct sl_cli_out *o, const struct sl_status *s,
             s->locker_count);
 }
 
-static void print_unfinished_work(struct sl_cli_out *o, const struct sl_status *s)
+static void print_unfinished_work(struct sl_cli *c, const struct sl_status *s)
 {
+    struct sl_cli_out *o = &c->out;
+
     if (o->verbose)
         sl_cli_print_wrapped(
             o,
@@ -392,6 +395,13 @@ static void print_unfinished_work(struct sl_cli_out *o, const struct sl_status *
                              _("Offloads started here and not yet safe: %u. Do not format their "
                                "cards: put each in, and run the same offload again.\n"),
                              s->unfinished);
+    for (unsigned i = 0; i < s->unfinished; i++) {
+        char time[24], command[SL_CLI_COMMAND_BYTES];
+        (void)snprintf(time, sizeof time, "%lld", (long long)s->unfinished_times[i]);
+        sl_cli_format_suggested_command(c, "offload --forget-at ", time, command);
+        sl_cli_print_wrapped(o, _("  if the card of %s is gone, or was backed up again: %s\n"),
+                             sl_cli_format_local_time(s->unfinished_times[i]).text, command);
+    }
 }
 
 static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_err *err)
@@ -428,7 +438,7 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
         SL_TRY(sl_status_parcels_print_offloaded_here(o, view.rolls, err));
     }
     print_journal_problems(o, s);
-    print_unfinished_work(o, s);
+    print_unfinished_work(c, s);
     return SL_OK;
 }
 
@@ -552,6 +562,7 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_json_put_u64(writer, "waiting_objects", s->waiting_objects);
     sl_json_put_u64(writer, "unfinished", s->unfinished);
     sl_json_put_i64(writer, "unfinished_at", s->unfinished_at);
+    sl_cli_offload_json_unfinished_times(writer, s->unfinished_times, s->unfinished);
     sl_json_put_u64(writer, "entries", s->entries);
     sl_json_put_u64(writer, "unknown_entries", s->unknown_entries);
     sl_json_put_u64(writer, "foreign_slips", s->foreign_slips);

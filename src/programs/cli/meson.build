@@ -126,6 +126,7 @@ sources = files(
   'testimony_verify.c',
   'text_to_sign.c',
   'unplug_prompt.c',
+  'update_output.c',
   'verdict.c',
   'work_output.c',
   'work_question.c',

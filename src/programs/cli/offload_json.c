@@ -108,3 +108,12 @@ void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_que
         sl_cli_message_put(writer, "error_message", outcome->text, &outcome->meaning);
     }
 }
+
+void sl_cli_offload_json_unfinished_times(struct sl_json_writer *writer, const int64_t *times,
+                                          unsigned count)
+{
+    sl_json_begin_array(writer, "unfinished_times");
+    for (unsigned i = 0; i < count; i++)
+        sl_json_put_i64(writer, NULL, times[i]);
+    sl_json_end(writer);
+}

@@ -18,3 +18,6 @@ void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_que
 /* Adds whether the card was overwritten, if that was requested. */
 void sl_cli_offload_json_card_overwrite(struct sl_json_writer *writer,
                                         const struct sl_cleared *cleared);
+/* Writes the key "unfinished_times". */
+void sl_cli_offload_json_unfinished_times(struct sl_json_writer *writer, const int64_t *times,
+                                          unsigned count);

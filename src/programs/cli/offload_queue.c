@@ -16,6 +16,7 @@
 #include "cli/offload_shrink.h"
 #include "cli/question.h"
 #include "cli/rotation_output.h"
+#include "cli/update_output.h"
 
 #define SHOWN_PATH_MAX   60u
 #define VERDICT_JSON_MAX (1u << 20)
@@ -50,8 +51,16 @@ struct card_queue {
     /* What the user unplugged during the most recent card's offload. */
     struct sl_unplugged unplugged;
     struct sl_slow_devices slow; /* of the card that is being reported */
-    struct sl_rotation rotation; /* after the most recent card */
+    struct sl_rotation rotation; /* after the most recent card, or after the update */
+    bool updates_disks;
+    struct sl_offload_update update;
 };
+
+/* Each verdict is then reported at once, but no disk may leave the set until the end. */
+static bool continues_after_verdicts(const struct card_queue *q)
+{
+    return q->is_evening || q->updates_disks;
+}
 
 /* The last line already names what the user declared (P4), and the advice on the disks covers one
  * that is away. A remark of any other kind is always printed. */
@@ -190,7 +199,7 @@ static void withdraw_verdicts_if_counterfeit(struct card_queue *q, const char *r
                          _("roll %s is no longer safe: a counterfeit disk may have overwritten it"),
                          q->cards[i].roll);
         sl_cli_report_error(&q->cli->out, &result->outcome);
-        if (q->is_evening)
+        if (continues_after_verdicts(q))
             print_early_verdict_json(q, i, false);
     }
     update_verdict_line(q);
@@ -201,8 +210,6 @@ static void announce_card_in_use(const struct card_queue *q, size_t i)
     struct sl_cli_out *o = &q->cli->out;
 
     print_early_verdict_json(q, i, true);
-    if (q->count == 1)
-        print_card_verdict(q, i);
     sl_cli_print_wrapped(o, "%s",
                          _("the card is still in use for its small proxy clips: leave it and the "
                            "disks plugged in, or press Ctrl-C once to stop\n"));
@@ -214,7 +221,7 @@ static void on_card_event(void *ctx, enum sl_card_event event, size_t which,
     struct card_queue *q = ctx;
     struct added_card *added = &q->added[which];
 
-    if (event == SL_CARD_RELEASED && q->is_evening)
+    if (event == SL_CARD_RELEASED && continues_after_verdicts(q))
         print_early_verdict_json(q, which, false);
     if (event != SL_CARD_ADDED || which == 0)
         return;
@@ -269,16 +276,18 @@ static sl_rc on_card_done(void *ctx, const struct sl_queued *card, const struct 
         print_good_result(q, card->roll, v);
     else if (has_verdict)
         print_offload_result(o, v);
-    if (!q->is_evening) /* No disk may leave the set while cards wait. */
+    if (!continues_after_verdicts(q))
         print_disk_advice(q);
     sl_cli_print_card_overwrite_result(o, &v->cleared);
     for (unsigned i = 0; i < v->reason_count; i++)
         withdraw_verdicts_if_counterfeit(q, v->reason_kinds[i]);
     if (q->count > 1 && !has_verdict)
         sl_cli_report_error(o, outcome);
+    if (q->count == 1 && has_verdict && (q->shrunk[index].card_in_use || q->updates_disks))
+        print_card_verdict(q, index);
     if (q->shrunk[index].card_in_use)
         announce_card_in_use(q, index);
-    else if (q->is_evening)
+    else if (continues_after_verdicts(q))
         print_early_verdict_json(q, index, false);
     /* Flush now, so that the user sees this card's verdict without waiting for the next card. */
     (void)sl_cli_flush(o, NULL);
@@ -408,9 +417,14 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
         withdraw_verdicts_if_counterfeit(q, err->kind);
     for (size_t i = 0; i < q->reported; i++)
         sl_cli_offload_shrink_print(&q->cli->out, q->cards[i].roll, &q->shrunk[i]);
-    if (q->is_evening)
+    sl_cli_update_print_after_offload(q->cli, &q->update);
+    if (continues_after_verdicts(q))
         print_disk_advice(q);
     write_results_as_json(q, writer);
+    sl_cli_update_json_after_offload(writer, &q->update);
+    if (q->update.has_unfinished_times)
+        sl_cli_offload_json_unfinished_times(writer, q->update.unfinished_times,
+                                             q->update.unfinished);
     sl_cli_json_rotation(writer, &q->rotation);
     if (!job->dry_run)
         print_restore_hint(q, job);
@@ -428,8 +442,12 @@ static bool is_about_report_pictures(enum sl_level level, const struct sl_meanin
 sl_rc sl_cli_offload_queue_run(struct sl_cli *c, const struct sl_offload *job,
                                const struct sl_cli_offload_queue *queue, struct sl_err *err)
 {
-    struct card_queue q = { .cli = c, .count = queue->count, .detected = queue->detected };
-    const size_t capacity = q.count + (queue->more_cards ? SL_UNPLUG_CARDS_MAX : 1);
+    struct card_queue q = { .cli = c,
+                            .count = queue->count,
+                            .detected = queue->detected,
+                            .updates_disks = queue->update_disks && !job->dry_run };
+    const bool has_events = queue->more_cards || queue->update_disks;
+    const size_t capacity = q.count + (has_events ? SL_UNPLUG_CARDS_MAX : 1);
     struct sl_offload full_job = *job;
 
     if (job->report.dir == NULL && !job->report.pictures && !job->report.all_clips)
@@ -438,7 +456,9 @@ sl_rc sl_cli_offload_queue_run(struct sl_cli *c, const struct sl_offload *job,
     full_job.slow = &q.slow;
     full_job.rotation = &q.rotation;
     full_job.begun = q.detected != NULL ? adopt_resumed_roll_name : NULL;
-    full_job.more_cards = queue->more_cards ? on_card_event : NULL;
+    full_job.more_cards = has_events ? on_card_event : NULL;
+    full_job.one_card = !queue->more_cards;
+    full_job.update = queue->update_disks ? &q.update : NULL;
     q.cards = calloc(capacity, sizeof *q.cards);
     q.added = calloc(capacity, sizeof *q.added);
     q.results = calloc(capacity, sizeof *q.results);
@@ -452,6 +472,7 @@ sl_rc sl_cli_offload_queue_run(struct sl_cli *c, const struct sl_offload *job,
         rc = run_offload_queue(&q, &full_job, err);
     for (size_t i = 0; q.shrunk != NULL && i < capacity; i++)
         sl_shrink_clear(&q.shrunk[i]);
+    free(q.update.unfinished_times);
     free(q.shrunk);
     free(q.cards);
     free(q.added);

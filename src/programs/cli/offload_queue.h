@@ -12,7 +12,8 @@ struct sl_cli_offload_queue {
     size_t count;
     /* The cards that were found plugged in, or NULL if the command line names the cards. */
     struct sl_cli_found_cards *detected;
-    bool more_cards; /* a guided offload asks for further cards */
+    bool more_cards;   /* a guided offload asks for further cards */
+    bool update_disks; /* a guided offload ends with an update of the disks */
 };
 
 sl_rc sl_cli_offload_queue_run(struct sl_cli *c, const struct sl_offload *job,

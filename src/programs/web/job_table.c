@@ -35,8 +35,10 @@ static const struct web_job JOBS[] = {
       { "offload", "--dry-run", "--connected-only", "--to={locker}", "--roll={roll}", "{disk}" } },
     { "guided-offload",
       WEB_SHARED | WEB_CARD | WEB_GUIDED,
-      { "offload", "--unplug", "--more-cards", "--shrink{shrink?}", "--to={locker}",
-        "--roll={roll}", "{disk}" } },
+      { "offload", "--unplug", "--more-cards", "--update-disks", "--shrink{shrink?}",
+        "--to={locker}", "--roll={roll}", "{disk}" } },
+    { "forget-backup", 0, { "offload", "--forget-at={time}" } },
+    { "forget-roll", 0, { "offload", "--forget={roll}" } },
     { "send", WEB_SHARED | WEB_WIPES, { "send" } },
     { "update-disks", WEB_SHARED | WEB_WIPES, { "send", "--disks-only" } },
     /* Jobs that create a production and back up its key. */

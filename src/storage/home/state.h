@@ -166,11 +166,15 @@ sl_rc sl_state_delete_by_roll_id(struct sl_home *h, const struct sl_vault *v,
 sl_rc sl_state_count_resume_files(struct sl_home *h, const struct sl_vault *v, unsigned *ret,
                                   struct sl_err *err);
 
-/* Returns the date of the newest of those states, or 0. */
-int64_t sl_state_last_saved_at(struct sl_home *h, const struct sl_vault *v);
+/* Lists the dates of those states, oldest first; an unreadable date is 0. The caller frees *ret. */
+sl_rc sl_state_list_times(struct sl_home *h, const struct sl_vault *v, int64_t **ret,
+                          unsigned *count, struct sl_err *err);
 
 /* Abandons a roll by deleting every state with its name, for any card and locker, and counts them
  * in *deleted. What the keepers hold remains; the part that was in progress when the run was killed
  * is lost. `dry_run` only counts. SL_E_RETRY: an offload of it is running. */
 sl_rc sl_state_delete_by_roll_name(struct sl_home *h, const struct sl_vault *v, const char *roll,
                                    bool dry_run, unsigned *deleted, struct sl_err *err);
+/* The same for one state with this date, even if several have it. */
+sl_rc sl_state_delete_by_time(struct sl_home *h, const struct sl_vault *v, int64_t time,
+                              bool dry_run, unsigned *deleted, struct sl_err *err);

@@ -4,7 +4,9 @@
  * card, or to discard those of a roll.
  */
 #include <assert.h>
+#include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -26,17 +28,21 @@ struct matching_states {
     unsigned count;
 };
 
+static void add_match(struct matching_states *matches, const struct sl_os_entry *entry)
+{
+    if (matches->count < sizeof matches->names / sizeof *matches->names)
+        (void)snprintf(matches->names[matches->count++], sizeof matches->names[0], "%.*s",
+                       (int)state_file_stem_length(entry), entry->name);
+}
+
 static sl_rc collect_state_name_with_prefix(void *ctx, const struct sl_os_entry *entry,
                                             struct sl_err *)
 {
     struct matching_states *matches = ctx;
-    size_t stem_len = state_file_stem_length(entry);
 
-    if (stem_len == NAME_PREFIX_HEX - 1 + NAME_HEX &&
-        strncmp(entry->name, matches->prefix, NAME_PREFIX_HEX - 1) == 0 &&
-        matches->count < sizeof matches->names / sizeof *matches->names)
-        (void)snprintf(matches->names[matches->count++], sizeof matches->names[0], "%.*s",
-                       (int)stem_len, entry->name);
+    if (state_file_stem_length(entry) == NAME_PREFIX_HEX - 1 + NAME_HEX &&
+        strncmp(entry->name, matches->prefix, NAME_PREFIX_HEX - 1) == 0)
+        add_match(matches, entry);
     return SL_OK;
 }
 
@@ -230,29 +236,89 @@ sl_rc sl_state_count_resume_files(struct sl_home *h, const struct sl_vault *v, u
     return sl_filestore_list(store, "", count_if_resume_state_file, ret, err);
 }
 
-struct newest_state {
+/* ---- finding states by their dates ---- */
+
+struct state_times {
     const struct sl_filestore *store;
-    int64_t time;
+    struct sl_buf times;
 };
 
-static sl_rc note_date_of_state(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
+static sl_rc append_time_of_state(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    struct newest_state *newest = ctx;
-    const int64_t time = state_file_stem_length(entry) > 0
-                             ? sl_filestore_modified_at(newest->store, entry->name)
-                             : 0;
+    struct state_times *found = ctx;
 
-    newest->time = time > newest->time ? time : newest->time;
+    if (state_file_stem_length(entry) == 0)
+        return SL_OK;
+    const int64_t time = sl_filestore_modified_at(found->store, entry->name);
+    return sl_buf_put(&found->times, (struct sl_view){ (const uint8_t *)&time, sizeof time }, err);
+}
+
+static int compare_times(const void *a, const void *b)
+{
+    const int64_t *x = a, *y = b;
+
+    return (*x > *y) - (*x < *y);
+}
+
+static sl_rc copy_sorted_times(struct sl_view times, int64_t **ret, unsigned *count,
+                               struct sl_err *err)
+{
+    int64_t *sorted = NULL;
+
+    if (times.len > 0) {
+        sorted = malloc(times.len);
+        SL_TRY(sl_check_alloc(sorted, err));
+        memcpy(sorted, times.at, times.len);
+        qsort(sorted, times.len / sizeof *sorted, sizeof *sorted, compare_times);
+    }
+    *ret = sorted;
+    *count = (unsigned)(times.len / sizeof *sorted);
     return SL_OK;
 }
 
-int64_t sl_state_last_saved_at(struct sl_home *h, const struct sl_vault *v)
+sl_rc sl_state_list_times(struct sl_home *h, const struct sl_vault *v, int64_t **ret,
+                          unsigned *count, struct sl_err *err)
 {
     SL_AUTO_FREE(filestore) *store = NULL;
 
-    if (sl_state_open_folder(h, v, &store, NULL) != SL_OK)
-        return 0;
-    struct newest_state newest = { .store = store };
-    return sl_filestore_list(store, "", note_date_of_state, &newest, NULL) == SL_OK ? newest.time
-                                                                                    : 0;
+    SL_TRY(sl_state_open_folder(h, v, &store, err));
+    struct state_times found = { store, sl_buf_upto(UINT_MAX) };
+    sl_rc rc = sl_filestore_list(store, "", append_time_of_state, &found, err);
+    if (rc == SL_OK)
+        rc = copy_sorted_times(sl_buf_view(&found.times), ret, count, err);
+    sl_buf_clear(&found.times);
+    return rc;
+}
+
+struct dated_search {
+    const struct sl_filestore *store;
+    int64_t time;
+    struct matching_states matches;
+};
+
+static sl_rc collect_state_name_with_time(void *ctx, const struct sl_os_entry *entry,
+                                          struct sl_err *)
+{
+    struct dated_search *search = ctx;
+
+    if (state_file_stem_length(entry) > 0 &&
+        sl_filestore_modified_at(search->store, entry->name) == search->time)
+        add_match(&search->matches, entry);
+    return SL_OK;
+}
+
+sl_rc sl_state_delete_by_time(struct sl_home *h, const struct sl_vault *v, int64_t time,
+                              bool dry_run, unsigned *deleted, struct sl_err *err)
+{
+    SL_AUTO_FREE(state_slot) *slot = NULL;
+    sl_rc rc = SL_OK;
+
+    *deleted = 0;
+    SL_TRY(sl_state_slot_new(h, v, NULL, &slot, err));
+    assert(slot != NULL);
+    struct dated_search search = { .store = slot->store, .time = time };
+    SL_TRY(sl_filestore_list(slot->store, "", collect_state_name_with_time, &search, err));
+    for (unsigned i = 0; i < search.matches.count && *deleted == 0; i++)
+        rc = delete_state_if_unused(slot, search.matches.names[i], dry_run, deleted, err);
+    return rc;
 }
