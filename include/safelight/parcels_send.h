@@ -26,6 +26,7 @@ struct sl_parcels_roll {
     bool goes_early;                    /* it goes before the originals */
     bool was_packed_earlier;            /* it was named, but earlier parcels hold all of it */
     bool is_confirmed;                  /* it has arrived, and its code was verified */
+    bool is_forgotten;                  /* as in struct sl_status_parcels */
 };
 
 struct sl_parcels_request { /* the originals that the editor has asked for */

@@ -15,6 +15,7 @@ struct sl_status_parcels {
     bool is_proxy, is_finished;
     bool is_confirmed;     /* it has arrived, and its code was verified */
     bool is_partly_packed; /* with SL_PARCELS_ONLY_HERE: some of its footage is in parcels */
+    bool is_forgotten;     /* it is unfinished, and this write-only key cannot resume its offload */
 };
 
 /* A member gets the rolls of sl_status_roll_at(), and then those of sl_status_revoked_at(). A kit

@@ -168,6 +168,7 @@ void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll)
     *to = (struct sl_parcels_roll){ .is_proxy = from->is_proxy,
                                     .goes_early = from->goes_early,
                                     .is_finished = from->is_finished,
+                                    .is_forgotten = from->is_forgotten,
                                     .packs = from->packs };
     memcpy(to->number, from->number, sizeof to->number);
     to->is_confirmed = sl_packing_is_confirmed(&run->record, from->number);

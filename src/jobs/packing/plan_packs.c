@@ -213,7 +213,7 @@ static void report_incomplete_roll(struct sl_packing *run, size_t index)
         /* An abandoned offload must not make every later run fail. */
         if (run->rolls[index].is_named)
             sl_packing_report_roll_omission_once(run, index, &cause);
-        else if (run->rolls[index].waiting.count > 0)
+        else if (run->rolls[index].waiting.count > 0 && !roll->is_forgotten)
             sl_warn(run->sl, SL_CAUSE(&cause), "%s", cause.text);
     }
 }

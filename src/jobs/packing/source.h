@@ -15,10 +15,11 @@ struct sl_source_roll {
     /* The packs of its finished parts, counted from 0 in the order of the card. An unfinished roll
      * may gain packs later, and more entries can shift a member's indexes: only ids are stable. */
     uint64_t packs;
-    uint32_t keepers; /* bit i: keeper i of the vault was given some of its shards and entries */
-    bool is_proxy;    /* it holds proxy clips; a kit knows only `goes_early`, and repeats that */
-    bool goes_early;  /* it holds recordings of testimony, proxy clips, or sound that has none */
-    bool is_finished; /* its last part was written */
+    uint32_t keepers;  /* bit i: keeper i of the vault was given some of its shards and entries */
+    bool is_proxy;     /* it holds proxy clips; a kit knows only `goes_early`, and repeats that */
+    bool goes_early;   /* it holds recordings of testimony, proxy clips, or sound that has none */
+    bool is_finished;  /* its last part was written */
+    bool is_forgotten; /* it is unfinished, and this write-only key cannot resume its offload */
     /* The source does not know all of its packs, so the roll cannot arrive from here. The first
      * `packs` packs can still be sent. */
     bool has_gaps;

@@ -10,6 +10,7 @@
 #include "base/io_error.h"
 #include "base/message.h"
 #include "card/digests.h"
+#include "home/state.h"
 #include "packing/own_entries.h"
 #include "packing/unlisted_shards.h"
 #include "transfer/spool.h"
@@ -41,6 +42,16 @@ static bool find_keeper_index(const struct list_source *s, const struct sl_id *i
 
 /* ---- the rolls ---- */
 
+/* After a failure, the roll counts as one that can still be finished. */
+static bool is_forgotten(const struct sl_production *prod, const struct sl_indexed_roll *roll)
+{
+    bool has_state = true;
+
+    if (!roll->is_finished && !roll->is_noted && !roll->has_gaps && roll->damaged == 0)
+        (void)sl_state_exists_for_roll(prod->home, prod->vault, &roll->id, &has_state, NULL);
+    return !has_state;
+}
+
 static sl_rc take_rolls_from_index(struct list_source *s, struct sl_err *err)
 {
     s->base.rolls = calloc(s->index.count + 1, sizeof *s->base.rolls);
@@ -61,6 +72,7 @@ static sl_rc take_rolls_from_index(struct list_source *s, struct sl_err *err)
             .is_proxy = from->goes_early,
             .goes_early = from->goes_early,
             .is_finished = from->is_finished,
+            .is_forgotten = is_forgotten(s->base.prod, from),
             .has_gaps = from->has_gaps || (from->is_noted && from->packs < from->noted_packs)
         };
         memcpy(to->number, from->number, sizeof to->number);

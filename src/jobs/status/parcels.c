@@ -62,11 +62,13 @@ sl_rc sl_parcels_overview_get_roll(const struct sl_parcels_overview *overview, s
         memcpy(ret->number, roll.number, sizeof ret->number);
         ret->is_proxy = sl_source_holds_proxy_clips(&roll);
         ret->is_finished = roll.complete;
+        ret->is_forgotten = false;
     } else {
         const struct sl_source_roll *roll = &overview->lists->rolls[index];
         memcpy(ret->number, roll->number, sizeof ret->number);
         ret->is_proxy = roll->is_proxy;
         ret->is_finished = roll->is_finished;
+        ret->is_forgotten = roll->is_forgotten;
     }
     ret->state = sl_packing_roll_state(&overview->record, ret->number);
     ret->is_partly_packed =

@@ -90,6 +90,8 @@ static bool lists_every_roll(const struct sl_cli *c, const struct sl_parcels_sen
 /* Returns whether a roll stays here, and "left for later" does not explain why. */
 static bool is_left_behind(const struct sl_parcels_sent *sent, const struct sl_parcels_roll *roll)
 {
+    if (roll->is_forgotten && roll->packed == roll->packs)
+        return false;
     return roll->state == SL_PARCELS_ONLY_HERE &&
            (!roll->is_finished || sent->left_bytes == 0 || sent->left_out > 0 || sent->full);
 }
@@ -224,6 +226,7 @@ static void write_rolls_json(struct sl_json_writer *writer, const struct sl_parc
         sl_json_put_bool(writer, "early", roll->goes_early);
         sl_json_put_bool(writer, "packed_earlier", roll->was_packed_earlier);
         sl_json_put_bool(writer, "finished", roll->is_finished);
+        sl_json_put_bool(writer, "forgotten", roll->is_forgotten);
         sl_json_put_u64(writer, "packs", roll->packs);
         sl_json_put_u64(writer, "packed", roll->packed);
         sl_json_put_u64(writer, "first_parcel", roll->first_parcel);

@@ -40,7 +40,7 @@ sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o,
     for (size_t i = 0; i < count; i++) {
         struct sl_status_parcels roll;
         SL_TRY(sl_status_parcels_at(rolls, i, &roll, err));
-        if (o->verbose || !roll.is_finished)
+        if (o->verbose || (!roll.is_finished && !roll.is_forgotten))
             sl_cli_print(o,
                          !roll.is_finished ? _("  %s: %s (its offload is unfinished)\n")
                          : roll.is_proxy   ? _("  %s: %s (proxy clips or sound)\n")
@@ -76,6 +76,7 @@ sl_rc sl_status_parcels_offloaded_here_json(struct sl_json_writer *writer,
         sl_json_put_bool(writer, "partly_packed", roll.is_partly_packed);
         sl_json_put_bool(writer, "proxy", roll.is_proxy);
         sl_json_put_bool(writer, "finished", roll.is_finished);
+        sl_json_put_bool(writer, "forgotten", roll.is_forgotten);
         sl_json_end(writer);
     }
     sl_json_end(writer);

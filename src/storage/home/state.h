@@ -157,6 +157,9 @@ sl_rc sl_state_count_unknown_rolls(struct sl_home *h, const struct sl_vault *v, 
 sl_rc sl_state_find_other_roll_name(struct sl_home *h, const struct sl_vault *v,
                                     const uint8_t card[SL_SHA256_BYTES], const char *roll,
                                     char ret[SL_ALIAS_MAX + 1], struct sl_err *err);
+/* Reports whether an unfinished offload of this roll has a state here. */
+sl_rc sl_state_exists_for_roll(struct sl_home *h, const struct sl_vault *v,
+                               const struct sl_id *roll, bool *ret, struct sl_err *err);
 /* Deletes the state of a roll that was found to be safe. SL_E_RETRY: an offload of it is
  * running. */
 sl_rc sl_state_delete_by_roll_id(struct sl_home *h, const struct sl_vault *v,

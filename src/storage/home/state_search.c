@@ -206,6 +206,17 @@ sl_rc sl_state_find_other_roll_name(struct sl_home *h, const struct sl_vault *v,
     return sl_filestore_list(slot->store, "", note_roll_name_if_state_of_card, &search, err);
 }
 
+sl_rc sl_state_exists_for_roll(struct sl_home *h, const struct sl_vault *v,
+                               const struct sl_id *roll, bool *ret, struct sl_err *err)
+{
+    SL_AUTO_FREE(state_slot) *slot = NULL;
+    struct roll_scan scan = { .known_roll = roll };
+
+    SL_TRY(match_state_files_to_known_rolls(h, v, NULL, &scan, &slot, err));
+    *ret = scan.found[0] != '\0';
+    return SL_OK;
+}
+
 sl_rc sl_state_delete_by_roll_id(struct sl_home *h, const struct sl_vault *v,
                                  const struct sl_id *roll, struct sl_err *err)
 {
