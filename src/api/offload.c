@@ -239,36 +239,6 @@ sl_rc sl_shrink_measure(struct sl *sl, const struct sl_offload *job, const char 
     return sl_proxy_roll_estimate(&args, ret, trial, err);
 }
 
-/* Deletes the saved state of an unfinished roll, so that its offload is not resumed. */
-sl_rc sl_offload_forget(struct sl *sl, const struct sl_home_at *at, const char *roll, bool dry_run,
-                        unsigned *dropped, struct sl_err *err)
-{
-    SL_AUTO_CLEAR(production) prod = { 0 };
-
-    *dropped = 0;
-    SL_TRY(sl_alias_check(sl_view_of(roll), _("roll"), err));
-    SL_TRY(sl_production_open(sl, at, &prod, err));
-    SL_TRY(sl_state_delete_by_roll_name(prod.home, prod.vault, roll, dry_run, dropped, err));
-    if (*dropped == 0)
-        return sl_fail(err, SL_E_MISSING, _("this machine has no unfinished roll '%s'"), roll);
-    return SL_OK;
-}
-
-sl_rc sl_offload_forget_at(struct sl *sl, const struct sl_home_at *at, int64_t time, bool dry_run,
-                           struct sl_err *err)
-{
-    SL_AUTO_CLEAR(production) prod = { 0 };
-    unsigned dropped = 0;
-
-    SL_TRY(sl_production_open(sl, at, &prod, err));
-    SL_TRY(sl_state_delete_by_time(prod.home, prod.vault, time, dry_run, &dropped, err));
-    if (dropped == 0)
-        return sl_fail(err, SL_E_MISSING,
-                       _("this machine has no unfinished offload with that time\n"
-                         "  to list the times: safelight status"));
-    return SL_OK;
-}
-
 /* ---- Refusing duplicate cards and roll names before the queue starts ---- */
 
 /* Gets the device and inode, which identify a folder under any path. Returns false on an error,

@@ -15,6 +15,7 @@
 #include "offload/internal.h"
 #include "offload/proxies.h"
 #include "offload/updated_disks.h"
+#include "update/kept_entries.h"
 #include "update/update.h"
 
 void sl_offload_warn_packing_list_not_saved(struct offload *o, const struct sl_err *cause)
@@ -211,6 +212,15 @@ static void classify_copies(const struct offload *o, struct sl_update_note *note
     }
 }
 
+static void remove_kept_entries(const struct offload *o, uint32_t keepers)
+{
+    if (o->packing.lists == NULL || !sl_unplug_records_checksums(o))
+        return;
+    for (size_t i = 0; i < o->args->vault->keeper_count; i++)
+        if ((keepers >> i & 1) != 0)
+            sl_kept_entries_remove(o->packing.lists, &o->args->vault->keepers[i].id);
+}
+
 void sl_offload_record_holders(struct offload *o)
 {
     struct sl_update_note note = { .roll = o->state.roll,
@@ -233,6 +243,7 @@ void sl_offload_record_holders(struct offload *o)
         memcpy(note.unlisted, o->reuse->last_shard, sizeof note.unlisted);
     if (sl_update_note_roll(o->args->home, o->args->vault, &note, &cause) != SL_OK)
         sl_offload_warn_packing_list_not_saved(o, &cause);
+    remove_kept_entries(o, note.verified);
 }
 
 static bool may_reach_every_disk(const struct offload *o)

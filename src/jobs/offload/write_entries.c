@@ -9,6 +9,7 @@
 #include "card/digests.h"
 #include "journal/bundle.h"
 #include "offload/internal.h"
+#include "update/kept_entries.h"
 
 /* If a keeper's copy was verified only from memory, or not at all, the state remembers that until
  * the roll is done. A session that only records a verdict is ignored, because it holds none of the
@@ -51,6 +52,25 @@ static sl_rc save_resume_state(struct offload *o, const struct sl_encrypted_entr
     return sl_state_save(o->state_file, &o->state, copies, o->slot_count, err);
 }
 
+/* PLIST-15. The entries after the last part are not needed to restore the roll. */
+static void keep_entry_until_read_back(struct offload *o, const struct sl_encrypted_entry *entry,
+                                       bool is_part)
+{
+    if (o->unplug == NULL || o->args->proxy_run != NULL || o->packing.lists == NULL ||
+        (o->state.complete && !is_part))
+        return;
+    for (size_t i = 0; i < o->slot_count; i++) {
+        const struct sl_id owner = sl_kept_entries_owner(&entry->keepers[i]);
+        struct sl_supplement kept = { .entry = entry->copies + i * SL_STORED_ENTRY_BYTES,
+                                      .is_part = is_part };
+        struct sl_err cause = { 0 };
+        memcpy(kept.entry_name, entry->names[i].name, sizeof kept.entry_name);
+        if (sl_packing_lists_store_supplement(o->packing.lists, entry->hash, &owner, &kept,
+                                              &cause) != SL_OK)
+            sl_offload_warn_packing_list_not_saved(o, &cause);
+    }
+}
+
 /* `body` is the journal body, or NULL. */
 static sl_rc emit_entry(struct offload *o, struct sl_entry_args args, const struct sl_buf *body,
                         struct sl_err *err)
@@ -65,6 +85,7 @@ static sl_rc emit_entry(struct offload *o, struct sl_entry_args args, const stru
     SL_TRY(sl_session_writer_make_entry(o->session, &args, &entry, err));
     o->state.entries++;
     sl_offload_save_supplements(o, &entry, NULL);
+    keep_entry_until_read_back(o, &entry, false);
     SL_TRY(save_resume_state(o, &entry, err));
     return sl_offload_queue_entry_upload(o, &entry, err);
 }
@@ -274,6 +295,7 @@ sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, str
     SL_TRY(sl_offload_flag_bad_areas_in_ledger(o, err));
     sl_offload_note_failed_attempts(o, p);
     sl_offload_save_supplements(o, &entry, p);
+    keep_entry_until_read_back(o, &entry, true);
     sl_offload_save_pending_packing_list(o, p, &entry);
     SL_TRY(save_resume_state(o, &entry, err));
     o->saved_bytes = p->end.bytes + p->end.offset;

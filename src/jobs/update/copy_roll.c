@@ -5,6 +5,7 @@
  * up the others.
  */
 #include "update/internal.h"
+#include "update/kept_entries.h"
 
 static const struct sl_id *get_target_id(const struct update *u)
 {
@@ -79,6 +80,7 @@ static sl_rc copy_part(struct update *u, const struct sl_listed_part *part,
                                                           get_target_id(u), &supplement, NULL);
     u->heads = supplement.pack_count == u->list.pack_count ? supplement.heads : NULL;
     u->was_verified = loaded == SL_E_MISSING && (u->list.absent >> u->column & 1) != 0;
+    total->unread_entries += (u->list.absent >> u->column & 1) == 0 ? 1 : 0;
     u->next_pack = 0;
     u->shard_failure.rc = SL_OK;
     sl_threads_parallel_for(u->worker_count, u->worker_count, copy_shards_of_part, u);
@@ -134,6 +136,29 @@ static sl_rc copy_session_entries(struct update *u, const struct sl_roll_parts *
     return SL_OK;
 }
 
+/* PLIST-15. Call this after the parts. They are removed only when the whole roll is verified. */
+static sl_rc copy_kept_entries(struct update *u, const struct sl_roll_parts *parts,
+                               struct copy_result *total, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) ids = sl_buf_upto(SIZE_MAX / 2);
+    const struct sl_id owner = sl_kept_entries_owner(get_target_id(u));
+    size_t read_parts = 0;
+
+    SL_TRY(sl_packing_lists_list_supplements(u->index.lists, &owner, &ids, err));
+    for (size_t at = 0; at < ids.len; at += SL_ID_BYTES) {
+        const struct sl_id *id = (const struct sl_id *)(ids.at + at);
+        struct sl_supplement kept;
+        if (sl_packing_lists_load_supplement(u->index.lists, id, &owner, &kept, NULL) != SL_OK)
+            return SL_OK;
+        if (kept.is_part && !is_listed(parts, id))
+            continue;
+        SL_TRY(sl_update_copy_entry(u, &u->workers[0], &kept, err));
+        read_parts += kept.is_part ? 1 : 0;
+    }
+    total->unread_entries -= read_parts;
+    return SL_OK;
+}
+
 static sl_rc copy_roll_objects(struct update *u, struct copy_result *total, struct sl_err *err)
 {
     SL_AUTO_CLEAR(roll_parts) parts = { 0 };
@@ -148,6 +173,8 @@ static sl_rc copy_roll_objects(struct update *u, struct copy_result *total, stru
         return SL_OK;
     for (size_t i = 0; i < parts.count; i++)
         SL_TRY(copy_part(u, &parts.at[i], total, err));
+    if (total->unread_entries > 0)
+        SL_TRY(copy_kept_entries(u, &parts, total, err));
     if (!total->has_gaps && !sl_spot_check_reused_packs(&u->index, u->roll, &u->disks, u->target))
         total->has_gaps = total->needs_member = true;
     return SL_OK;

@@ -14,12 +14,13 @@
 
 /* What was found while one roll was brought to one disk. */
 struct copy_result {
-    uint64_t bytes;     /* written */
-    bool is_unverified; /* some object was not read past the cache */
-    bool has_gaps;      /* some object is still missing */
-    bool needs_member;  /* the records for such an object are missing too */
-    bool lacks_lists;   /* the packing lists are damaged, so nothing was examined */
-    bool moved_damaged; /* the target had a damaged file */
+    uint64_t bytes;        /* written */
+    bool is_unverified;    /* some object was not read past the cache */
+    bool has_gaps;         /* some object is still missing */
+    bool needs_member;     /* the records for such an object are missing too */
+    bool lacks_lists;      /* the packing lists are damaged, so nothing was examined */
+    bool moved_damaged;    /* the target had a damaged file */
+    size_t unread_entries; /* of the parts that an offload gave to the target */
     uint32_t bad_sources;
     struct sl_err failure; /* of the target, or a cancellation; it ends the roll */
 };

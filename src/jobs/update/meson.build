@@ -2,6 +2,7 @@
 sources = files(
   'copy_object.c',
   'copy_roll.c',
+  'kept_entries.c',
   'listed_samples.c',
   'report.c',
   'roll_index.c',

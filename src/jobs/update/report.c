@@ -11,6 +11,7 @@
 #include "keeper/read_warning.h"
 #include "keeper/room.h"
 #include "rotation/copy_table.h"
+#include "update/kept_entries.h"
 #include "update/spot_check.h"
 #include "update/update.h"
 #include "update/whereabouts.h"
@@ -101,6 +102,7 @@ sl_rc sl_update_drop_roll(struct sl_home *h, const struct sl_vault *v, const str
     sl_packing_lists_select(index.lists, &roll->folder);
     for (size_t i = 0; i < v->keeper_count; i++) {
         SL_AUTO_CLEAR(buf) ids = sl_buf_upto(SIZE_MAX / 2);
+        sl_kept_entries_remove(index.lists, &v->keepers[i].id);
         SL_TRY(sl_packing_lists_list_supplements(index.lists, &v->keepers[i].id, &ids, err));
         for (size_t at = 0; at < ids.len; at += sizeof *id)
             SL_TRY(sl_packing_lists_remove_supplement(

@@ -11,6 +11,7 @@
 #include "keeper/room.h"
 #include "transfer/samples.h"
 #include "update/internal.h"
+#include "update/kept_entries.h"
 #include "update/listed_samples.h"
 
 static const char *get_alias(const struct update *u, size_t keeper)
@@ -158,15 +159,17 @@ static void record_target(struct update *u, const struct copy_result *result)
         copy->is_pending = result->is_unverified;
         copy->is_updatable &= result->is_unverified;
         /* No list has checksums of reused packs, or of the entries that a guided offload gave to a
-         * disk before that disk left. */
+         * disk, unless it has kept them. */
         const bool has_unread =
-            u->roll->reuses_packs || (u->is_read_back && copy->was_given && !may_be_whole_proxies &&
-                                      copy->state != SL_HOLDING_VERIFIED);
+            u->roll->reuses_packs || (u->is_read_back && result->unread_entries > 0 &&
+                                      !may_be_whole_proxies && copy->state != SL_HOLDING_VERIFIED);
         sl_roll_index_set_state(u->args->os, u->args->vault, copy,
                                 result->is_unverified || has_unread ? SL_HOLDING_COPIED
                                                                     : SL_HOLDING_VERIFIED);
     }
     save_copy(u, u->target);
+    if (copy->was_given && copy->state == SL_HOLDING_VERIFIED)
+        sl_kept_entries_remove(u->index.lists, &u->args->vault->keepers[u->target].id);
 }
 
 static void add_to_summary(const struct update *u, uint64_t bytes, struct sl_updated *summary)

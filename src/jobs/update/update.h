@@ -9,6 +9,7 @@
  *   spot_check.c   compares the index with the connected disks and the spool
  *   report.c       records an offload's result, and fills this key's table of copies
  *   whereabouts.c  decides whether each keeper is here, away or gone
+ *   kept_entries.c lets a roll be verified after its guided offload was forgotten
  *   update.c       chooses the rolls and disks to update or to read back
  *   copy_roll.c    brings one roll to one disk, part by part
  *   copy_object.c  rebuilds, stores and verifies one shard or entry
