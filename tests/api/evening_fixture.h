@@ -25,6 +25,8 @@ static struct evening {
     unsigned names_asked;
     /* Returns the card that the user really takes, instead of the right one. May be NULL. */
     unsigned (*takes)(const struct sl_unplug_request *r, unsigned right);
+    struct sl_offload_update *update; /* NULL: no update follows */
+    void (*after_verdict)(void);      /* may be NULL */
 } evening;
 
 static inline unsigned evening_card_of(const char *roll)
@@ -106,6 +108,8 @@ static inline sl_rc evening_on_verdict(void *, const struct sl_queued *queued,
     evening.safe |= 1u << card;
     CHECK(desk.unplugged.card && v->said_disks > 0);                       /* PAGE-1 */
     CHECK(evening.inserted == card && desk.read_back[CARD] >= CARD_BYTES); /* PAGE-7 */
+    if (evening.after_verdict != NULL)
+        evening.after_verdict();
     return SL_OK;
 }
 
@@ -118,6 +122,7 @@ static inline sl_rc evening_offload(uint32_t cards)
     job.unplugged = &desk.unplugged;
     job.more_cards = evening_on_event;
     job.remember = true;
+    job.update = evening.update;
     desk.asked = desk.asked_again = evening.names_asked = 0;
     memset(desk.asked_for, 0, sizeof desk.asked_for);
     evening.to_copy = cards;
@@ -164,6 +169,8 @@ static inline void evening_reset(void)
     }
     evening.inserted = CARDS - 1;
     evening.takes = NULL;
+    evening.update = NULL;
+    evening.after_verdict = NULL;
 }
 
 static inline void evening_end(void)

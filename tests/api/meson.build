@@ -6,7 +6,7 @@ main_tests = ['in_verdict', 'in_again', 'in_lists', 'in_touched', 'offload_clear
   'out_subsets', 'restore_salvage', 'keeper_conflicts', 'testimony', 'new_trustees',
   'offload_guided', 'offload_guided_proxies', 'packing_journal', 'windows', 'pace',
   'offload_absent', 'offload_sets']
-asan_tests = ['packing_lists', 'offload_evening',
+asan_tests = ['packing_lists', 'offload_evening', 'offload_update',
   'offload_damaged_card', 'offload_hidden_data', 'in_reports', 'in_twice', 'in_part',
   'in_room', 'in_on_card', 'restore_long_names', 'out_strange', 'out_earlier', 'out_flood',
   'offload_proxy_clips', 'out_keys', 'restore_selection', 'random_access', 'journal_flood',
@@ -34,7 +34,8 @@ unfilled = ['receive_faults', 'parcels_power_cuts',
   'offload_guided_proxies', 'packing_journal', 'offload_batches']
 
 fault_tests += ['counterfeit', 'send_parcels', 'update']
-unfilled += ['counterfeit', 'offload_absent', 'offload_evening', 'send_parcels', 'update']
+unfilled += ['counterfeit', 'offload_absent', 'offload_evening', 'offload_update', 'send_parcels',
+  'update']
 
 fault_tests += ['offload_interrupted']
 unfilled += ['offload_interrupted']

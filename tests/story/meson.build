@@ -55,6 +55,7 @@ foreach story, suites : {
   '59-evening': ['long'],
   '59-offload-proxy-clips': ['long'],
   '59-offload-shrink': ['long'],
+  '59-update-and-forget': ['long'],
   '59-report': ['long'],
   '59-report-day': ['long'],
   '59-restore-proxy-clips': ['long'],
