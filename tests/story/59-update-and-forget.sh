@@ -49,8 +49,9 @@ done
 
 cp -a on-set keepers away .person/ && mv away keepers/3
 that "one_card__gets_an_early_verdict" safe_evening three A003
-that "  and_the_disk_is_updated" result_has "j.safe and j.update.finished and j.unfinished_times == []
-    and {d.name: d.rolls for d in j.update.updated}['k3'] == 2 and j.rotation.update == []"
+that "  and_the_disk_is_updated" result_has "j.safe and j.update.finished
+    and j.unfinished_times == [] and j.rotation.update == []
+    and {d.name: d.rolls for d in j.update.updated}['k3'] == 2"
 that "  and_the_forgotten_rolls_are_verified" \
     yields 0 "[c.copies for c in j.copies.cards] == [['verified'] * 3] * 3" on_set status
 
@@ -76,8 +77,8 @@ killed() {
         return 1
     "$SAFELIGHT" --home on-set offload long --to camera --roll A004 </dev/null &
     child=$!
-    wait_until $child has_list && kill -KILL $child
-    wait $child
+    wait_until "$child" has_list && kill -KILL "$child"
+    wait "$child"
     yields 0 "[(r.finished, r.forgotten) for r in j.parcel_rolls] == [(False, False)]" on_set status
 }
 if long_form; then

@@ -6,7 +6,6 @@
 #include <safelight/plugged.h>
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "api/report_folder.h"
@@ -133,10 +132,9 @@ static sl_rc refuse_offload_options(struct sl_cli *c, const struct sl_offload *j
 static sl_rc forget_offload_at(struct sl_cli *c, const struct sl_offload *job, const char *text,
                                struct sl_err *err)
 {
-    char *end = NULL;
-    const int64_t time = strtoll(text, &end, 10);
+    const int64_t time = (int64_t)sl_view_number(sl_view_of(text));
 
-    if (end == text || *end != '\0')
+    if (time < 0)
         return sl_fail(err, SL_E_USAGE,
                        _("--forget-at needs a time in seconds, as `safelight status` prints it"));
     SL_TRY(sl_offload_forget_at(c->sl, &c->at, time, job->dry_run, err));

@@ -249,6 +249,13 @@ sl_rc sl_state_count_resume_files(struct sl_home *h, const struct sl_vault *v, u
 
 /* ---- finding states by their dates ---- */
 
+static int64_t get_time_of_state(const struct sl_filestore *store, const char *file)
+{
+    const int64_t time = sl_filestore_modified_at(store, file);
+
+    return time > 0 ? time : 0;
+}
+
 struct state_times {
     const struct sl_filestore *store;
     struct sl_buf times;
@@ -260,7 +267,7 @@ static sl_rc append_time_of_state(void *ctx, const struct sl_os_entry *entry, st
 
     if (state_file_stem_length(entry) == 0)
         return SL_OK;
-    const int64_t time = sl_filestore_modified_at(found->store, entry->name);
+    const int64_t time = get_time_of_state(found->store, entry->name);
     return sl_buf_put(&found->times, (struct sl_view){ (const uint8_t *)&time, sizeof time }, err);
 }
 
@@ -313,7 +320,7 @@ static sl_rc collect_state_name_with_time(void *ctx, const struct sl_os_entry *e
     struct dated_search *search = ctx;
 
     if (state_file_stem_length(entry) > 0 &&
-        sl_filestore_modified_at(search->store, entry->name) == search->time)
+        get_time_of_state(search->store, entry->name) == search->time)
         add_match(&search->matches, entry);
     return SL_OK;
 }
