@@ -45,13 +45,14 @@ void sl_cli_update_print_after_offload(struct sl_cli *c, const struct sl_offload
     sl_cli_update_print_disks(c, &update->updated, false);
     if (update->outcome.rc == SL_OK || c->out.json)
         return;
-    if (update->outcome.rc != SL_E_CANCELLED)
-        sl_cli_warn(&c->out, SL_CAUSE(&update->outcome), "%s", update->outcome.text);
     sl_cli_format_suggested_command(c, "send", "", command);
-    sl_cli_warn(&c->out, NULL,
-                _("the update of the disks did not finish\n"
-                  "  to continue it: %s"),
-                command);
+    if (update->outcome.rc == SL_E_CANCELLED)
+        sl_cli_warn(&c->out, SL_CAUSE(&update->outcome),
+                    _("the update of the disks was stopped\n"
+                      "  to continue it: %s"),
+                    command);
+    else
+        sl_cli_warn(&c->out, SL_CAUSE(&update->outcome), "%s", update->outcome.text);
 }
 
 void sl_cli_update_json_after_offload(struct sl_json_writer *writer,
