@@ -8,7 +8,6 @@ import { showCard } from "../ui/backup/backup";
 import { addNextCard, beginOffload, emptyReader, type RollChoice } from "../ui/backup/card_parts";
 import { nextCardReader } from "../ui/backup/evening_steps";
 import { replyToStep } from "../ui/backup/replies";
-import { begin, ending } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
 import { goTo } from "../ui/core/navigation";
 import { type StepReply } from "../ui/core/offload";
@@ -19,21 +18,21 @@ import {
     type Back, BACK, draw, moment, onLeave, question, show, stage, type View, within,
 } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
-import { loadStatus } from "../ui/core/status";
 import { named, say } from "../ui/core/text";
 import { type Run } from "../ui/core/world";
 import { guidedRun, isFolder, notesOf, offloads, stepOf } from "../ui/shoot/cards";
 import { wholeRun } from "../ui/shoot/evening";
 import { type BackupHost } from "../ui/shoot/host";
-import { cardListing, forgetCard, mountReturnedCard } from "./backup_card";
+import { cardListing, forgetCard, keepLocalFolder, mountReturnedCard } from "./backup_card";
 import { cardForm } from "./card_form";
 import { converterProblem } from "./converter_workers";
 import { diskSizeForm } from "./disk_size_form";
 import { folderChooser } from "./folder_screens";
-import { type Folder, folders } from "./folders";
+import { type Folder } from "./folders";
 import { hostRun, post } from "./jobs";
+import { diskOfKey, mountKitState } from "./kit_state";
 import { allowWriting, requireWritable } from "./offline";
-import { removeFolder, setFolder } from "./runner";
+import { watchUnplugging } from "./step_watch";
 
 function newChoosers() {
     return {
@@ -63,38 +62,6 @@ function choosers() {
     return state.choosers;
 }
 
-/**
- * An offload saves its progress beside the kit. Of some disks the commands see only the keepers and
- * keys (folders.ts), so that folder has to be added.
- */
-async function mountKitState(key: Key) {
-    const disk = folders().find((one) => one.path === key.disk?.path);
-    if (!key.kit || !disk || disk.mounts.includes(disk.name))
-        return;
-    const handle = await disk.handle?.getDirectoryHandle("safelight-state", { create: true })
-        .catch(() => undefined); // The command then reports that it cannot save its state.
-    if (handle)
-        setFolder(disk.name + "/safelight-state", { handle });
-}
-
-let statesCopied = 0;
-
-/** Only the state beside a kit knows of unfinished cards. A copy of it needs no write access. */
-export async function readKitStatus(key: Key) {
-    const disk = folders().find((one) => one.path === key.disk?.path);
-    const kit = disk?.found.kits[disk.kits.indexOf(key.paths.kit ?? "")];
-    let handle = kit && disk?.handle;
-    const above = kit && disk?.mounts.includes(disk.name) ? kit.path.slice(0, -1) : [];
-    for (const name of [...above, "safelight-state"])
-        handle = handle && await within(handle.getDirectoryHandle(name).catch(() => undefined));
-    if (handle === undefined)
-        return loadStatus(key);
-    const copy = ".state-" + ++statesCopied;
-    setFolder(copy, { handle, inMemory: true });
-    return within(begin("status", { own_home: "/media/" + copy }, key).then(ending)
-        .finally(() => removeFolder(copy)));
-}
-
 function askRoll(card: Folder, key: Key) {
     let view: View | undefined;
     return question<RollChoice | Back>("roll", (done) => [pageHead(_("Back up"), named(card.name)),
@@ -117,11 +84,11 @@ function nextCard() {
 async function startCard(card: Folder, key: Key) {
     onLeave(forgetCard);
     const to = await askRoll(card, key);
-    const stick = folders().filter((one) => one.path === key.disk?.path);
+    const stick = [diskOfKey(key) ?? []].flat();
     if (to !== BACK && await allowWriting() !== BACK && await requireWritable(...stick) !== BACK) {
         choosing().proposed = to;
         moment();
-        await within(mountKitState(key));
+        await within(mountKitState(key).then(watchUnplugging));
         offloads().forEach(supersede);
         hostRun(await within(beginOffload("guided-offload", card.path, to, key)))?.done
             ?.then(forgetCard);
@@ -163,6 +130,8 @@ async function reply(one: Run, given: StepReply) {
     if (!live?.command || live.step_answered || live.step_number !== one.step_number)
         return false;
     live.step_answered = true;
+    if (given === "local")
+        keepLocalFolder();
     return (await post("/write", { run: one.run }, replyLine(given) + "\n")).status === 200;
 }
 
@@ -189,7 +158,7 @@ function newCards(_key: Key, alone: boolean) {
     return alone && emptyReader(
         roll ? say(_("Choose the card %s again"), roll) : _("Put a card into the reader"),
         soft(_("Choose the card itself, not a folder on it."), " ",
-            _("You can add more cards after this one is copied.")), card(_("Choose the card")));
+            _("A phone, a USB stick or a folder on this computer works too.")), card(_("Choose the card")));
 }
 
 export const backupHost: BackupHost = {

@@ -3,6 +3,8 @@
 // Lets the user choose a card (PAGE-2). Its files come from the list of <input webkitdirectory>,
 // because a folder's handle hides ordinary Persian names. That list omits empty folders, so the
 // user also gives a handle, which may only add empty folders, and files that count as unreadable.
+// A handle follows its path, so that of one card often serves for the next card in the same reader.
+// A returning card needs a new list all the same: no handle would show a new file with such a name.
 
 import { make } from "../common/dom";
 import { icon } from "../common/icons";
@@ -13,13 +15,14 @@ import { within } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
 import { amount, named, say } from "../ui/core/text";
 import { hasClipName, isSystemFile, pathOnCard } from "./card_files";
+import { type Found, handleTree } from "./folder_scan";
 import { dropFolder, type Folder, folders } from "./folders";
 import { isWorking } from "./jobs";
 import { setFolder } from "./runner";
 
 export type Unlisted = {folders: string[], unreadable: string[], closed: string[]};
 
-const NAMES_SHOWN = 500;
+const NAMES_SHOWN = 500, FILES_COMPARED = 200;
 // A handle of the same card shows at least these. Windows reserves the excluded names.
 const NEVER_HIDDEN =
     /^(?!(.*\x2f)?(con|prn|aux|nul|com\d|lpt\d)\b)[\w\x2f]+\.(mp4|mov|mxf|mts|wav|jpg|xml)$/i;
@@ -35,7 +38,20 @@ function chosenCards() {
 }
 
 /** What the handles of tonight's cards have shown, with marks by which a card is recognised. */
-const seenCards: { marks: Set<string>, unlisted: Unlisted }[] = [];
+const seenCards: { marks: Set<string>, unlisted: Unlisted, top: Found["tree"] }[] = [];
+
+/** The handles of earlier cards, newest first. They hold only the name of a drive or folder. */
+const readers: FileSystemDirectoryHandle[] = [];
+
+/** The card that was chosen last for a copy, through its handle. */
+export function cardInReader() {
+    return seenCards[seenCards.length - 1]?.top;
+}
+
+/** Its proxy clips are made after the next cards were chosen, and it is never chosen again. */
+export function keepLocalFolder() {
+    chosenCards().slice(-1).forEach((card) => Object.assign(card, { isLocal: true }));
+}
 
 /** Whoever chooses a card can read it anyway, so its names appear until the next lock. */
 const chosenSinceLock = sessionState(() => new WeakSet<Folder>());
@@ -98,17 +114,48 @@ export async function findUnlisted(handle: FileSystemDirectoryHandle, files: Fil
     return expected.size > 0 || (known === 0 && strange > 0) ? undefined : found;
 }
 
-/** Shows the browser's dialog, and adds to the card what its list lacks. */
-export async function chooseCardAgain(card: Folder): Promise<"same" | "other" | "cancelled"> {
+/** Cards of one camera often have the same names, so each size and date must agree too. */
+async function showsSameFiles(handle: FileSystemDirectoryHandle, files: File[]) {
+    const compared = files.filter((file) => NEVER_HIDDEN.test(pathOnCard(file)))
+        .slice(0, FILES_COMPARED);
+    for (const file of compared) {
+        let folder = handle;
+        for (const name of pathOnCard(file).split("/").slice(0, -1))
+            folder = await folder.getDirectoryHandle(name);
+        const { size, lastModified } = await (await folder.getFileHandle(file.name)).getFile();
+        if (size !== file.size || lastModified !== file.lastModified)
+            return false;
+    }
+    return compared.length > 0;
+}
+
+/** The handle of an earlier card, if it now shows this card and nothing doubtful. */
+export async function findReaderOf({ files = [] }: Folder) {
+    for (const handle of readers) {
+        const unlisted = await showsSameFiles(handle, files)
+            .then((same) => same ? findUnlisted(handle, files) : undefined).catch(() => undefined);
+        if (unlisted?.unreadable.length === 0)
+            return handle;
+    }
+    return undefined;
+}
+
+/** Adds to the card what its list lacks. Without `reader`, it shows the browser's dialog. */
+export async function completeCard(card: Folder, reader?: FileSystemDirectoryHandle):
+    Promise<"same" | "other" | "cancelled"> {
+    let handle = reader;
     try {
-        const handle = await window.showDirectoryPicker({ mode: "read" });
+        handle ??= await window.showDirectoryPicker({ mode: "read" });
         Object.assign(card, { unlisted: await within(findUnlisted(handle, card.files ?? [])) });
     } catch (why) {
         return why instanceof DOMException && why.name === "AbortError" ? "cancelled" : "other";
     }
     if (card.unlisted === undefined)
         return "other";
-    seenCards.push({ marks: new Set(marksOf(card)), unlisted: card.unlisted });
+    if (!reader)
+        readers.unshift(handle);
+    seenCards.push(
+        { marks: new Set(marksOf(card)), unlisted: card.unlisted, top: handleTree(handle) });
     mountCard(card);
     return "same";
 }
@@ -131,12 +178,12 @@ export function mountReturnedCard(card: Folder) {
 }
 
 function mountCard(card: Folder) {
-    chosenCards().filter((other) => other !== card).forEach(dropFolder);
+    chosenCards().filter((other) => other !== card && !other.isLocal).forEach(dropFolder);
     setFolder(card.name, { files: card.files, ...card.unlisted });
 }
 
 /** The names of the clips, after those of the files that cannot be read. */
-export function cardListing(card = chosenCards()[0]) {
+export function cardListing(card = chosenCards().slice(-1)[0]) {
     const files = card?.files ?? [];
     const clips = files.filter(hasClipName);
     const shown = (clips.length > 0 ? clips : files).map((file) =>

@@ -20,7 +20,7 @@ import { noAlias } from "../ui/core/text";
 import { type Disk } from "../ui/core/world";
 import { SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
 import { type CardAnswer, type CardTraits } from "../ui/shoot/cards";
-import { cardListing, chooseCardAgain, noteChosenCard } from "./backup_card";
+import { cardListing, completeCard, findReaderOf, noteChosenCard } from "./backup_card";
 import { type Folder } from "./folders";
 import { addJobs } from "./job_table";
 
@@ -43,14 +43,17 @@ function reelOf({ roll = "" }: Description) {
 export function cardForm(card: Folder, key: Key | undefined, locker: string | undefined,
     done: (to: RollChoice | Back) => void): View {
     let problem: View = () => "", busy = false, found: Description | undefined;
+    let reader: FileSystemDirectoryHandle | undefined;
     const identity = Symbol(), hasClips = (card.files ?? []).some(({ name }) =>
         VIDEO_FILE.test(name) || SOUND_FILE.test(name));
     noteChosenCard(card);
     // If this fails, the offload counts the clips, and the question is asked again with its count.
-    begin("describe-card", { disk: card.path }).then(ending).then(({ plugged = [] }) => {
-        found = plugged[0] ?? {};
-        draw();
-    });
+    Promise.all([begin("describe-card", { disk: card.path }).then(ending), findReaderOf(card)])
+        .then(([{ plugged = [] }, handle]) => {
+            found = plugged[0] ?? {};
+            reader = handle;
+            draw();
+        });
     const answer = async (reply: CardAnswer["reply"], shown: Description) => {
         if (busy)
             return undefined;
@@ -58,8 +61,9 @@ export function cardForm(card: Folder, key: Key | undefined, locker: string | un
         busy = to.roll !== "";
         problem = () => to.roll === "" && noAlias();
         draw();
-        const result = busy && await within(chooseCardAgain(card)).finally(() => {
+        const result = busy && await within(completeCard(card, reader)).finally(() => {
             busy = false;
+            reader = undefined; // Another attempt uses the dialog.
         });
         if (result === "other")
             problem = () =>
@@ -81,7 +85,7 @@ export function cardForm(card: Folder, key: Key | undefined, locker: string | un
             proxyChoice(card.path, identity, hasClips), wrong(problem()),
             cardQuestion((reply) => answer(reply, shown)),
             small(busy ? _("Looking into the folder.")
-                : _("The browser then asks for the same card once more.")));
+                : !reader && _("The browser then asks for the same card once more.")));
     };
     return () => [make("section card waiting first", { "aria-busy": String(busy || !found) },
         found ? filled(found) : soft(_("Looking into the folder."))), back(done)];

@@ -20,7 +20,7 @@ import { handleTree, scanTree } from "./folder_scan";
 import {
     addFolder, canWriteFolders, dropFolder, type Folder, folders, type FolderSource,
 } from "./folders";
-import { askOffline, isReadOnly, readOnlyAdvice, requireWritable } from "./offline";
+import { askOffline, refusesWriting, writingAdvice, requireWritable } from "./offline";
 import { parcelsInFolder } from "./parcels";
 
 interface Choosing {
@@ -83,13 +83,14 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
         busy++;
         draw();
         const disk = await within(addFolder({ ...source, card: how.list }).catch(() => undefined));
-        const readOnly = disk && how.write && !how.refuse?.(disk) && await within(isReadOnly(disk));
+        const refuses = disk && how.write && !how.refuse?.(disk) &&
+            await within(refusesWriting(disk));
         busy--;
         if (disk === undefined)
             return unreadable();
-        if (!readOnly && !how.refuse?.(disk))
+        if (!refuses && !how.refuse?.(disk))
             return took(disk), draw();
-        complain(() => readOnly ? readOnlyAdvice(disk) : how.refuse?.(disk));
+        complain(() => refuses ? writingAdvice(disk) : how.refuse?.(disk));
         // Its keepers may have replaced earlier choices, so they stay.
         return !before.includes(disk) && disk.keepers === 0 && dropFolder(disk);
     };

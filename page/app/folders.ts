@@ -39,6 +39,8 @@ export interface Folder extends Omit<Disk, "files">, FolderSource {
     obstacle?: WriteObstacle;
     /** Of a card: what only its handle shows. */
     unlisted?: Unlisted;
+    /** The user has said that this "card" is a folder on this computer. */
+    isLocal?: boolean;
     /** What it will hold in a film that is not created yet, and as which keeper. */
     chosenFor?: DiskUse;
     keeperName?: string;
@@ -146,7 +148,7 @@ export async function addFolder({ handle, files, systemFiles, card = false, call
     const list = files && [...files];
     const chosen = handle?.name ?? list?.[0]?.webkitRelativePath.split("/")[0] ?? "";
     for (const disk of folders()) {
-        if (card && disk.card && disk.chosen === chosen)
+        if (card && disk.card && !disk.isLocal && disk.chosen === chosen)
             return rescan(Object.assign(disk, { handle, files: list, systemFiles }));
         if (handle && !list && !disk.files &&
             await disk.handle?.isSameEntry(handle).catch(() => false))
@@ -166,7 +168,7 @@ export async function enclosingFolders(inner: Folder) {
     return all.filter((_outer, i) => encloses[i]);
 }
 
-/** Whether a keeper's folder can be read now. */
-export async function keeperPresent(keeper: Found) {
-    return keeper.tree.children().then((all) => all.length > 0, () => false);
+/** Whether a folder can be read now. Linux may leave an empty one behind. */
+export async function hasFiles(folder: Found["tree"]) {
+    return folder.children().then((all) => all.length > 0, () => false);
 }

@@ -13,7 +13,9 @@ import { goOutside } from "../ui/core/navigation";
 import { big, heading, sixNumbers, soft, wrong } from "../ui/core/parts";
 import { pathOf } from "../ui/core/paths";
 import { PhraseField } from "../ui/core/phrase_field";
-import { type Back, BACK, draw, moment, never, question, type View } from "../ui/core/screen";
+import {
+    type Back, BACK, draw, moment, never, question, type View, within,
+} from "../ui/core/screen";
 import { say } from "../ui/core/text";
 import { keyChoices, unlock } from "../ui/core/unlock";
 import { world } from "../ui/core/world";
@@ -23,6 +25,7 @@ import { askKeepers, folderChooser } from "./folder_screens";
 import { canWriteFolders, type Folder, folders } from "./folders";
 import { memoryOwners, newMemoryHome } from "./homes";
 import { addJobs } from "./job_table";
+import { loadKitSettings } from "./kit_settings";
 
 type Recovered = AnswerOf<"recover-in-memory">;
 
@@ -199,6 +202,8 @@ export async function askKey(wanted: KeyRequest): Promise<Key | Back> {
         const added = key === "other" ? await askKeyFolder(wanted) : [key];
         if (added === BACK && keys.length === 0)
             return BACK;
+        if (added !== BACK && added.length > 0)
+            await within(loadKitSettings(added[0]));
         const open = added !== BACK && added.length === 1 && await unlock(added[0]);
         if (open)
             return open;

@@ -16,13 +16,13 @@ import { world } from "../ui/core/world";
 import { answerText } from "../ui/people/sign_text";
 import { onActivity, startShell } from "../ui/shell/shell";
 import { isAndroid } from "./android";
-import { backupHost, readKitStatus } from "./backup";
+import { backupHost } from "./backup";
 import { findUnlisted } from "./backup_card";
 import { testComputer } from "./computer_test/journey";
 import { watchKeeperDisks } from "./disk_watch";
 import { unpacked } from "./embedded";
 import { askKeepers, takeDrop } from "./folder_screens";
-import { addFolder, canWriteFolders, keeperPresent } from "./folders";
+import { addFolder, canWriteFolders } from "./folders";
 import { clipLimits, footageHost } from "./footage";
 import {
     browserProblem, guard, guardWork, stayAwake, waitForOtherTab, warnOfClosing,
@@ -32,6 +32,8 @@ import { isWorking, outputOf, post, upload } from "./jobs";
 import { keepersHost } from "./keepers";
 import { dropListings, keptJournal, watchListedDisks } from "./kept_journal";
 import { askKey } from "./key_screens";
+import { saveKitSettings } from "./kit_settings";
+import { readKitStatus } from "./kit_state";
 import { allowWriting, mayWriteUnasked, onlineBanner } from "./offline";
 import { openKeyState } from "./open_key";
 import { parcelsHost } from "./parcels";
@@ -44,6 +46,7 @@ import {
     confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand,
 } from "./runner";
 import { checklistFolders, setupHost } from "./setup";
+import { stepWatch, watchUnplugging } from "./step_watch";
 
 const TICK_MS = 1000;
 
@@ -89,6 +92,9 @@ function listen() {
     setInterval(() => {
         guardWork(false);
         watchListedDisks();
+        saveKitSettings();
+        if (isWorking("CARD"))
+            watchUnplugging();
         if (isWorking("SHARED"))
             poll();
         else
@@ -118,7 +124,7 @@ Object.assign(globalThis, {
     host: appHost, part, poll, world,
     confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand, unpacked,
     addFolder, clipLimits, jobTable, keptJournal, mayUseKeptListings, openKeyState, stayAwake,
-    findUnlisted, guard, guardWork, keeperPresent, save, warnOfClosing,
+    findUnlisted, guard, guardWork, save, stepWatch, warnOfClosing,
 });
 
 main();

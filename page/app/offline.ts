@@ -54,7 +54,7 @@ export async function askOffline(): Promise<true | Back> {
 
 const WRITING = { mode: "readwrite" };
 
-async function isPermitted(disk: Folder) {
+export async function isPermitted(disk: Folder) {
     return await disk.handle?.queryPermission(WRITING) === "granted";
 }
 
@@ -104,7 +104,7 @@ function holdsFilmOrKey(disk: Folder) {
  * Whether the disk takes no new file; false also where the page may not test that yet. A full disk
  * with a film or a key is left to the real work, which may need no space.
  */
-export async function isReadOnly(disk: Folder) {
+export async function refusesWriting(disk: Folder) {
     const obstacle = !isPractice && disk.handle && await isPermitted(disk) && mayWrite()
         ? await testWriting(disk.handle) : undefined;
     Object.assign(disk, { obstacle });
@@ -112,7 +112,7 @@ export async function isReadOnly(disk: Folder) {
 }
 
 /** It never advises formatting, because a page cannot see what else is on a folder's disk. */
-export function readOnlyAdvice(disk: Folder): Content {
+export function writingAdvice(disk: Folder): Content {
     const { obstacle: kind = "read-only" } = disk;
     return [named(disk.name), APART, kind !== "read-only" || holdsFilmOrKey(disk)
         ? messageText({ kind, text: "" })
@@ -125,12 +125,12 @@ export async function requireWritable(...disks: Folder[]): Promise<true | Back> 
         return BACK;
     for (const disk of disks) {
         // The setup asks for an unplugged disk when it needs that disk.
-        if (!await within(isReadOnly(disk)) || disk.obstacle === "disk-gone")
+        if (!await within(refusesWriting(disk)) || disk.obstacle === "disk-gone")
             continue;
         if (!filmFolders().includes(disk))
             dropFolder(disk);
         return question<Back>("read-only", (done) => [
-            heading(_("This computer cannot write to the disk")), big(readOnlyAdvice(disk)),
+            heading(_("This computer cannot write to the disk")), big(writingAdvice(disk)),
             back(done)]);
     }
     return true;

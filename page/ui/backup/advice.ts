@@ -9,7 +9,7 @@ import { type Verdict } from "../core/offload";
 import { session } from "../core/session";
 import { APART, listed, named, say } from "../core/text";
 import { type Run, world } from "../core/world";
-import { hasReason, isGuided } from "../shoot/cards";
+import { hasBegunUpdate, hasReason, isGuided } from "../shoot/cards";
 import { awayWords, remedyFor } from "../shoot/disk_trouble";
 import { isFull, keepersOfRun, refusalOf } from "../shoot/keeper_rows";
 
@@ -29,6 +29,17 @@ function keeperAdvice(one: Run): Advice | false {
         : _("Cannot store footage: %s."), listed(names)),
     ...refusing.map((to) => [named(to.name), APART, remedyFor(refusalOf(one, to))]),
     away.length > 0 && [awayWords(away), " ", plug]];
+}
+
+/** For a backup that had too few disks from its start. */
+function tooFewDisksAdvice(answer: Verdict): Advice | false {
+    const copied = answer.reason_messages?.find((message) => hasKind(message, "too-few-copies"));
+    if (copied)
+        return [messageText(copied),
+            _("When another disk is here, back up the card again under the same name. It is not copied twice.")];
+    return failedWith(answer, "too-few-connected", "disks-of-two-sets") &&
+        [_("Nothing was copied: too few disks are plugged in."),
+            _("If the keeper is a disk, plug it in and try again.")];
 }
 
 /** The first row that has one of the verdict's reason codes applies. */
@@ -63,6 +74,7 @@ function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][]
         [["beside", "partition"], [_("This may be only a part of the card.")]],
         [["keeper-lies", "keeper-lacks"], [_("A disk has lost or changed data."),
             _("Click “Try again” to copy the card again. Always eject a disk before you pull it.")]],
+        [["too-few"], tooFewDisksAdvice(answer)],
         [["keepers-away", "waits"], keeperAdvice(one)],
         [["keepers-away", "waits", "unresponsive"], [_("A disk is unplugged or full."),
             _("If the keeper is a disk, plug it in and try again.")]],
@@ -84,7 +96,7 @@ function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][]
 export function adviceFor(one: Run, answer: Verdict): Advice {
     const resume = _("You can continue later. The unfinished part then starts again.");
     const [reason] = answer.reason_messages ?? [];
-    if (one.stopped)
+    if (one.stopped && !hasBegunUpdate(one))
         return [_("You have stopped it."), resume];
     if (one.pulled && answer.safe === undefined && !isGuided(one))
         return [_("The card was pulled out too early."), _("Put the card in again.")];

@@ -21,10 +21,12 @@ import { restoreKey } from "../people/recovery_phrase";
 import { confirmationRows, confirmLocker } from "../people/replacement";
 import { finishSetup } from "../setup/finish";
 import {
-    canBackUp, colourOf, confirmedSteps, guidedRun, isCurrent, isGuided, offloads, redCards, rollOf,
-    safeLine, stepOf, verdictOf,
+    canBackUp, colourOf, confirmedSteps, guidedRun, hasBegunUpdate, isCurrent, isGuided, offloads,
+    redCards, rollOf, safeLine, stepOf, verdictOf,
 } from "../shoot/cards";
 import { wholeRun } from "../shoot/evening";
+import { taskPanel } from "../shoot/task_list";
+import { stopUpdateForBackup } from "../shoot/update";
 import { redCardsStripe } from "./card_parts";
 import { copyingView } from "./copying";
 import { beforeTheFirstCard, keeperShelf, otherCards, waitingData } from "./overview";
@@ -49,7 +51,15 @@ export function showCard(one?: Run) {
     draw();
 }
 
-export function leaveCard(one: Run) {
+/** From another place. */
+export function openCard(one: Run) {
+    showCard(one);
+    goTo("backup");
+}
+
+export async function leaveCard(one: Run) {
+    if (hasBegunUpdate(one))
+        await stopUpdateForBackup();
     host.backup.close(one);
     showCard();
 }
@@ -59,12 +69,14 @@ function shownCard() {
     if (newest > state.newest)
         Object.assign(state, { newest, chosen: newest, roll: "" });
     const cards = offloads().filter((one) => one.run === state.chosen && isCurrent(one));
-    return guidedRun() ?? cards.find((one) => rollOf(one) === state.roll) ??
-        cards.find((one) => colourOf(one) === "red") ?? cards.pop();
+    const guided = guidedRun();
+    return (guided && !hasBegunUpdate(guided) ? guided : undefined) ??
+        cards.find((one) => rollOf(one) === state.roll) ??
+        cards.find((one) => colourOf(one) === "red") ?? cards.pop() ?? guided;
 }
 
 function isBeingGuided(one: Run) {
-    return isGuided(one) && !(one.card ? resultOf(one) : verdictOf(one));
+    return isGuided(one) && !(one.card ? resultOf(one) || hasBegunUpdate(one) : verdictOf(one));
 }
 
 function hasResult(one: Run) {
@@ -131,13 +143,14 @@ function backupView(key: Key) {
     const card = one && maskedIfLocked(one, () => cardView(one, key));
     if (one && isBeingGuided(one))
         return card;
+    const alerts = one ? undefined : beforeTheFirstCard(key);
     return [make("div stack", { id: "top" },
-        one ? card : [pageHead(_("Back up")), redCardsStripe(), cardsInUseNote(), newLockers(key),
-            beforeTheFirstCard(key)]),
+        one ? card : [pageHead(_("Back up")), alerts?.banner, cardsInUseNote(), newLockers(key)]),
     make("div stack", { id: "cards" },
         usable ? host.backup.newCards(key, !one) : !one && kitNeeded(key)),
     make("div stack", { id: "rest" },
-        !one && keeperShelf(key), !(one && hasResult(one)) && otherCards(key, one),
+        alerts && [taskPanel(alerts.tasks), keeperShelf(key)],
+        !(one && hasResult(one)) && otherCards(key, one),
         waitingData(key), !one && usable && keyNote(key),
         world.windows > 1 && small(_("Another window is open. Both show the same cards.")),
         // A kit's file is often named after the film (P1).
@@ -163,13 +176,10 @@ export function showBackup(key: Key) {
  */
 export function backupBanner(): Content {
     const [red] = redCards().filter(isCurrent);
-    const open = () => {
-        showCard(wholeRun(red));
-        goTo("backup");
-    };
+    const open = () => openCard(wholeRun(red));
     return !["backup", "start"].includes(stage.name) && [
-        (red || stage.name === "home") && // Home also names a card that was put aside.
-            redCardsStripe(undefined, red && session.key && button("open-card", _("Show"), open)),
+        red && stage.name !== "home" && // Home's own banner names them.
+            redCardsStripe(undefined, session.key && button("open-card", _("Show"), open)),
         !session.key && offloads().filter((one) => isCurrent(one) && colourOf(one) !== "red")
             .map((one) => make("p box", {}, safeLine(one), " ", small(confirmedSteps([one])))),
         cardsInUseNote()];

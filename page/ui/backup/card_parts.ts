@@ -24,11 +24,13 @@ import {
     type CardAnswer, type CardTraits, guidedRun, isGuided, isSameCard, notesOf, redCards, rollOf,
     stepOf, verdictOf,
 } from "../shoot/cards";
+import { noteFilmFacts } from "../shoot/film_facts";
 import { keyForNextCard } from "../shoot/other_kits";
+import { keysInUse } from "../shoot/tasks_of_kits";
 import { stopUpdateForBackup } from "../shoot/update";
 import { chimeSwitch } from "./chime";
 import { eveningHead } from "./evening_list";
-import { setWantsProxies, shouldMakeProxies, wantsProxies } from "./proxy_choice";
+import { shouldMakeProxies } from "./proxy_choice";
 import { replyToStep } from "./replies";
 
 export function cardPicture(label = "") {
@@ -142,12 +144,12 @@ async function needsUnplugging(fields: JobFields, key: Key) {
 
 export async function beginOffload(job: "offload" | "guided-offload", disk: string, to: RollChoice,
     open: Key) {
-    const key = await within(keyForNextCard(open));
+    const key = await within(keyForNextCard(open)), known = keysInUse(open);
     await within(stopUpdateForBackup());
     if (key !== open)
         useKey(key);
     lockersOfRun = [...new Set([to.locker, ...offloadLockers(key)])];
-    setWantsProxies(wantsProxies()); // The default depends on the status, which a lock discards.
+    noteFilmFacts(known, key.id);
     const fields = { disk, roll: bytesOf(to.roll), locker: bytesOf(to.locker) };
     const errand = job === "offload" && await needsUnplugging(fields, key) ? "guided-offload" : job;
     const begun = await begin(errand,

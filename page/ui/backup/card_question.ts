@@ -7,19 +7,27 @@ import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { actions, button, form } from "../core/controls";
 import { small } from "../core/parts";
+import { world } from "../core/world";
 import { type CardAnswer } from "../shoot/cards";
+
+/** The window offers only whole cards and disks, so only the app needs it. */
+export function localFolderButton(onclick: () => unknown) {
+    return button("stays", _("It is a folder on this computer"), onclick, "link");
+}
 
 /** "Yes" submits the form that this is in. */
 export function cardQuestion(answer: (reply: CardAnswer["reply"]) => unknown, isMain = true) {
     return make("div stack card-question", {},
         make("h2 title", { tabindex: -1 },
-            _("Did you choose the whole card, does the camera show the same clips, and did it appear as one drive?")),
+            _("Did you choose the whole card, and did it appear as one drive?")),
         small(_("If the computer offered to format a second drive, refuse, and answer no here.")),
         actions(make(isMain ? "button main large" : "button large",
             { type: "submit", "data-does": "yes" }, _("Yes, back up")),
         button("not-both", _("No, or I am not sure"), () => answer("unsure"), "large"),
-        button("folder", _("It is a phone or a USB stick, not a camera card"),
-            () => answer("folder"), "link")));
+        make("div col other-sources", {},
+            button("folder", _("It is a phone or a USB stick, not a camera card"),
+                () => answer("folder"), "link"),
+            world.choosesDisks && localFolderButton(() => answer("local")))));
 }
 
 /** The verdict rests on the answer, so Enter after the card's name must not give it. */

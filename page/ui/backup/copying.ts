@@ -71,7 +71,7 @@ export function copyingView(one: Run) {
         return cameraProxiesView(one);
     const at = progressOf(one), share = shareDone(one), all = at.all_bytes ?? 0;
     const step = stepOf(one), readsBack = isGuided(one) && step?.step !== "begin";
-    const verifies = readsBack ||
+    const verifies = readsBack || at.task === "read-back" ||
         (!isGuided(one) && (at.task === "send" || (at.task === "offload" && share === 1)));
     const stalled = hasStalled(one), rows = readsBack ? readBackRows(one) : keeperBars(one);
     if (!stalled)

@@ -31,12 +31,14 @@ function failedCardNote(one: Run) {
 export function nextCardView(one: Run, step: Step) {
     // A refusal must not be read for the card that was put in after it.
     const refusal = notesOf(one).plugsAtStep === world.plugs && step.problem_message;
-    return [runningHead(one, 0, replyButton(one, "no", _("No more cards: continue"), "no")),
+    return [runningHead(one, 0, false),
         make("div stack", { id: "at-step-next-card" }, failedCardNote(one),
             wrong(refusal && messageText(refusal)),
             // Unasked, an interview could be encrypted for the previous card's readers.
             lockersFor().length > 0 ? host.backup.nextCard()
-                : warning(_("Unlock Safelight to add another card.")))];
+                : warning(_("Unlock Safelight to add another card.")),
+            make("div actions claim", {},
+                replyButton(one, "no", _("No more cards: continue"), "no", "large")))];
 }
 
 /** A box that asks for the next card. */

@@ -13,19 +13,17 @@ import { type Rotation } from "../core/rotation";
 import { draw } from "../core/screen";
 import { sessionState } from "../core/session";
 import { say } from "../core/text";
-import { type Run } from "../core/world";
 import { packUpload } from "../parcels/send";
-import { cardRows, isTripOverdue, rowsAtRisk } from "../shoot/card_rows";
 import {
-    colourOf, isCurrent, isFolder, isGuided, isMakingProxies, isSameCard, notesOf, offloads, rollOf,
+    colourOf, isFolder, isGuided, isMakingProxies, isSameCard, notesOf, offloads, rollOf,
 } from "../shoot/cards";
 import { cardCount } from "../shoot/disk_facts";
-import { unfinishedCards } from "../shoot/routine";
+import { otherKitTask } from "../shoot/other_kits";
+import { giveUpCardButton, showCardButton, stoppedTask } from "../shoot/stopped";
 import { step, type Task } from "../shoot/task_list";
-import { diskTasks, keysInUse, rotationAfter } from "../shoot/tasks_of_kits";
+import { diskTasks, keysInUse, otherKits, rotationAfter } from "../shoot/tasks_of_kits";
 import { isUpdating } from "../shoot/update";
 import { adviceFor } from "./advice";
-import { showCard } from "./backup";
 import { shareDone } from "./copying";
 import { areDisksFull, failureTasks } from "./failure";
 import { resumeProxiesTask } from "./proxies";
@@ -36,22 +34,15 @@ const upload = sessionState(() => ({ packedAfter: 0 }));
 
 const TRIP_KINDS = ["trip", "trip-waits", "store"];
 
-function showButton(one: Run) {
-    return button("show-" + rollOf(one), _("Show"), () => showCard(one));
-}
-
-function unsafeCardTasks({ shown, red, running, keys }: Tonight, key?: Key) {
-    const unfinished = unfinishedCards(keys);
+function unsafeCardTasks({ shown, red, running, stopped }: Tonight, key?: Key) {
     return [...colourOf(shown.one) === "red" ? failureTasks(shown, key) : [],
         ...red.filter(({ one }) => !isSameCard(one, shown.one))
             .map(({ one, answer }): Task => ({ kind: "red", sign: ["x", "bad"],
                 title: say(_("Do not format %s"), rollOf(one)),
                 text: maskedIfLocked(one, () => adviceFor(one, answer)[0]),
-                tool: isCurrent(one) && showButton(one) })),
-        unfinished && step("unfinished", // Tonight's is named in the banner.
-            unfinished.isTonights ? _("Finish what was interrupted") : unfinished.title,
-            unfinished.text),
-        ...running.map((one) => ({ tool: showButton(one),
+                tool: showCardButton(one) || giveUpCardButton(one) })),
+        ...stopped.map(stoppedTask),
+        ...running.map((one) => ({ tool: showCardButton(one),
             ...step("running", say(_("Backing up %s"), rollOf(one)),
                 _("Do not format this card yet."), progressBar(shareDone(one), 1)) }))];
 }
@@ -77,19 +68,13 @@ function safeCardTasks(tonight: Tonight, key?: Key) {
     const { safe, red, running } = tonight, declared = declaredCards(tonight);
     const free = safe.filter((card) =>
         isConfirmed(card) && !isFolder(card.one) && !isMakingProxies(card.one));
-    const isEvery = free.length === safe.length && red.length + running.length === 0 &&
-        !unfinishedCards(tonight.keys);
+    const isEvery = free.length === safe.length &&
+        red.length + running.length + tonight.stopped.length === 0;
     return [declared.length > 0 && confirmationTask(declared),
         ...safe.map(({ one, answer }) => resumeProxiesTask(one, answer, key)),
         free.length > 0 && step("format", say(isEvery ? _("Format %s in the camera")
             : _("Format only %s in the camera"), namesOf(free)),
         _("First check the tape, and tick the card report."))];
-}
-
-/** Somebody who has never packed parcels has nobody to upload to yet. */
-export function hasReceiver({ keys }: Tonight) {
-    return keys.some(({ status }) =>
-        status.parcel_rolls.some((roll) => roll.parcels !== "only-here" || roll.partly_packed));
 }
 
 /** Comes before the trip, because parcels are made from the disks. */
@@ -100,7 +85,7 @@ function uploadTask(tonight: Tonight): Task | false {
             upload().packedAfter = newest;
         goTo("backup");
     });
-    if (!hasReceiver(tonight) || tonight.safe.length === 0)
+    if (!tonight.film?.sendsAbroad || tonight.safe.length === 0)
         return false;
     const missing = tonight.safe.flatMap(({ answer }) => answer.proxies?.without ?? [])
         .filter((clip) => !clip.unshrunk).length;
@@ -112,9 +97,9 @@ function uploadTask(tonight: Tonight): Task | false {
         tool: button("pack-tonight", _("Pack"), pack, tonight.red.length > 0 ? "" : "main") };
 }
 
-function raidText({ safe, keys }: Tonight, { cards: { at_risk: atRisk } }: Rotation) {
-    const rows = cardRows(keys), all = Math.max(atRisk.count, rowsAtRisk(rows).length);
-    if (isTripOverdue(rows))
+function raidText({ safe, film }: Tonight, { cards: { at_risk: atRisk } }: Rotation) {
+    const all = Math.max(atRisk.count, film?.cardsAtRisk ?? 0);
+    if (film?.isTripOverdue)
         return warning(say(_("This is overdue: a raid here would destroy %s, not only tonight's."),
             cardCount(all)));
     const known = safe.filter(({ answer }) => atRisk.numbers.includes(answer.number));
@@ -130,22 +115,28 @@ function moveTask({ move_disks: count }: Verdict) {
     _("One raid here would take this footage."));
 }
 
-/** The advice depends on the film's other kits, so the lock screen cannot give it. */
+/** The advice depends on the film's other kits. The lock screen has what they last said. */
+function tasksOfAllKits({ film }: Tonight, rotation: Rotation, key?: Key) {
+    return key ? diskTasks(key, rotation, otherKits(keysInUse(key), key), true)
+        : [...film?.hasUnreadKit ? [otherKitTask(() => goTo("backup"))] : [],
+            ...diskTasks(undefined, rotation,
+                film?.otherRotations.map((other) => ({ rotation: other })) ?? [], true)];
+}
+
 function diskAndUploadTasks(tonight: Tonight, key?: Key) {
-    const { one, answer } = tonight.shown, rotation = key && rotationAfter(one, key);
+    const { film, shown: { one, answer } } = tonight, rotation = rotationAfter(one, key);
     const eject = isGuided(one) && !isUpdating() && _("Eject each disk before you unplug it.");
-    if (!key || !rotation)
-        return [key ? colourOf(one) !== "red" && moveTask(answer)
+    if (!rotation || !(key || film))
+        return [key || film ? colourOf(one) !== "red" && moveTask(answer)
             : step("unlock", _("Unlock Safelight to see which disk to take away tonight")),
         isUpdating() ? step("wait", _("Leave all disks plugged in"))
             : eject && step("eject", eject)];
-    const tasks = diskTasks(key, rotation,
-        keysInUse(key).filter((other) => other.key.id !== key.id), true)
+    const tasks = tasksOfAllKits(tonight, rotation, key)
         .filter(({ kind }) => kind !== "room" || !areDisksFull(one));
     const at = tasks.findIndex(({ kind }) => TRIP_KINDS.includes(kind));
     if (at < 0)
         return [...tasks, uploadTask(tonight), eject && step("eject", eject)];
-    const trip = tasks[at], isOverdue = isTripOverdue(cardRows(tonight.keys));
+    const trip = tasks[at], isOverdue = film?.isTripOverdue;
     const text = trip.kind === "trip-waits" ? isOverdue ? raidText(tonight, rotation) : trip.text
         : [(trip.kind === "trip" && raidText(tonight, rotation)) || trip.text, " ", eject];
     return [...tasks.slice(0, at), uploadTask(tonight), { ...trip, text }, ...tasks.slice(at + 1)];

@@ -20,14 +20,14 @@ import { type Keeper } from "../core/status";
 import { facts, named, percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
+import { arrangeAlerts } from "../shoot/alerts";
 import {
-    colourOf, confirmedSteps, isCurrent, isFolder, notesOf, offloads, redCards, rollOf, safeLine,
-    timeOf, verdictOf,
+    colourOf, confirmedSteps, isCurrent, isFolder, notesOf, offloads, rollOf, safeLine, timeOf,
+    verdictOf,
 } from "../shoot/cards";
 import { placePill, roomText, shortfallText } from "../shoot/disk_facts";
 import { keeperBars } from "../shoot/keeper_rows";
-import { chooseDiskButton, routineBanner, routineOf, unfinishedBanner } from "../shoot/routine";
-import { taskPanel } from "../shoot/task_list";
+import { chooseDiskButton, routineOf } from "../shoot/routine";
 import { keysInUse, tasksOfKeys } from "../shoot/tasks_of_kits";
 import { startDueUpdate } from "../shoot/update";
 import { adviceFor } from "./advice";
@@ -64,13 +64,10 @@ export function keeperShelf(key: Key) {
 /** A crew opens this screen first, so it shows what Home would say is overdue. */
 export function beforeTheFirstCard(key: Key) {
     const all = keysInUse(key), { fresh } = sharedStatus(key), tasks = tasksOfKeys(all, fresh);
-    const unfinished = unfinishedBanner(all);
     const routine = fresh && all.length > 0 && routineOf(all, tasks);
-    const due = routine && routine.colour === "amber" && routine;
     if (fresh)
         startDueUpdate(all);
-    return [unfinished, due && routineBanner(due, Boolean(unfinished) || redCards().length > 0),
-        taskPanel(due ? due.tasks : tasks)];
+    return arrangeAlerts(all, [routine && routine.colour === "amber" && routine], tasks);
 }
 
 export function waitingData(key: Key) {

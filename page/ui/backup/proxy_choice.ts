@@ -13,9 +13,11 @@ import { draw } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { amount, named, say } from "../core/text";
 import { world } from "../core/world";
+import { sendsAbroad } from "../shoot/film_facts";
+import { keysInUse } from "../shoot/tasks_of_kits";
 import { duration } from "./pace";
 
-/** It outlasts a lock, but not the page, which stores nothing in the browser. */
+/** It outlasts a lock. The app also stores it beside the kit. */
 let lastAnswer: boolean | undefined;
 
 interface Estimating {
@@ -27,17 +29,20 @@ interface Estimating {
 /** By the card's path. */
 const estimates = sessionState(() => new Map<string, Estimating>());
 
-/** Parcels are unnecessary if the servers alone can restore the film. */
-export function wantsProxies() {
-    const { keepers = [], need = 1 } = session.status ?? {};
-    return lastAnswer ?? keepers.filter((to) => to.far && !to.lost).length < need;
+/** Absent until the crew has chosen. */
+export function proxyAnswer() {
+    return lastAnswer;
 }
 
-export function setWantsProxies(wanted: boolean) {
+export function wantsProxies() {
+    return lastAnswer ?? sendsAbroad(session.key ? keysInUse(session.key) : []);
+}
+
+export function setWantsProxies(wanted: boolean | undefined) {
     lastAnswer = wanted;
     // A box that was once clicked no longer follows its attribute.
     for (const box of document.querySelectorAll<HTMLInputElement>(".proxy-choice input"))
-        box.checked = wanted;
+        box.checked = wantsProxies();
     draw();
 }
 

@@ -15,7 +15,7 @@ import { warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { type CardAnswer, hasMovedOn, notesOf, stepOf } from "../shoot/cards";
 import { cardNotices, runningHead, runWarnings } from "./card_parts";
-import { cardQuestion, questionForm } from "./card_question";
+import { cardQuestion, localFolderButton, questionForm } from "./card_question";
 import { copyingView, pauseButton } from "./copying";
 import { afterVerdictView, nextCardView } from "./evening_steps";
 import { answerAt, replyToStep } from "./replies";
@@ -87,7 +87,8 @@ function currentQuestion(one: Run, step: Step) {
                 step.again ? "main large" : "large")),
         actions(replyButton(one, "no", _("It is only a part of the card. Copy it anyway"), "no",
             "link"), replyButton(one, "folder",
-            _("It is a phone or a USB stick, not a camera card"), "folder", "link"))];
+            _("It is a phone or a USB stick, not a camera card"), "folder", "link"),
+        world.choosesDisks && localFolderButton(() => replyToStep(one, "local")))];
 }
 
 /** The question, the instruction or the progress of a guided offload. */

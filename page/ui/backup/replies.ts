@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Relays replies to `offload --unplug`, and gives those that claim nothing. The command itself
-// watches the disks go and return (PAGE-1). "It is in my hand" always comes from the user.
+// watches the disks go and return (PAGE-1). Only the user says that they were pulled out.
 
 import { host } from "../core/host";
 import { progressOf } from "../core/jobs";
@@ -48,11 +48,11 @@ function noteNewStep(one: Run, step: Step) {
     if (step.step === "begin")
         notes.keepers = step.keepers.map((name) => (
             { name, done_bytes: 0, all_bytes: 0, waiting_bytes: 0, away: false, unproved: true }));
-    if (step.step === "pull-card")
+    if (step.step === "begin" || step.step === "pull-card")
         notes.keepers.filter(({ name }) => unplugging.get(name) !== "dropped")
             .forEach(({ name }) => unplugging.set(name, "next"));
     // The command no longer asks for a keeper that went with the card, or failed its write test.
-    if (step.step === "pull-disk" || step.step === "return-card")
+    if (["pull-disk", "claim", "return-card"].includes(step.step))
         unplugging.forEach((state, name) => state === "next" && unplugging.set(name, "dropped"));
     if (step.step === "pull-disk" || step.step === "return-disk")
         for (const name of step.keepers)

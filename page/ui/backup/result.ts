@@ -6,6 +6,7 @@ import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { banner } from "../core/banner";
 import { button } from "../core/controls";
+import { resultOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { hasKind, maskedIfLocked, messageLines, messageList } from "../core/messages";
 import { goTo } from "../core/navigation";
@@ -14,6 +15,7 @@ import { sharedStatus } from "../core/shared_status";
 import { APART, facts, listed, named, say } from "../core/text";
 import { type Run } from "../core/world";
 import { sendAbroad } from "../parcels/send";
+import { shootingDaysAgo } from "../shoot/card_rows";
 import {
     colourOf, confirmedSteps, isCurrent, isFolder, isGuided, isMakingProxies, notesOf, offloads,
     rollOf, safeLine, timeOf,
@@ -21,14 +23,14 @@ import {
 import { roomText } from "../shoot/disk_facts";
 import { wholeRun } from "../shoot/evening";
 import { keeperResults, verifiedKeepers } from "../shoot/keeper_rows";
-import { unfinishedCards } from "../shoot/routine";
+import { stoppedTitle } from "../shoot/stopped";
 import { numberedTasks } from "../shoot/task_list";
-import { rotationAfter, storedDisks } from "../shoot/tasks_of_kits";
+import { keysInUse, rotationAfter, storedDisks } from "../shoot/tasks_of_kits";
 import { startDueUpdate } from "../shoot/update";
 import { adviceFor } from "./advice";
 import { leaveCard } from "./backup";
 import { runFacts, runWarnings, waitingCount } from "./card_parts";
-import { eveningTasks, hasReceiver } from "./evening_tasks";
+import { eveningTasks } from "./evening_tasks";
 import { cures, failureFacts } from "./failure";
 import { earlierRows } from "./overview";
 import { cardsInUseNote, proxyProgress, proxyResults } from "./proxies";
@@ -42,6 +44,9 @@ const EXPLAINED_REMARKS = ["eject-disks", "unplugging-claimed"];
 
 /** These were shown before the copy. A verdict stays on the screen after its card has gone (P1). */
 const TRASH_REMARKS = ["card-trash", "file-in-trash"];
+
+/** These are about another backup, which the user may since have given up. */
+const OTHER_BACKUP_REMARKS = ["other-card-unsafe", "card-has-other-roll"];
 
 /** These ask for nothing. Every other remark is in view, and not only under Details. */
 const QUIET_REMARKS = ["system-files-skipped", "links-skipped", "access-times",
@@ -81,13 +86,14 @@ function safeGroups(tonight: Tonight) {
 
 /** Nothing is green while another card is being copied, lest it be read for that card. */
 function resultBanner(tonight: Tonight) {
-    const { shown, red, running, keys } = tonight, unfinished = unfinishedCards(keys);
+    const { shown, red, running } = tonight;
+    const stopped = tonight.stopped.filter(({ time }) => !shootingDaysAgo(time));
     const isShownRed = colourOf(shown.one) === "red";
     const unsafe = [
         red.length > 0 && [say(_("Do not format %s"), namesOf(red)),
             isShownRed && [red.length > 1 && [named(rollOf(shown.one)), APART],
                 adviceFor(shown.one, shown.answer)[0]]],
-        unfinished && unfinished.isTonights && [unfinished.title, false],
+        stopped.length > 0 && [stoppedTitle(stopped), false],
     ].flatMap((group) => group ? [group] : []);
     const [[title, text], ...others] = [...unsafe, ...safeGroups(tonight)];
     const colour = unsafe.length > 0 ? "red" : declaredCards(tonight).length > 0 ? "amber"
@@ -98,11 +104,12 @@ function resultBanner(tonight: Tonight) {
 }
 
 /** Cards of one camera usually have the same remarks, which then appear once. */
-function remarksByCard(cards: Finished[], isUnderDetails: boolean) {
+function remarksByCard({ red, safe, film }: Tonight, isUnderDetails: boolean) {
+    const settled = film?.stopped?.length === 0 ? OTHER_BACKUP_REMARKS : [];
     const groups = new Map<string, { lines: Content, cards: Finished[] }>();
-    for (const card of cards.filter(({ one }) => isCurrent(one))) {
+    for (const card of [...red, ...safe].filter(({ one }) => isCurrent(one))) {
         const remarks = (card.answer.remark_messages ?? []).filter((message) =>
-            !hasKind(message, ...EXPLAINED_REMARKS, ...TRASH_REMARKS) &&
+            !hasKind(message, ...EXPLAINED_REMARKS, ...TRASH_REMARKS, ...settled) &&
             (isUnderDetails || !hasKind(message, ...QUIET_REMARKS)));
         const lines = make("div", {}, maskedIfLocked(card.one,
             () => isUnderDetails ? messageList(remarks) : messageLines(remarks)));
@@ -120,8 +127,8 @@ function reportLine({ one, answer }: Finished) {
             [APART, _("disks confirmed")]);
 }
 
-function resultDetails({ shown, safe, red }: Tonight, key?: Key) {
-    const rotation = key && rotationAfter(shown.one, key);
+function resultDetails(tonight: Tonight, key?: Key) {
+    const { shown, safe, red } = tonight, rotation = rotationAfter(shown.one, key);
     const stored = key && rotation ? storedDisks(key, rotation) : [];
     const isGuidedSafe = confirmedSteps(safe.map(({ one }) => one));
     const proxies = ({ one, answer }: Finished) =>
@@ -135,7 +142,7 @@ function resultDetails({ shown, safe, red }: Tonight, key?: Key) {
             rotation && roomText(rotation) && soft(roomText(rotation)),
             stored.length > 0 &&
                 soft(say(_("Keep these full disks away from here: %s."), listed(stored))),
-            isGuidedSafe && howToEject(), remarksByCard([...red, ...safe], true), earlierRows(key)),
+            isGuidedSafe && howToEject(), remarksByCard(tonight, true), earlierRows(key)),
         keeperResults(shown.one, shown.answer), [...red, ...safe].map(proxies));
 }
 
@@ -143,19 +150,19 @@ function resultDetails({ shown, safe, red }: Tonight, key?: Key) {
 export function resultView(one: Run, key?: Key) {
     const tonight = tonightOf(one, key), { shown, safe, red } = tonight;
     const isRed = colourOf(one) === "red", [busy] = offloads().filter(isMakingProxies);
-    const remarks = remarksByCard([...red, ...safe], false);
+    const remarks = remarksByCard(tonight, false);
     const proxies = safe.reduce((sum, { answer }) => sum + (answer.proxies?.made ?? 0), 0);
     const hasAll = safe.every(({ answer }) => !answer.proxies?.without?.length);
     if (key && sharedStatus(key).fresh)
-        startDueUpdate(tonight.keys);
+        startDueUpdate(keysInUse(key));
     return [pageHead(_("Tonight"), facts(safe.length + red.length === 1 && runFacts(one),
         proxies > 0 && hasAll && !busy && say(_("Proxy clips made: %s"), proxies)),
         waitingCount(one),
-        key && safe.length > 0 && !busy && !hasReceiver(tonight) &&
+        key && safe.length > 0 && !busy && !tonight.film?.sendsAbroad &&
             button("send-abroad", _("Send abroad"), () => goTo("backup", sendAbroad)),
         key && !(busy && isGuided(busy)) &&
             button("next-card", _("Back up another card"), () => leaveCard(one)),
-        key && isRed && !isMakingProxies(one) && cures(one, key)),
+        key && isRed && resultOf(one) && cures(one, key)),
     make("div stack", { id: isRed ? "at-not-safe" : "at-safe" }, resultBanner(tonight),
         cardsInUseNote(), busy && proxyProgress(busy),
         numberedTasks(eveningTasks(tonight, key)),

@@ -4,14 +4,14 @@
 
 import { type Key } from "../core/keys";
 import { type Verdict } from "../core/offload";
-import { sessionState } from "../core/session";
 import { sharedStatus } from "../core/shared_status";
 import { listed } from "../core/text";
 import { type Run } from "../core/world";
 import {
-    colourOf, isBackingUp, isCurrent, notesOf, offloads, redCards, rollOf, verdictOf,
+    colourOf, isCurrent, notesOf, offloads, redCards, rollOf, verdictOf,
 } from "../shoot/cards";
-import { type KeyStatus } from "../shoot/other_kits";
+import { type FilmFacts, filmFactsAfter, noteFilmFacts } from "../shoot/film_facts";
+import { type StoppedBackup, withoutNamedCards } from "../shoot/stopped";
 import { keysInUse } from "../shoot/tasks_of_kits";
 
 export interface Finished {
@@ -25,17 +25,10 @@ export interface Tonight {
     safe: Finished[];
     red: Finished[];
     running: Run[];
-    /** The last fresh statuses since the newest backup began. An update pauses their reading. */
-    keys: KeyStatus[];
-}
-
-const settled = sessionState(() => ({ after: "", keys: [] as KeyStatus[] }));
-
-function settledKeys(key?: Key) {
-    const state = settled(), after = [key?.id, offloads().pop()?.run, isBackingUp()].join();
-    if (key && sharedStatus(key).fresh)
-        Object.assign(state, { after, keys: keysInUse(key) });
-    return state.after === after ? state.keys : [];
+    /** Unknown in a window that was opened again, until it is unlocked. */
+    film?: FilmFacts;
+    /** Of earlier backups, whose cards have no name here. */
+    stopped: StoppedBackup[];
 }
 
 function finished(cards: Run[]): Finished[] {
@@ -48,7 +41,11 @@ function finished(cards: Run[]): Finished[] {
 /** In the window, each card has a run of its own. */
 export function tonightOf(shown: Run, key?: Key): Tonight {
     const current = offloads().filter(isCurrent);
-    return { shown: finished([shown])[0], red: finished(redCards()), keys: settledKeys(key),
+    if (key && sharedStatus(key).fresh)
+        noteFilmFacts(keysInUse(key), key.id);
+    const film = filmFactsAfter(offloads().pop() ?? shown);
+    return { shown: finished([shown])[0], red: finished(redCards()), film,
+        stopped: withoutNamedCards(film?.stopped ?? []),
         safe: finished(current.filter((one) => colourOf(one) !== "red")),
         running: current.filter((one) => verdictOf(one) === undefined) };
 }

@@ -10,13 +10,15 @@ import { host } from "../core/host";
 import { progressOf } from "../core/jobs";
 import { messageText } from "../core/messages";
 import { type Step } from "../core/offload";
-import { folded, heading, pill, small, soft, wrong } from "../core/parts";
+import { folded, heading, pill, soft, wrong } from "../core/parts";
 import { listed, named, say } from "../core/text";
 import { type Run, world } from "../core/world";
 import { colourOf, notesOf, rollOf } from "../shoot/cards";
-import { justFinishedCard } from "../shoot/evening";
+import { justFinishedCard, lastCopyStep } from "../shoot/evening";
 import { runningHead, runWarnings } from "./card_parts";
+import { localFolderButton } from "./card_question";
 import { replyButton } from "./questions";
+import { replyToStep } from "./replies";
 
 interface Instruction {
     title: Content;
@@ -51,11 +53,14 @@ function instructionFor(one: Run, step: Step): Instruction {
         return { title: say(_("Eject the disk “%s”, and pull out its cable"), step.keepers[0]),
             text: _("One disk at a time, in any order. Leave the USB stick with your key or kit plugged in."),
             problem: _("None of these keepers has disappeared. Try another disk.") };
+    case "claim":
+        return { title: _("Are the cards out of the reader, and did you pull out each disk's cable?"),
+            problem: _("A card can still be read. Take it out, and answer again.") };
     case "return-disk":
         return { title: say(_("Plug the disk “%s” in again"), listed(step.keepers)),
             text: step.keepers.length > 1
                 ? _("Some keepers are on one disk, or were unplugged together, so they count as one. Unplug one disk at a time.")
-                : _("Safelight continues by itself when the disk is back.") };
+                : _("If its cable is still in, pull it out first. Safelight continues when the disk is back.") };
     default:
         return { title: step.card ? _("Put the same card in again, and choose it")
             : _("Plug the phone or stick in again, and choose the same folder"),
@@ -75,14 +80,29 @@ function device(sign: Icon, name: Content, isAsked: boolean, state: Content) {
         make("b", {}, name), state);
 }
 
-/** Both replies say that the card is out. Only the last card is followed by the disks. */
+/**
+ * Each reply says that it is out. Only the last card is followed by the disks. The app sees it go,
+ * so there the buttons are only for a user who is faster, or has pulled out something else.
+ */
 function pulledButtons(one: Run, step: Step) {
-    return step.step !== "pull-card" || !step.more
-        ? replyButton(one, "yes", _("It is in my hand"), "yes", "main")
-        : [actions(
-            replyButton(one, "another-card", _("It is in my hand. I have another card"), "more"),
-            replyButton(one, "yes", _("It is in my hand. It is the last card"), "yes", "main")),
-        small(_("Copy all of tonight's cards first. Then each disk is unplugged only once."))];
+    const [main, other] = world.choosesDisks ? ["link", "link"] : ["main", ""];
+    return [world.choosesDisks && pill(_("Safelight continues by itself"), "clock", "act"),
+        step.step !== "pull-card" || !step.more
+            ? replyButton(one, "yes", _("It is in my hand"), "yes", main)
+            : actions(replyButton(one, "another-card", _("It is in my hand. I have another card"),
+                "more", other),
+            replyButton(one, "yes", _("It is in my hand. It is the last card"), "yes", main))];
+}
+
+/** PAGE-15 */
+function claimButtons(one: Run) {
+    return make("div actions claim", {},
+        replyButton(one, "yes", _("Yes, everything was pulled out"), "yes", "main large"),
+        replyButton(one, "no", _("No, or I am not sure"), "no", "large"));
+}
+
+function wasPulled(one: Run) {
+    return lastCopyStep(one)?.step === "pull-card";
 }
 
 function devices(one: Run, step: Step) {
@@ -100,7 +120,7 @@ function devices(one: Run, step: Step) {
     const names = new Set([...keepers.map((to) => to.name), ...step.keepers]);
     const isCardOut = step.step === "pull-disk" || progressOf(one).task !== "read-back";
     return make("div devices", {},
-        (!one.card || asked.length === 0) &&
+        ((!one.card && wasPulled(one)) || asked.length === 0) &&
         device("card", say(_("Card %s"), rollOf(one)), asked.length === 0,
             asked.length === 0 ? action() : isCardOut && pill(_("Keep it out"), "check")),
         [...names].map((name) => device("disk", named(name), asked.includes(name),
@@ -129,7 +149,10 @@ function skipButton(one: Run, step: Step) {
     if (one.card && step.step === "return-card")
         return replyButton(one, "no", make("span", {},
             say(_("Skip %s: it will not be safe to format"), rollOf(one))), "no", "link");
-    return step.keepers.length > 0 &&
+    if (step.step === "pull-card")
+        return world.choosesDisks && (!step.card || step.again) &&
+            localFolderButton(() => replyToStep(one, "local"));
+    return step.step !== "claim" && step.keepers.length > 0 &&
         replyButton(one, "no", _("Skip these keepers: they will not count"), "no", "link");
 }
 
@@ -145,7 +168,8 @@ export function unpluggingView(one: Run, step: Step) {
         wrong((listens && step.again && refusal) || tooFewLeft(one, step)),
         listens && step.step === "return-card" && host.backup.returnedCardChooser(one),
         listens && waits && step.again && diskNotFound(one, step),
-        !(one.card && step.step === "return-card") && devices(one, step),
+        step.step === "claim" ? listens && claimButtons(one)
+            : !(one.card && step.step === "return-card") && devices(one, step),
         make("div actions step-help", {}, howToEject(), listens && skipButton(one, step))),
     runWarnings(one)];
 }

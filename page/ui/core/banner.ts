@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The banner that says how things are. A screen has at most one that is coloured.
+// The banner that says how things are. A screen has at most one.
 
 import { type Attributes, type Content, make } from "../../common/dom";
 import { icon, type Icon } from "../../common/icons";

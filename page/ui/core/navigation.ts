@@ -11,6 +11,7 @@ import { openKey, requireMemberKey } from "./open_key";
 import { big, heading } from "./parts";
 import { type Back, BACK, go, question, show, type View } from "./screen";
 import { session, sessionState } from "./session";
+import { type Run } from "./world";
 
 export type PlaceName = "home" | "backup" | "footage" | "keepers" | "people" | "publish";
 
@@ -34,6 +35,7 @@ export interface Routes {
     otherWaysToOpen: View;
     addDiskSet(key: Key): unknown;
     updateDisk(key: Key): unknown;
+    showCard(one: Run): unknown;
 }
 
 export let routes: Routes;

@@ -4,7 +4,7 @@
 
 import { type Answer } from "./answers";
 import { type Message } from "./messages";
-import { type Rotation } from "./rotation";
+import { type Rotation, type Updated } from "./rotation";
 import { type Disk } from "./world";
 
 export interface ProxyEstimate {
@@ -57,6 +57,10 @@ export interface Verdict extends Answer {
     rotation?: Rotation;
     shrink?: ProxyEstimate;
     proxies?: ProxyResults;
+    /** These two are only in the final result of a guided offload. */
+    update?: Pick<Updated, "updated"> & Pick<Answer, "error" | "error_message"> &
+        { finished: boolean };
+    unfinished_times?: number[];
 }
 
 export interface BackupAnswers {
@@ -64,15 +68,19 @@ export interface BackupAnswers {
     "estimate-proxies": { shrink?: ProxyEstimate };
     "try-offload": Verdict;
     "guided-offload": Verdict;
+    "forget-backup": Answer;
+    "forget-roll": Answer;
 }
 
 /** A step of `offload --unplug`. */
 export interface Step {
     step: "connect" | "source" | "one-drive" | "begin" | "pull-card" | "next-card" |
-        "pull-disk" | "return-disk" | "return-card" | "eject";
+        "pull-disk" | "return-disk" | "claim" | "return-card" | "eject";
     again: boolean;
     /** The card that it is about, or "". */
     roll?: string;
+    /** The cards that are copied, and wait for their verdict. */
+    waiting?: string[];
     /** Another card may follow. */
     more?: boolean;
     /** Why the last reply was refused. */
@@ -95,7 +103,8 @@ export interface NextCard {
 }
 
 /** A disk is the card that has returned. */
-export type StepReply = "yes" | "no" | "folder" | "more" | "stop" | Disk | NextCard;
+export type StepReply =
+    "yes" | "no" | "folder" | "local" | "more" | "gone" | "stop" | Disk | NextCard;
 
 /** One of several cards of a guided offload. */
 export interface EveningCard {

@@ -39,6 +39,8 @@ export interface Rotation {
     store: string[];
     update_there: string[];
     bring: string[];
+    /** With these disks here, no copy of the film is left elsewhere. */
+    brings_all: boolean;
     disks_short: number;
     /** Replaces that advice if a newer kit has taken over from the set in use. */
     if_full: Pick<Rotation, "take" | "store" | "update_there">;

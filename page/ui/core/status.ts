@@ -189,8 +189,7 @@ export interface Status extends Answer {
     lockers: number;
     entries: number;
     waiting_objects: number;
-    unfinished: number;
-    unfinished_at: number;
+    unfinished_times: number[];
     /** A kit and a write-only key folder have none. */
     health?: Health;
     keepers: Keeper[];

@@ -4,7 +4,6 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { banner, type Colour } from "../core/banner";
 import { button, choice } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
@@ -22,13 +21,15 @@ import { tasksOfFilm } from "../keepers/disk_tasks";
 import { unsentRevocationCard } from "../people/revocation";
 import { raidReminder } from "../raid/reminders";
 import { explainedByLoss } from "../raid/state";
+import { type Alert, arrangeAlerts } from "../shoot/alerts";
 import { cardRows } from "../shoot/card_rows";
 import { canBackUp, guidedRun, offloads, redCards } from "../shoot/cards";
 import { cardCount, roomText } from "../shoot/disk_facts";
 import { unmountedDisks } from "../shoot/disk_trouble";
 import { keysOfFilm, type KeyStatus } from "../shoot/other_kits";
 import { oneKeeperWarning, raidLines } from "../shoot/raid_lines";
-import { type Routine, routineBanner, routineOf, unfinishedBanner } from "../shoot/routine";
+import { type Routine, routineOf } from "../shoot/routine";
+import { stoppedBackups } from "../shoot/stopped";
 import { taskPanel } from "../shoot/task_list";
 import { startDueUpdate } from "../shoot/update";
 import { abroadView, isAbroad } from "./abroad";
@@ -50,11 +51,11 @@ function backUpButton(isMain: boolean) {
     return button("choose-card", _("Back up a card"), start, isMain ? "main" : "");
 }
 
-function stepBanner({ name, sign, title, text, label, act, other, does, isCalm }: NextStep,
-    colour: Colour, isMain: boolean) {
-    return banner({ colour: isCalm ? "plain" : colour, sign, title, lines: [text],
-        tools: [other, button(does ?? "next-step", label, act, isMain ? "main" : "")] },
-    { id: "next-step", "data-step": name });
+function stepAlert({ name, sign, title, text, label, act, other, does, isCalm }: NextStep,
+    isMain: boolean): Alert {
+    return { state: name, colour: isCalm ? "plain" : "amber", sign, title, lines: [text],
+        tools: [other, button(does ?? "next-step", label, act, isMain ? "main" : "")],
+        attributes: { id: "next-step", "data-step": name } };
 }
 
 /** The table describes a raid here, card by card. Other raids take other disks. */
@@ -99,22 +100,20 @@ function homeView(key: Key, { status, fresh }: SharedStatus) {
     const urgent = (key.kit ? urgentStepWithoutFilm : urgentStep)(key, fresh ? status : undefined);
     const mayBackUp = host.canWrite && !guidedRun() && canBackUp(key);
     const card = mayBackUp && host.backup.firstCard(key, true);
-    const tasks = known ? tasksOfFilm(key, known, fresh) : [];
-    const unfinished = unfinishedBanner(all), hasRed = Boolean(unfinished) || redCards().length > 0;
-    const routine = known && fresh && routineOf(all, tasks);
-    // Beside a red card or an urgent step, good news is left out, and the rest has no colour.
-    const shown = routine && (urgent ? routine.state === "overdue"
-        : !hasRed || routine.colour === "amber") && routine;
+    const diskTasks = known ? tasksOfFilm(key, known, fresh) : [];
+    const routine = known && fresh && routineOf(all, diskTasks);
+    const shown = routine && (!urgent || routine.state === "overdue") && routine;
+    const step = urgent && stepAlert(urgent, !card);
+    const { banner, tasks } = arrangeAlerts(all, urgent && urgent.isCalm ? [shown, step]
+        : [step, shown, known && !fresh && !urgent && redCards().length === 0 &&
+            stoppedBackups(all).length === 0 &&
+            { state: "", colour: "plain", title: _("Not checked yet") }], diskTasks);
     if (routine && !urgent)
         startDueUpdate(all);
     // A kit's file is often named after the film (P1).
     return [pageHead(key.kit ? _("Home") : named(key.name), known && filmFacts(all),
         known && !fresh && lookingForRolls(), mayBackUp && !card && backUpButton(!urgent)),
-    unfinished, urgent && stepBanner(urgent, hasRed ? "plain" : "amber", !card),
-    shown && routineBanner(shown, hasRed || (urgent && !urgent.isCalm)),
-    known && !fresh && !urgent &&
-        banner({ colour: "plain", title: _("Not checked yet") }, { id: "banner" }),
-    card, taskPanel(shown ? shown.tasks : tasks),
+    banner, card, taskPanel(tasks),
     known ? filmState(all, known, routine) : missingStatus(key, status)];
 }
 

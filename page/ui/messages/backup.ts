@@ -133,8 +133,12 @@ export const BACKUP_SENTENCES: Sentences = {
         [_("No copy is verified. Different disks that are needed: %s."), "needed"],
     "too-few-verified": () =>
         [_("Different disks with a verified copy: %s. Needed: %s."), "count", "needed"],
-    "too-few-connected": () =>
-        [_("Connected keepers: %s. Needed: %s. Plug in more disks."), "count", "needed"],
+    "too-few-connected": () => [_("Nothing was copied: too few disks are plugged in.")],
+    "too-few-copies": () =>
+        [_("The card is copied only to %s. A safe card needs %s disks."), "keepers", "needed"],
+    "brings-all": () => [_("While every disk is here, a raid takes the whole film.")],
+    "read-in-place": () =>
+        [_("The folder was read twice where it is, perhaps from the computer's memory.")],
     "disks-declared": () =>
         [_("Safelight relies on what was declared about the keepers' disks. It cannot check that.")],
     "disk-seems-shared": () =>

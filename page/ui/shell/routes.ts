@@ -3,7 +3,7 @@
 // The places, and the journeys to which the layers below them lead.
 
 import { _ } from "../../common/language";
-import { showBackup } from "../backup/backup";
+import { openCard, showBackup } from "../backup/backup";
 import { actions, button } from "../core/controls";
 import { goOutside, type Place, type Routes } from "../core/navigation";
 import { session } from "../core/session";
@@ -41,6 +41,6 @@ function otherWaysToOpen() {
 }
 
 export const shellRoutes: Routes = {
-    places: allPlaces, otherWaysToOpen, addDiskSet, updateDisk,
+    places: allPlaces, otherWaysToOpen, addDiskSet, updateDisk, showCard: openCard,
     outside: () => isBackingUpBehindLock() ? showLockScreen() : showStart(),
 };

@@ -32,7 +32,15 @@ export function brand() {
     return make("div brand", {}, make("span lamp", {}), "Safelight");
 }
 
+let userLanguage: string | undefined;
+
+/** Absent as long as the page follows the browser's language. */
+export function chosenLanguage() {
+    return userLanguage;
+}
+
 export function chooseLanguage(code: string) {
+    userLanguage = code;
     translate(code);
     draw();
 }

@@ -4,7 +4,7 @@
 // amber or green.
 
 import { _ } from "../../common/language";
-import { type KeeperProgress } from "../core/answers";
+import { type KeeperProgress, type Progress } from "../core/answers";
 import { answerOf, resultOf } from "../core/jobs";
 import { type Key, offloadLockers, writers } from "../core/keys";
 import { hasKind } from "../core/messages";
@@ -13,22 +13,26 @@ import { type Rotation } from "../core/rotation";
 import { session, sessionState } from "../core/session";
 import { clockTime, say } from "../core/text";
 import { type Run, world } from "../core/world";
-import { activeCard, cardsOf, verdictInEvening, wholeRun } from "./evening";
+import { activeCard, cardsOf, lastCopyStep, verdictInEvening, wholeRun } from "./evening";
 
 /** So small a card is usually finished before anybody could read that it is still in use. */
 const SMALL_CARD_BYTES = 50e6, SMALL_CARD_WAIT_S = 5;
+
+function earlyVerdict(one: Run) {
+    return answerOf<{ verdict?: Verdict, card_in_use?: boolean }>(one.verdict ?? "");
+}
 
 /** The final result repeats or withdraws the early verdict. After a crash, the early one stays. */
 function reportedVerdict(one: Run): Verdict | undefined {
     if (one.card)
         return verdictInEvening(one, one.card);
     const last = resultOf<"offload">(one);
-    const early = one.verdict && answerOf<{ verdict?: Verdict }>(one.verdict).verdict;
+    const { verdict: early, card_in_use: isInUse } = earlyVerdict(one);
     if (!early || last?.safe !== undefined || last?.reason_kinds?.includes("counterfeit"))
         return last;
     if (last)
-        return { ...early, verb: "offload", proxies: { stopped: true } };
-    const waits = early.bytes < SMALL_CARD_BYTES &&
+        return { ...early, verb: "offload", ...isInUse && { proxies: { stopped: true } } };
+    const waits = isInUse && early.bytes < SMALL_CARD_BYTES &&
         Math.abs(Date.now() / 1000 - verdictTime(one)) < SMALL_CARD_WAIT_S;
     return waits ? undefined : { ...early, verb: "offload" };
 }
@@ -39,8 +43,14 @@ function verdictTime(one: Run) {
 
 /** The card has its verdict, but it and the disks are still in use. */
 export function isMakingProxies(one: Run) {
-    return resultOf(one) === undefined &&
-        (one.card?.result?.isInUse ?? reportedVerdict(one) !== undefined);
+    return resultOf(one) === undefined && (one.card?.result?.isInUse ??
+        (reportedVerdict(one) !== undefined && earlyVerdict(one).card_in_use === true));
+}
+
+/** Every card has its verdict, and the command has gone on to the disks that are behind. */
+export function hasBegunUpdate(one: Run) {
+    return isGuided(one) && (resultOf<"offload">(one)?.update !== undefined ||
+        answerOf<Progress>(one.later_progress ?? "").task === "update");
 }
 
 function laterCounterfeitVerdict(one: Run) {
@@ -83,13 +93,21 @@ export function isGuided(one: Pick<Run, "errand">) {
     return one.errand === "guided-offload";
 }
 
+/** By run and name. A guided backup's cards outlast the lock, so this must too. */
+const givenUp = new Set<string>();
+
+export function giveUpCard(one: Run) {
+    givenUp.add(one.run + " " + rollOf(one));
+}
+
 export function offloads() {
     return world.runs.flatMap(cardsOf).filter((one) =>
-        (one.errand === "offload" || isGuided(one)) && !hasReason(one, "not-started"));
+        (one.errand === "offload" || isGuided(one)) && !hasReason(one, "not-started") &&
+        !givenUp.has(one.run + " " + rollOf(one)));
 }
 
 export function isBackingUp() {
-    return offloads().some((one) => !one.ended);
+    return offloads().some((one) => !one.ended && !hasBegunUpdate(one));
 }
 
 /** Only one runs at a time, because the user unplugs the keepers' disks. */
@@ -123,7 +141,7 @@ export function timeOf(one: Run) {
 
 /** Whether the user of a guided offload said that the source is not a card. */
 export function isFolder(one: Run) {
-    return one.card ? one.card.step?.card === false : one.steps.some((step) => !step.card);
+    return lastCopyStep(one)?.card === false;
 }
 
 /** The verdict of a card that is not red. Show confirmedSteps() once beside such lines. */
@@ -143,7 +161,7 @@ export function confirmedSteps(cards: Run[]) {
 
 /** The answer to the question before a card's copy (PAGE-8), and what the user saw with it. */
 export interface CardAnswer {
-    reply: "yes" | "folder" | "unsure";
+    reply: "yes" | "folder" | "local" | "unsure";
     roll: string;
     clips: number;
     sawNotices: boolean;
@@ -181,6 +199,8 @@ class RunNotes {
     confirmed = false;
     /** The advice that has replaced that of the verdict. */
     rotation?: Rotation;
+    /** The user has moved on from the update that ended this backup. */
+    isUpdateDismissed = false;
     /** It is kept here, because trying that card again replaces its run. */
     withdrawnBy?: Verdict;
 }

@@ -28,6 +28,12 @@ export function cardCount(count: number) {
     return count === 1 ? _("1 card") : _("%s cards").replace("%s", digits(count));
 }
 
+/** For any advice to bring a disk. */
+export function allDisksWarning(rotation?: Rotation) {
+    return Boolean(rotation?.brings_all) &&
+        _("While every disk is here, a raid takes the whole film.");
+}
+
 export function roomText({ cards_left: cards }: Rotation): Content {
     return cards === 0 ? _("No room for another card")
         : cards === 1 ? _("Room for about one more card")

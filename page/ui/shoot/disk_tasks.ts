@@ -13,7 +13,7 @@ import { requireMemberKey } from "../core/open_key";
 import { disksBehind, type Rotation } from "../core/rotation";
 import { BACK } from "../core/screen";
 import { listed, say } from "../core/text";
-import { roomText } from "./disk_facts";
+import { allDisksWarning, roomText } from "./disk_facts";
 import { type Task } from "./task_list";
 import { updateButton } from "./update";
 
@@ -22,15 +22,15 @@ async function fillAsMember() {
     return key === BACK ? goTo("backup") : routes.updateDisk(key);
 }
 
-/** One for each connected disk that is behind. */
-export function updateTasks(key: Key, rotation: Rotation): Task[] {
+/** One for each connected disk that is behind. There is no key behind the lock. */
+export function updateTasks(key: Key | undefined, rotation: Rotation): Task[] {
     const { update, fill } = rotation;
     return disksBehind(rotation).map(({ name, cards }) => ({
         kind: "behind", sign: ["disk", update.includes(name) ? "act" : "warn"],
         title: say(_("%s is behind (cards missing: %s)"), name, cards.behind),
         ...update.includes(name) ? { tool: updateButton(key, name) }
         : fill.includes(name) ? {
-            text: key.kit ? _("A kit cannot copy these cards. Update the disk with the film's key.")
+            text: key?.kit ? _("A kit cannot copy these cards. Update the disk with the film's key.")
                 : _("Update it before you take any disk away."),
             tool: button("fill-" + name, say(_("Update %s"), name),
                 () => goTo("keepers", fillAsMember)) }
@@ -55,6 +55,7 @@ export function tripTasks(rotation: Rotation): Task[] {
         text: _("Before such a disk leaves, update it under Keepers, with the film's key.") },
         { kind: "trip", sign: ["moon", "act"], title: tripTitle(rotation),
             tool: host.hands?.carry(take, rotation.bring),
+            caution: rotation.bring.length > 0 && allDisksWarning(rotation),
             text: take.length > 0 && _("Choose a safe place, away from the set and this laptop.") },
         { kind: "update-there", sign: ["disk", "act"],
             title: there.length > 0 && say(_("At the safe place, update %s"), listed(there)),
@@ -76,19 +77,20 @@ export function waitingTrip(): Task {
 }
 
 /** The way on from disks that are full, or nearly so. */
-export function roomTask(key: Key, rotation: Rotation | undefined, title: Content): Task {
+export function roomTask(key: Key | undefined, rotation: Rotation | undefined,
+    title: Content): Task {
     const task: Task = { kind: "room", sign: ["alert", "warn"], title };
     const next = rotation?.disks.filter((disk) =>
         disk.set > 0 && disk.set === rotation.next_set && disk.place !== "lost") ?? [];
     if (next.length > 0)
         return { ...task, text: say(_("The film continues on the next set of disks: %s."),
             listed(next.map((disk) => disk.name))) };
-    return { ...task, text: [_("Get new disks now. Delete nothing from the full ones."), key.kit &&
+    return { ...task, text: [_("Get new disks now. Delete nothing from the full ones."), key?.kit &&
         [" ", _("The film's administrator adds the new disks with their key, and gives you a new kit.")]],
     tool: button("disks-full", _("The disks are full"),
         () => goTo("keepers", routes.addDiskSet)) };
 }
 
-export function roomTasks(key: Key, rotation: Rotation): Task[] {
+export function roomTasks(key: Key | undefined, rotation: Rotation): Task[] {
     return rotation.few_cards_left ? [roomTask(key, rotation, roomText(rotation))] : [];
 }

@@ -44,6 +44,8 @@ function replayEvents(run: Run) {
             if (line.step === "pull-card")
                 cards.set(copying.roll, copying);
         } else {
+            if (copying && line?.waiting?.includes(copying.roll)) // A local folder is not pulled.
+                cards.set(copying.roll, copying);
             copying = undefined;
             for (const { result } of cards.values())
                 if (result) // The line that releases a card may be too long for the host.
@@ -69,10 +71,19 @@ function viewOfCard(run: Run, card: EveningCard): Run {
 /** Each poll brings new objects, and a redraw asks many times. */
 const replayed = new WeakMap<Run, EveningCard[]>();
 
-/** The cards of a host's run, in the order of their copies. A single card is the run itself. */
-export function cardsOf(run: Run): Run[] {
+function replayedCards(run: Run) {
     const cards = replayed.get(run) ?? replayEvents(run);
     replayed.set(run, cards);
+    return cards;
+}
+
+export function lastCopyStep(one: Run) {
+    return (one.card ?? replayedCards(one)[0])?.step;
+}
+
+/** The cards of a host's run, in the order of their copies. A single card is the run itself. */
+export function cardsOf(run: Run): Run[] {
+    const cards = replayedCards(run);
     return cards.length > 1 ? cards.map((card) => viewOfCard(run, card)) : [run];
 }
 
@@ -100,8 +111,8 @@ export function verdictInEvening(one: Run, { roll, result }: EveningCard): Verdi
 export function activeCard(run: Run) {
     const cards = cardsOf(run), open = cards.filter((one) => !one.card?.result);
     const step = stepOf(run);
-    const roll = step?.step === "return-card" && hasMovedOn(run) ? progressOf(run).roll
-        : step?.roll;
+    const isReadingBack = step && !COPY_STEPS.includes(step.step) && hasMovedOn(run);
+    const roll = isReadingBack ? progressOf(run).roll : step?.roll;
     return cards.find((one) => one.card?.result?.isInUse) ??
         cards.find((one) => one.name === roll) ?? open[0] ?? cards[cards.length - 1];
 }

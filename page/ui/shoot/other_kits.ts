@@ -131,7 +131,18 @@ export async function keyForNextCard(key: Key) {
     return status?.exit === 0 ? chooseKitByDisks(newestKits({ key, status })) : key;
 }
 
+/** Whether a kit beside this one may have work of its own for the disks. */
+export function hasUnreadKit(key: Key) {
+    return kitsBeside(key).some(({ id }) => !kits().statuses.has(id));
+}
+
 /** It shows no name, because a kit's file is often named after the film (P1). */
+export function otherKitTask(open: () => unknown): Task {
+    return { kind: "other-kit", sign: ["key", ""], title: _("Another kit is beside this one"),
+        text: _("If it is for this film, open it too. Each kit updates the disks with its own cards."),
+        tool: button("open-other-kit", _("Open a kit"), open) };
+}
+
 export function lockedKitTasks(key: Key): Task[] {
     const locked = kitsBeside(key)
         .filter(({ id }) => kits().locked.has(id) && !session.unlocked.has(id));
@@ -140,8 +151,5 @@ export function lockedKitTasks(key: Key): Task[] {
             await unlock(file);
         goTo("backup");
     };
-    return locked.length === 0 ? [] : [{ kind: "other-kit", sign: ["key", ""],
-        title: _("Another kit is beside this one"),
-        text: _("If it is for this film, open it too. Each kit updates the disks with its own cards."),
-        tool: button("open-other-kit", _("Open a kit"), () => go(open)) }];
+    return locked.length === 0 ? [] : [otherKitTask(() => go(open))];
 }

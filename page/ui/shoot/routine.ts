@@ -4,26 +4,21 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { banner, type Banner, type Colour } from "../core/banner";
+import { type Colour } from "../core/banner";
 import { button } from "../core/controls";
 import { host } from "../core/host";
-import { progressOf } from "../core/jobs";
 import { goTo, navigation } from "../core/navigation";
 import { disksAt } from "../core/rotation";
 import { go } from "../core/screen";
-import { clockTime, listed, say } from "../core/text";
-import { type Run, world } from "../core/world";
-import {
-    type CardRow, cardRows, dayName, isTripOverdue, rowsAtRisk, shootingDaysAgo,
-} from "./card_rows";
-import { isBackingUp, redCards, verdictOf } from "./cards";
-import { cardCount } from "./disk_facts";
+import { APART, listed, say } from "../core/text";
+import { world } from "../core/world";
+import { type Alert } from "./alerts";
+import { type CardRow, cardRows, dayName, isTripOverdue, rowsAtRisk } from "./card_rows";
+import { allDisksWarning, cardCount } from "./disk_facts";
 import { type KeyStatus } from "./other_kits";
 import { type Task } from "./task_list";
 
-export interface Routine extends Banner {
-    /** Identifies the finding for tests. */
-    state: string;
+export interface Routine extends Alert {
     /** The tasks that the banner does not show. */
     tasks: Task[];
 }
@@ -77,7 +72,8 @@ function missingDisks({ key, status }: KeyStatus, rows: CardRow[]): Finding | fa
         return { state: "lost", tools, showsTrip: true,
             title: say(_("The disk %s is lost"), namesOf(at("gone"))), lines: [replace,
                 isShort && at("away").length > 0 &&
-                    say(_("For the next card, bring %s"), namesOf(at("away")))] };
+                    [say(_("For the next card, bring %s"), namesOf(at("away"))),
+                        rotation?.brings_all && [APART, allDisksWarning(rotation)]]] };
     // That is normal during tonight's trip. The film's key is also used far from the set.
     return isShort && at("away").length > need && { state: "unplugged",
         tools: make("div col", {}, chooseDiskButton("choose-disk"), tools),
@@ -151,42 +147,7 @@ export function routineOf(all: KeyStatus[], tasks: Task[]): Routine {
     const shown = found.showsTrip ? trip : undefined;
     return { colour: "amber", ...found, tasks: tasks.filter((task) => task !== shown),
         lines: [shown && make("span", { "data-task": "trip" }, make("b", {}, shown.title)),
+            shown?.caution,
             ...found.lines ?? []],
         tools: [found.tools, shown?.tool] };
-}
-
-/** @param isSecond another banner has the screen's colour */
-export function routineBanner(routine: Routine, isSecond: boolean) {
-    return banner(isSecond ? { ...routine, colour: "plain", sign: "alert" } : routine,
-        { id: "banner", "data-state": routine.state });
-}
-
-/** A card that was refused before its copy is not among the unfinished ones. */
-function hasBegunRoll(one: Run) {
-    return Boolean(verdictOf(one)?.number || progressOf(one).all_bytes) ||
-        one.card?.step?.step === "pull-card";
-}
-
-/**
- * The cards whose backup was begun and not finished, apart from those that have a name on the
- * screen. A kit has kept no name (P1), but the date of a file tells which card it was.
- */
-export function unfinishedCards(all: KeyStatus[]) {
-    const named = redCards().filter(hasBegunRoll).length;
-    const count = all.reduce((sum, { status }) => sum + status.unfinished, 0) - named;
-    const time = Math.max(0, ...all.map(({ status }) => status.unfinished_at));
-    const daysAgo = shootingDaysAgo(time);
-    const isDated = count === 1 && named === 0 && daysAgo !== undefined;
-    return count > 0 && { isTonights: !daysAgo,
-        title: isDated
-            ? say(_("Do not format the card whose backup stopped %s at %s"), dayName(daysAgo),
-                clockTime(time * 1000))
-            : say(_("Do not format %s whose backup is not finished"), cardCount(count)),
-        text: _("To finish a backup, put its card in, and back it up under the same name.") };
-}
-
-export function unfinishedBanner(all: KeyStatus[]) {
-    const found = !isBackingUp() && unfinishedCards(all);
-    return found &&
-        banner({ colour: "red", title: found.title, lines: [found.text] }, { id: "unfinished" });
 }

@@ -5,7 +5,7 @@
 import { type Content, make } from "../../common/dom";
 import { type Icon } from "../../common/icons";
 import { digits } from "../../common/language";
-import { row, tile, type Tone } from "../core/parts";
+import { row, tile, type Tone, warning } from "../core/parts";
 
 export interface Task {
     /** Identifies the task for tests. */
@@ -13,15 +13,17 @@ export interface Task {
     sign: [Icon, Tone];
     title: Content;
     text?: Content;
+    /** A risk of the task. It stays wherever another text takes the place of `text`. */
+    caution?: Content;
     tool?: Content;
     /** It only reports that something is finished. */
     isDone?: boolean;
 }
 
-function taskRow({ kind, sign, title, text, tool, isDone }: Task, number?: number) {
+function taskRow({ kind, sign, title, text, caution, tool, isDone }: Task, number?: number) {
     const lead = isDone ? tile("check", "good")
         : tile(number ? { text: digits(number) } : sign[0], sign[1]);
-    const line = row(lead, title, text, tool);
+    const line = row(lead, title, [text, caution && warning(caution)], tool);
     line.dataset.task = kind;
     line.classList.toggle("done", Boolean(isDone));
     return line;

@@ -3,7 +3,6 @@
 // Chooses the advice about disks that the screens show: that of a verdict or of a later status,
 // together with that of the film's other kits.
 
-import { resultOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { disksAt, disksBehind, type Rotation } from "../core/rotation";
 import { sharedStatus } from "../core/shared_status";
@@ -13,6 +12,17 @@ import { roomTasks, tripTasks, updateTasks, waitingTrip } from "./disk_tasks";
 import { keysOfFilm, type KeyStatus, lockedKitTasks } from "./other_kits";
 import { type Task } from "./task_list";
 import { hasUpdateFailed, isUpdating, lastUpdate, updateState } from "./update";
+
+/** Another kit of the film. Behind the lock, it has no key. */
+export interface OtherKit {
+    key?: Key;
+    rotation: Rotation;
+}
+
+export function otherKits(all: KeyStatus[], own: Key): OtherKit[] {
+    return all.flatMap(({ key, status: { rotation } }) =>
+        rotation && key.id !== own.id ? { key, rotation } : []);
+}
 
 /** The first one takes the next card. There is none until the status has come. */
 export function keysInUse(key: Key): KeyStatus[] {
@@ -24,12 +34,14 @@ export function keysInUse(key: Key): KeyStatus[] {
  * A verdict's advice follows each update. It remains while the user ejects the disks, because
  * an unplugged disk counts as being elsewhere, and the advice to carry it away would vanish.
  */
-export function rotationAfter(one: Run, key: Key): Rotation | undefined {
-    const notes = notesOf(one), { status, fresh } = sharedStatus(key), update = lastUpdate();
-    const shown = notes.rotation ?? verdictOf(one)?.rotation;
+export function rotationAfter(one: Run, key?: Key): Rotation | undefined {
+    const notes = notesOf(one), shown = notes.rotation ?? verdictOf(one)?.rotation;
+    if (key === undefined)
+        return shown;
+    const { status, fresh } = sharedStatus(key), update = lastUpdate();
     // A kit's status comes at once, and the update may have been another kit's.
     const newer = fresh ? status?.rotation
-        : !key.kit && update && update.run > one.run && resultOf<"update-disks">(update)?.rotation;
+        : !key.kit && update && update.run.run > one.run && update.answer?.rotation;
     const hasLeft = (from: Rotation, to: Rotation) =>
         disksAt(from, "connected").some((name) => !disksAt(to, "connected").includes(name));
     if (newer && (!shown || !hasLeft(shown, newer) || hasLeft(newer, shown)))
@@ -47,16 +59,18 @@ function withFullSet(trip: Rotation, { if_full: old }: Rotation): Rotation {
         update_there: union(trip.update_there, old.update_there) };
 }
 
-function withOtherKit(trip: Rotation, { status: { rotation: other } }: KeyStatus): Rotation {
+function withOtherKit(trip: Rotation, { rotation: other }: OtherKit): Rotation {
     const disksOf = ({ disks }: Rotation) =>
         disks.filter((disk) => disk.set === trip.set).map((disk) => disk.name).join();
-    if (other && other.set < trip.set)
+    if (other.set < trip.set)
         return other.update.length > 0 ? trip : withFullSet(trip, other);
     // A kit from before a disk was replaced would name the wrong disks.
-    if (!other || disksOf(other) !== disksOf(trip))
+    if (disksOf(other) !== disksOf(trip))
         return trip;
-    const { take, bring } = trip.take.length + trip.store.length > 0 ? trip : other;
-    return { ...trip, take, bring, update_there: union(trip.update_there, other.update_there) };
+    const { take, bring, brings_all: all } =
+        trip.take.length + trip.store.length > 0 ? trip : other;
+    return { ...trip, take, bring, brings_all: all,
+        update_there: union(trip.update_there, other.update_there) };
 }
 
 /** The unplugged disks of full sets. A new kit does not know them, but an older one does. */
@@ -67,16 +81,14 @@ export function storedDisks(key: Key, rotation: Rotation) {
 }
 
 /** A disk that several kits must update has one line, for one kit after the other. */
-function allUpdateTasks(key: Key, rotation: Rotation, others: KeyStatus[]) {
+function allUpdateTasks(kits: OtherKit[]) {
     const byDisk = new Map<string, Task>();
-    for (const [owner, own] of [...others.map((one) => [one.key, one.status.rotation] as const),
-        [key, rotation] as const])
-        if (own)
-            updateTasks(owner, own).forEach((task, i) => {
-                const { name } = disksBehind(own)[i];
-                if (!byDisk.has(name) || own.update.includes(name))
-                    byDisk.set(name, task);
-            });
+    for (const { key, rotation } of kits)
+        updateTasks(key, rotation).forEach((task, i) => {
+            const { name } = disksBehind(rotation)[i];
+            if (!byDisk.has(name) || rotation.update.includes(name))
+                byDisk.set(name, task);
+        });
     return [...byDisk.values()];
 }
 
@@ -86,21 +98,23 @@ function allUpdateTasks(key: Key, rotation: Rotation, others: KeyStatus[]) {
  * @param rotation as `key` sees it
  * @param isCurrent it is recent enough to send a disk away
  */
-export function diskTasks(key: Key, rotation: Rotation, others: KeyStatus[], isCurrent: boolean) {
-    const all = [rotation, ...others.flatMap(({ status }) => status.rotation ?? [])];
+export function diskTasks(key: Key | undefined, rotation: Rotation, others: OtherKit[],
+    isCurrent: boolean) {
+    const all = [rotation, ...others.map((other) => other.rotation)];
     const isBehind = all.some((one) => one.update.length > 0);
     const plan = others.reduce(withOtherKit, rotation), trip = isCurrent ? tripTasks(plan) : [];
     const takesDiskBehind = all.some((one) => one.update.some((name) => plan.take.includes(name)));
     const waits = isUpdating() || (isBehind && !hasUpdateFailed()) ||
-        (takesDiskBehind && lastUpdate()?.stopped);
+        (takesDiskBehind && lastUpdate()?.run.stopped);
     const atRisk = all.some((one) => one.cards.at_risk.count > 0);
-    return [...updateState(rotation), ...isUpdating() ? [] : allUpdateTasks(key, rotation, others),
-        ...lockedKitTasks(key), ...roomTasks(key, rotation),
+    return [...updateState(rotation),
+        ...isUpdating() ? [] : allUpdateTasks([...others, { key, rotation }]),
+        ...key ? lockedKitTasks(key) : [], ...roomTasks(key, rotation),
         ...isBackingUp() ? [] : !waits ? trip : atRisk || trip.length > 0 ? [waitingTrip()] : []];
 }
 
 /** The same tasks, whichever of the film's kits is open. */
-export function tasksOfKeys([first, ...others]: KeyStatus[], isCurrent: boolean) {
-    const rotation = first?.status.rotation;
-    return rotation ? diskTasks(first.key, rotation, others, isCurrent) : [];
+export function tasksOfKeys(all: KeyStatus[], isCurrent: boolean) {
+    const [first] = all, rotation = first?.status.rotation;
+    return rotation ? diskTasks(first.key, rotation, otherKits(all, first.key), isCurrent) : [];
 }

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Updates the connected disks that are behind, with `send` (SHOOT-2). The run starts by itself,
-// continues behind the lock, and gives way to a backup.
+// continues behind the lock, and gives way to a backup. A guided backup ends with the same update.
 
 import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
+import { type AnswerOf, type Progress } from "../core/answers";
 import { button } from "../core/controls";
 import { host } from "../core/host";
-import { begin, isChangeRunning, progressOf, resultOf } from "../core/jobs";
+import { answerOf, begin, isChangeRunning, progressOf, resultOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { details, failedWith, problemText, trouble } from "../core/messages";
 import { goTo, mayChangeKeepers, navigation } from "../core/navigation";
@@ -20,7 +21,7 @@ import { sessionState } from "../core/session";
 import { facts, listed, percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
-import { isBackingUp } from "./cards";
+import { hasBegunUpdate, isBackingUp, isGuided, notesOf } from "./cards";
 import { type KeyStatus } from "./other_kits";
 import { type Task } from "./task_list";
 
@@ -32,34 +33,59 @@ const updates = sessionState(() => ({
     tried: new Set<string>(),
 }));
 
-export function lastUpdate() {
+interface Update {
+    run: Run;
+    progress: Progress;
+    answer?: AnswerOf<"update-disks">;
+}
+
+function lastUpdateJob() {
     return world.runs.filter((one) => one.errand === "update-disks").pop();
+}
+
+/** The backup's exit code is that of its verdicts. */
+function updateOfBackup(run: Run): Update {
+    const last = resultOf<"offload">(run);
+    return { run, progress: answerOf<Progress>(run.later_progress ?? ""), answer: last &&
+        { ...last.update, exit: last.update?.finished ? 0 : 1, rotation: last.rotation } };
+}
+
+export function lastUpdate(): Update | undefined {
+    const job = lastUpdateJob(), backup = world.runs.filter(isGuided).pop();
+    if (backup && hasBegunUpdate(backup) && !notesOf(backup).isUpdateDismissed &&
+        backup.run > (job?.run ?? 0))
+        return updateOfBackup(backup);
+    return job && { run: job, progress: progressOf(job), answer: resultOf<"update-disks">(job) };
 }
 
 export function isUpdating() {
     const one = lastUpdate();
-    return one !== undefined && resultOf(one) === undefined;
+    return one !== undefined && one.answer === undefined;
 }
 
 /** Also if the user has stopped it. It then waits for a click, or for the end of a backup. */
 export function hasUpdateFailed() {
-    const one = lastUpdate(), answer = one && resultOf<"update-disks">(one);
+    const answer = lastUpdate()?.answer;
     // `send` also fails if data waits for a server, which does not matter to the disks.
     return answer !== undefined && !((answer.exit === 0 || failedWith(answer, "data-waiting")) &&
         answer.rotation?.update.length === 0);
 }
 
-function forgetUpdate() {
-    return host.post("/forget", { run: lastUpdate()?.run });
+async function forgetUpdate() {
+    const run = lastUpdate()?.run;
+    if (run && isGuided(run))
+        notesOf(run).isUpdateDismissed = true;
+    else
+        await host.post("/forget", { run: run?.run });
 }
 
 function stopUpdate() {
-    return host.post("/stop", { run: lastUpdate()?.run });
+    return host.post("/stop", { run: lastUpdate()?.run.run });
 }
 
 /** A backup needs the disks' speed, and may unplug them. */
 export async function stopUpdateForBackup() {
-    if (isUpdating() && !lastUpdate()?.stopped)
+    if (isUpdating() && !lastUpdate()?.run.stopped)
         await stopUpdate();
     for (let polls = 0; isUpdating() && polls < STOP_POLLS; polls++)
         await pause(STOP_POLL_MS).then(poll);
@@ -70,14 +96,14 @@ export function pauseUpdateDuringBackup() {
     if (!isBackingUp())
         return;
     updates().tried.clear();
-    if (lastUpdate()?.ended === false && !lastUpdate()?.stopped)
+    if (lastUpdate()?.run.ended === false && !lastUpdate()?.run.stopped)
         stopUpdate();
     else if (hasUpdateFailed())
         forgetUpdate();
 }
 
 async function beginUpdate(key: Key) {
-    if (lastUpdate()?.ended)
+    if (lastUpdate()?.run.ended)
         await forgetUpdate();
     await host.backup.prepareState(key);
     const begun = await begin("update-disks", {}, key);
@@ -114,34 +140,44 @@ async function startUpdate(key: Key) {
     goTo(navigation().place ?? "backup");
 }
 
-/** The run updates every connected disk that this key can, not only the named one. */
-export function updateButton(key: Key, disk: string): Content {
+/**
+ * The run updates every connected disk that this key can, not only the named one.
+ * @param key none behind the lock, where the button first asks for it
+ */
+export function updateButton(key: Key | undefined, disk: string): Content {
     return isBackingUp() ? small(_("The update follows the backup."))
-        : button("update-" + disk, say(_("Update %s"), disk), () => go(startUpdate, key));
+        : button("update-" + disk, say(_("Update %s"), disk),
+            () => key ? go(startUpdate, key) : goTo("backup"));
 }
 
-function runningUpdate(one: Run, rotation: Rotation): Task {
-    const at = progressOf(one), { done_bytes: done = 0, all_bytes: all = 0 } = at;
+/** Those of a backup appear below its result. */
+function updateWarnings({ run }: Update, ...hidden: string[]) {
+    return !isGuided(run) && warningNotes(run, "keeper-cached", ...hidden);
+}
+
+function runningUpdate(update: Update, rotation: Rotation): Task {
+    const { run: one, progress: at } = update, { done_bytes: done = 0, all_bytes: all = 0 } = at;
     return { kind: "updating", sign: ["clock", "act"],
         title: rotation.update.length > 0 ? say(_("Updating %s"), listed(rotation.update))
             : _("Updating the keeper"),
         text: [facts(all > 0 && percent(done / all), timeLeft(at)), " ",
             _("Leave the disks plugged in. You can back up a card at any time."),
-            progressBar(done, all), warningNotes(one, "keeper-unreachable", "keeper-cached")],
+            progressBar(done, all), updateWarnings(update, "keeper-unreachable")],
         tool: one.stopped ? small(_("Stopping in a few seconds."))
             : button("stop-update", _("Stop for now"), () => stopUpdate().then(poll)) };
 }
 
 /** The progress or the result of the last update, as long as it concerns a connected disk. */
 export function updateState(rotation: Rotation): Task[] {
-    const one = lastUpdate(), answer = one && resultOf<"update-disks">(one);
-    if (!one || !answer)
-        return one ? [runningUpdate(one, rotation)] : [];
+    const update = lastUpdate();
+    if (!update?.answer)
+        return update ? [runningUpdate(update, rotation)] : [];
+    const { run: one, answer } = update;
     if (hasUpdateFailed())
         return rotation.update.length === 0 && one.stopped ? [] : [{
             kind: "update-failed", sign: ["alert", "warn"], title: _("The update is not finished"),
             text: [one.stopped ? whoStopped(one) : answer.exit !== 0 &&
-                [problemText(answer), details([answer.error])], warningNotes(one, "keeper-cached")],
+                [problemText(answer), details([answer.error])], updateWarnings(update)],
             tool: rotation.update.length === 0 &&
                 button("dismiss-update", _("OK"), () => forgetUpdate().then(poll)) }];
     const updated = (answer.updated ?? []).filter(({ name, rolls }) => rolls > 0 &&
@@ -152,5 +188,5 @@ export function updateState(rotation: Rotation): Task[] {
     return updated.length === 0 ? [] : [{ kind: "updated", sign: ["check", "good"], isDone: true,
         title: say(_("Up to date: %s"), listed(updated.map((disk) => disk.name))),
         text: [needsCheck && _("Verify it under Keepers, with the film's key."),
-            warningNotes(one, "keeper-cached", "keeper-unreachable")] }];
+            updateWarnings(update, "keeper-unreachable")] }];
 }

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The backups that were begun and are not safe, and the button that gives one up. Only the user
+// knows whether such a card still exists, so nothing here gives one up by itself.
+
+import { type Content } from "../../common/dom";
+import { _ } from "../../common/language";
+import { type Banner } from "../core/banner";
+import { button } from "../core/controls";
+import { host } from "../core/host";
+import { type JobFields, progressOf, run } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { trouble } from "../core/messages";
+import { goTo, mayChangeKeepers, navigation, routes } from "../core/navigation";
+import { bytesOf } from "../core/paths";
+import { moment, within } from "../core/screen";
+import { session } from "../core/session";
+import { clockTime, listed, say } from "../core/text";
+import { type Run } from "../core/world";
+import { dayName, shootingDaysAgo } from "./card_rows";
+import { giveUpCard, isBackingUp, isCurrent, redCards, rollOf, verdictOf } from "./cards";
+import { cardCount } from "./disk_facts";
+import { type KeyStatus } from "./other_kits";
+import { type Task } from "./task_list";
+
+/** A kit has kept no name (P1), but the date of a file tells which card it was. */
+export interface StoppedBackup {
+    time: number;
+    keyId: string;
+}
+
+const EXIT_MISSING = 3;
+
+async function forget(job: "forget-backup" | "forget-roll", fields: JobFields, key: Key) {
+    if (!await mayChangeKeepers())
+        return false;
+    moment();
+    await within(host.backup.prepareState(key));
+    const answer = await run(job, fields, key), isGone = [0, EXIT_MISSING].includes(answer.exit);
+    if (!isGone)
+        await trouble(() => _("The card is gone, or was backed up again"), answer);
+    return isGone;
+}
+
+/** Behind the lock, it first asks for the passphrase. */
+function giveUpButton(does: string, act: (key: Key) => Promise<unknown>) {
+    const place = navigation().place === "home" ? "home" : "backup";
+    return button(does, _("The card is gone, or was backed up again"), () =>
+        goTo("backup", (key) => act(key).then(() => goTo(place))));
+}
+
+/** For a card that has a name on the screen. */
+export function giveUpCardButton(one: Run) {
+    return one.ended && giveUpButton("give-up-" + rollOf(one), async (key) =>
+        await forget("forget-roll", { roll: bytesOf(rollOf(one)) }, key) && giveUpCard(one));
+}
+
+function giveUpBackupButton({ time, keyId }: StoppedBackup) {
+    return giveUpButton("give-up-backup", (key) =>
+        forget("forget-backup", { time }, session.unlocked.get(keyId) ?? key));
+}
+
+export function stoppedBackups(all: KeyStatus[]): StoppedBackup[] {
+    return all.flatMap(({ key, status }) =>
+        status.unfinished_times.map((time) => ({ time, keyId: key.id })));
+}
+
+/** A card that was refused before its copy is not among the unfinished ones. */
+function hasBegunRoll(one: Run) {
+    return Boolean(verdictOf(one)?.number || progressOf(one).all_bytes) ||
+        one.card?.step?.step === "pull-card";
+}
+
+/** Oldest first. The newest ones are the red cards, which still have their names. */
+export function withoutNamedCards(all: StoppedBackup[]) {
+    const count = isBackingUp() ? 0 : all.length - redCards().filter(hasBegunRoll).length;
+    return [...all].sort((a, b) => a.time - b.time).slice(0, Math.max(0, count));
+}
+
+export function stoppedTitle(all: StoppedBackup[]) {
+    const [{ time }] = all;
+    return all.length === 1
+        ? say(_("Do not format the card whose backup stopped %s at %s"),
+            dayName(shootingDaysAgo(time)), clockTime(time * 1000))
+        : say(_("Do not format %s whose backup is not finished"), cardCount(all.length));
+}
+
+function howToFinish() {
+    return _("To finish a backup, put its card in, and back it up under the same name.");
+}
+
+export function stoppedTask(one: StoppedBackup): Task {
+    return { kind: "unfinished", sign: ["x", "bad"], title: stoppedTitle([one]),
+        text: howToFinish(), tool: giveUpBackupButton(one) };
+}
+
+/** A current result has the card's own reasons, and "Try again". */
+export function showCardButton(one: Run): Content {
+    return isCurrent(one) && button("show-" + rollOf(one), _("Show"), () => routes.showCard(one));
+}
+
+/** One red banner for all of them. With several, each also has a task with its own buttons. */
+export function redAlert(all: KeyStatus[]): { banner?: Banner, tasks: Task[] } {
+    const named = redCards(), unnamed = withoutNamedCards(stoppedBackups(all));
+    const tasks = [...named.map((one): Task => ({ kind: "red", sign: ["x", "bad"],
+        title: say(_("Do not format %s"), rollOf(one)),
+        tool: [showCardButton(one), giveUpCardButton(one)] })), ...unnamed.map(stoppedTask)];
+    const titles = [named.length > 0 && say(_("Do not format %s"), listed(named.map(rollOf))),
+        unnamed.length > 0 && stoppedTitle(unnamed)].filter(Boolean);
+    return tasks.length === 0 ? { tasks } : { tasks: tasks.length > 1 ? tasks : [],
+        banner: { colour: "red", title: titles[0],
+            lines: [titles[1], !isBackingUp() && howToFinish()],
+            tools: tasks.length === 1 && tasks[0].tool } };
+}
