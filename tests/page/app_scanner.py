@@ -73,6 +73,7 @@ IN_PAGE = """((inWorker) => {
         return post.call(this, {...message, scannerRules}, moved);
     };
 })"""
+SCRIPT = f"{IN_PAGE}({json.dumps(IN_WORKER)})"
 ERRORS = {"arrayBuffer": "NotReadableError", "createWritable": "NoModificationAllowedError"}
 
 
@@ -85,7 +86,7 @@ def rule(call: str, path: str, **more: Any) -> dict[str, Any]:
 
 def install(page: App) -> None:
     """Before the page has run its first command."""
-    page.run(f"{IN_PAGE}({json.dumps(IN_WORKER)})")
+    page.run(SCRIPT)
 
 
 def hold(page: App, *rules: dict[str, Any]) -> None:

@@ -7,9 +7,16 @@ from laptop import until
 LAST_BACKUP = "world.runs.filter((one) => one.errand === 'guided-offload').pop()"
 
 
-def name_card(page, card, roll, does="yes"):
-    """On the one screen before a card. The answer opens the dialog for the same card once more."""
+# It stays busy, whatever the page assigns.
+NO_WATCHING = "Object.defineProperty(stepWatch, 'busy', {get: () => true, set() {}}); 0"
+WATCHING = "Object.defineProperty(stepWatch, 'busy', {value: false, writable: true}); 0"
+
+
+def name_card(page, card, roll, does="yes", clicks_steps=True):
+    """On the one screen before a card. The answer may open the dialog for the same card once more.
+    A user who clicks at each step must be faster than the page, which goes on by itself."""
     page.has("#at-roll #roll")
+    page.run(NO_WATCHING if clicks_steps else WATCHING)
     page.answer_picker(card)
     page.clicks -= 1  # That drop only got the handle.
     if roll:
@@ -33,6 +40,17 @@ def unplugged(folder):
     away = folder.rename(folder.with_name(folder.name + "-away"))
     yield
     away.rename(folder)
+
+
+def unplug_disks(page, disks):
+    """After name_card() without clicks: the page sees each go and return, and asks once."""
+    for disk in disks:
+        page.at("step-pull-disk")
+        with unplugged(disk):
+            page.at("step-return-disk")
+        page.gone("#at-step-return-disk")
+    answer_step(page, "claim")
+    page.at("step-return-card")
 
 
 def prove(page, card, disks):

@@ -209,14 +209,14 @@ def reload_after_two_copies(evening):
         evening.pull("yes")
         if reloads:
             evening.open_page()
-            evening.reads("Do not format 2 cards", "#unfinished")
+            evening.reads("Do not format 2 cards", "#banner.red")
             evening.look("reloaded")
     evening.cycle_disks()
     evening.verify("A008")
     evening.verify("A009")
     page.click("next-card")
     page.settle()
-    page.gone("#unfinished")
+    page.gone("#banner.red")
 
 
 def wrong_cards_and_disks_are_refused_also_behind_the_lock(page, top):

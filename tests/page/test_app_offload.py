@@ -318,7 +318,7 @@ def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
     assert desk.last_line("check", "B001").startswith("do not format")
     desk.plug("B001")
     with Assistant(desk, "green", "blue") as page:
-        page.has("#unfinished")
+        page.has("#banner.red")
         page.choose_card("B001", "B001")
         page.step("pull-card", "give-up")
         told = page.result("not-safe", "given-up")

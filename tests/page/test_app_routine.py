@@ -15,7 +15,7 @@ import wave
 
 import app
 from app_screens import run_cases
-from backup_screens import answer_step, name_card, unplugged
+from backup_screens import answer_step, name_card, unplug_disks, unplugged
 from laptop import SAFELIGHT
 from short_form import SHORT_FORM
 from test_app_shoot import Assistant, Shoot
@@ -82,27 +82,24 @@ def look(page, name):
         page.look("routine-" + name)
 
 
-def copy_card(page, card, typed, reply):
+def copy_card(page, card, typed=""):
+    page.at("card")
     page.list_folder(card)
     page.has("#roll")
     assert page.run("part('roll').value") == ("" if typed else card.name), page.text()
     look(page, "before-" + card.name)
-    name_card(page, card, typed)
+    name_card(page, card, typed, clicks_steps=False)
     page.at("step-pull-card")
     card.rename(card.with_suffix(".out"))
-    answer_step(page, "pull-card", reply)
+    page.at("step-next-card")
 
 
 def back_up(page, days, *cards):
     """A sound card's name must be typed."""
     for card in cards:
-        copy_card(page, card, card.name * card.name.startswith("S"),
-                  "yes" if card == cards[-1] else "another-card")
-    for disk in days.disks():
-        page.at("step-pull-disk")
-        with unplugged(disk):
-            answer_step(page, "pull-disk")
-            page.at("step-return-disk")
+        copy_card(page, card, card.name * card.name.startswith("S"))
+    answer_step(page, "next-card", "no")
+    unplug_disks(page, days.disks())
     for card in cards:
         page.reads(card.name, "#at-step-return-card")
         page.list_folder(card.with_suffix(".out").rename(card))
@@ -138,7 +135,7 @@ def a_good_evening(page, top):
     assert page.updated_disks() == ["green"] and not page.filled()
     back_up(page, days, days.camera_card("A002"), days.sound_card())
     print(f"# clicks: {page.clicks}, words in the result: {page.run(WORDS)}")
-    assert page.clicks <= 18 and page.run(WORDS) <= 75
+    assert page.clicks <= 16 and page.run(WORDS) <= 75
     assert page.filled() == {"green"} and page.text(".verdict h2") == "Safe to format: A002, S001"
     assert lost_in_a_raid(page, days) == ["A002", "S001"]
     page.reads("Take red away. Bring blue back.", "#tasks > :last-child")
@@ -189,17 +186,16 @@ def an_unfinished_card(page, top):
     """The page is closed before the unplugging, and another card is finished afterwards."""
     (days := Days(top)).swap()
     page.open_kit(days, days.disks())
-    copy_card(page, days.camera_card("A002"), "", "yes")
-    page.at("step-pull-disk")
+    copy_card(page, days.camera_card("A002"))
     page.open_kit(days, days.disks())
-    page.reads("whose backup stopped today", "#unfinished")
+    page.reads("whose backup stopped today", "#banner.red")
     back_up(page, days, days.camera_card("A003"))
     page.reads("whose backup stopped today", ".verdict.red h2")
     page.reads("Safe to format: A003", ".verdict .group")
     page.reads("Format only A003", "#tasks")
     look(page, "unfinished-result")
     page.place("home")
-    page.has("#at-home #unfinished")
+    page.has("#at-home #banner.red")
     page.reads("not verified", "#card-table")
     look(page, "unfinished-home")
     assert not page.filled()
@@ -212,13 +208,17 @@ def an_unfinished_card(page, top):
 def a_failed_card_stays_on_home_after_it_was_put_aside(page, top):
     (days := Days(top)).swap()
     page.open_kit(days, days.disks())
-    copy_card(page, days.camera_card("A002"), "", "yes")
+    copy_card(page, days.camera_card("A002"))
+    answer_step(page, "next-card", "no")
     answer_step(page, "pull-disk", "give-up")
     page.click("next-card")
     page.place("home")
     page.has("#card-table")
     page.gone("#looking")
-    assert page.text("#red-cards") == "Do not format A002" and "green" not in page.filled()
+    assert page.text("#banner.red h2") == "Do not format A002" and "green" not in page.filled()
+    page.click("give-up-A002")
+    page.has("#at-home #banner:not(.red)[data-state]")
+    assert "Do not format" not in page.text()
 
 
 def a_kit_does_not_vouch_for_a_locked_kit_beside_it(page, top):
@@ -246,6 +246,7 @@ def a_disk_fails(page, top, name, fail):
         page.click(button)
     page.reads("No longer counted", "[data-keeper=green]")
     assert "The disk green is lost" in home(page, "lost") and page.filled() == {"amber"}
+    page.reads("a raid takes the whole film", "#banner")
     assert lost_in_a_raid(page, days) == [] and cards_at_risk(page) == 0
     look(page, name + "-declared")
 

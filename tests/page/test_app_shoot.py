@@ -81,9 +81,10 @@ class Shoot:
 
 
 class Assistant(AppUser):
-    def open_kit(self, shoot, disks):
-        """In a new page. Of two kits, habit chooses the old one."""
+    def open_kit(self, shoot, disks, script=""):
+        """In a new page, which first runs `script`. Of two kits, habit chooses the old one."""
         self.again()
+        self.run(script + "; 0")
         self.click("open-film")
         self.drop_folders(shoot.top / "KIT")
         if self.screen() == "which-key":

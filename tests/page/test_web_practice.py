@@ -38,11 +38,12 @@ def back_up(page, rolls, disks=2):
         if roll == "A002":
             look(page, "unplug")
         page.click(".device [data-does=practice-unplug]")
-        answer_step(page, "pull-card", "yes" if roll == rolls[-1] else "another-card")
+        page.at("step-next-card")
+    answer_step(page, "next-card", "no")
     for _ in range(disks):
         page.click(".device [data-does=practice-unplug]")
-        answer_step(page, "pull-disk")
         page.click(".device [data-does=practice-plug]")
+    answer_step(page, "claim")
     for roll in rolls:
         page.at("step-return-card")
         choose(page, roll)
