@@ -112,11 +112,11 @@ class Clicks:
         start_counting(self.page)
         self.page.run(NO_PICTURES)
         self.page.click("open-film")
-        self.page.drop_folders(self.top / stick)
+        self.page.choose_folders(self.top / stick)
         if stick == "stick":
             self.page.answer("passphrase", passphrase=PASSPHRASE)
         self.page.at("choose-keepers")
-        self.page.drop_folders(*(self.top / keeper for keeper in KEEPERS[:2]))
+        self.page.choose_folders(*(self.top / keeper for keeper in KEEPERS[:2]))
         self.click(name, "continue", shown)
 
     def start_backup(self, name: str, roll: str) -> None:
@@ -158,7 +158,7 @@ class Clicks:
         start_counting(self.page)
         self.page.click("raided")
         self.page.click("phrase")
-        self.page.drop_folders(self.top / KEEPERS[2])
+        self.page.choose_folders(self.top / KEEPERS[2])
         self.page.click("continue")
         self.page.answer("phrase", phrase=" ".join(one["word"] for one in words))
         self.note("after a raid: from the phrase to what survives",

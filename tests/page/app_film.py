@@ -137,7 +137,7 @@ def plays(user: AppUser, width: int) -> None:
 def save_to(user: AppUser, folder: pathlib.Path) -> None:
     """On the screen that asks where."""
     user.at("save")
-    user.drop_folders(folder)
+    user.choose_folders(folder)
 
 
 def result(user: AppUser) -> str:
@@ -181,7 +181,7 @@ def begin_a_held_save(user: AppUser, film: Production, shards: set[pathlib.Path]
     """Of the roll B002, until a part is written. Its later packs wait for release()."""
     user.again()
     user.click("open-film")
-    user.drop_folders(film.stick)
+    user.choose_folders(film.stick)
     user.answer("passphrase", passphrase=film.passphrase)
     user.at("choose-keepers")
     for disk in film.disks:

@@ -36,11 +36,11 @@ class AppUser(Screens, App):
     def open_film(self, stick: pathlib.Path, keepers: Any = (), passphrase: str = "") -> None:
         """From Start, with the key or kit in `stick`."""
         self.click("open-film")
-        self.drop_folders(stick)
+        self.choose_folders(stick)
         if passphrase:
             self.answer("passphrase", passphrase=passphrase)
         if self.screen() == "choose-keepers":
-            self.drop_folders(*keepers)
+            self.choose_folders(*keepers)
             self.click("continue" if keepers else "no-disks")
         self.has("#places [aria-current]")
 
@@ -62,7 +62,7 @@ class AppUser(Screens, App):
         self.clicks -= 1  # That drop only got the handle.
         self._chooses(lambda: self.click("choose-folder"))
 
-    def drop_folders(self, *folders: pathlib.Path) -> None:
+    def choose_folders(self, *folders: pathlib.Path) -> None:
         """Chooses them with the page's button, one after another."""
         for folder in folders:
             self.pick_folder(folder)

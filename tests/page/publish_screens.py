@@ -92,7 +92,7 @@ class Director(Steps):
             self.give("publish-video", item)
         else:
             self.at("publish-folder")
-            self.user.drop_folders(item)
+            self.user.choose_folders(item)
 
     def save_signers(self, kind: str = "signers") -> pathlib.Path:
         """From the question for a place. Returns VOICE.txt."""

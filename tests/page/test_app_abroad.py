@@ -40,7 +40,7 @@ def folder(world, name):
 
 def give(page, screen, path):
     page.at(screen)
-    page.drop_folders(path)
+    page.choose_folders(path)
 
 
 def open_kit(page, world):
@@ -138,7 +138,7 @@ def a_damaged_parcel_is_made_again(page, world):
     give(page, "parcels-store", folder(world, "second/parcels/inside"))
     page.reads("outside the folder of the parcels", ".wrong")
     page.look("parcels-store")
-    page.drop_folders(folder(world, "partly"))
+    page.choose_folders(folder(world, "partly"))
     page.has("#at-parcels-progress, #at-parcels-received")
     page.click("lock")
     page.click("on")
@@ -179,7 +179,7 @@ def home_works_online_and_without_disks(page, world):
     page.has("[data-step=connect], [data-step=store]")  # An earlier case has received parcels.
     page.look("home-no-disks")
     page.click("[data-step=connect] [data-does=next-step], [data-does=choose-disks]")
-    page.drop_folders(*(world.top / name for name in KEEPERS))
+    page.choose_folders(*(world.top / name for name in KEEPERS))
     page.click("continue")
     page.has("#card-table [data-copy=verified]", 3)
     page.reads("Take b, c away")

@@ -103,7 +103,7 @@ def a_good_disk_needs_no_change_and_keeps_only_its_own_files(user, top):
     (next(disk.glob("safelight-test-*")) / "._.data").touch()  # as a Mac does
     renamed = disk.rename(top / "Spare 1")
     user.at("test-return")
-    user.drop_folders(card)
+    user.choose_folders(card)
     user.reads("That is not the disk of this test")
     user.look("test-return")
     user.drop([renamed])

@@ -179,7 +179,7 @@ def wrong_cards_and_disks(evening):
     evening.take_out()
     answer_step(page, "next-card", "no")
     evening.pull_disk("red")
-    page.drop_folders(evening.shoot.top / "safe/green")
+    page.choose_folders(evening.shoot.top / "safe/green")
     evening.reads("“red” is not back yet", ".wrong")
     evening.look("wrong-disk")
     evening.shoot.carry(["red"], "set")

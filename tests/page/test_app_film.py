@@ -74,7 +74,7 @@ def ask_for_phrase(user: AppUser, *disks: pathlib.Path) -> None:
     user.click("open-film")
     user.click("phrase")
     user.at("choose-keepers")
-    user.drop_folders(*disks)
+    user.choose_folders(*disks)
     user.click("continue")
     user.at("phrase")
 
@@ -82,9 +82,9 @@ def ask_for_phrase(user: AppUser, *disks: pathlib.Path) -> None:
 def wrong_folders_and_passphrases_are_refused(user: AppUser, film: Film) -> None:
     """And then a keeper is found by its own folder, its parent, or its disk."""
     user.click("open-film")
-    user.drop_folders(film.top / "one")
+    user.choose_folders(film.top / "one")
     user.has("#at-key .wrong")
-    user.drop_folders(film.stick)
+    user.choose_folders(film.stick)
     user.answer("passphrase", passphrase="wrong")
     user.has("#at-passphrase .wrong")
     user.answer("passphrase", passphrase=film.passphrase)
@@ -94,7 +94,7 @@ def wrong_folders_and_passphrases_are_refused(user: AppUser, film: Film) -> None
         user.drag_folder(wrong)
         assert user.count(".wrong") == 1 and user.count("[data-does=continue]") == 0
     user.pick_folder(film.keepers[0])
-    user.drop_folders(film.disks[1], film.disks[2], film.disks[0], film.disks[0])
+    user.choose_folders(film.disks[1], film.disks[2], film.disks[0], film.disks[0])
     assert user.run("world.disks.map((one) => [one.name, one.keepers])") == [
         ["STICK", 0], ["NO NAME", 1], ["BLUE", 1], ["NO NAME 2", 1]]
     user.look("keepers-chosen")
@@ -269,7 +269,7 @@ def too_few_keepers_and_one_that_lies(user: AppUser, film: Film) -> None:
         for shard, content in shards.items():
             shard.write_bytes(content[:5000] + bytes([content[5000] ^ 1]) + content[5001:])
         user.click("[data-save] [data-does=more-keepers]")
-        user.drop_folders(*film.disks[1:])
+        user.choose_folders(*film.disks[1:])
         user.click("continue")
         user.has("[data-save=saved]")
     finally:
@@ -461,7 +461,7 @@ def nothing_readable_stays_in_the_profile(user: AppUser, film: Film) -> None:
     until(lambda: traces(user.profile, control), lambda: "the browser has stored no field")
     found = traces(user.profile, secrets)
     user.click("back")
-    user.drop_folders(film.stick)
+    user.choose_folders(film.stick)
     user.answer("passphrase", passphrase=film.passphrase)
     show_footage(user)
     user.click(tile(film.clip))

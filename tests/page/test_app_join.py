@@ -33,7 +33,7 @@ def join(film: Film, who: str) -> None:
     """From the first screen until the call has ended."""
     film.user.again()
     film.steps.confirm("invitation-codes", film.steps.drop_invitation(
-        film.top / f"{who}.invite", lambda: film.user.drop_folders(film.stick(who))))
+        film.top / f"{who}.invite", lambda: film.user.choose_folders(film.stick(who))))
 
 
 def a_trustee_accepts_and_answers_two_requests_in_one_file(film: Film) -> None:
@@ -95,7 +95,7 @@ def dropped_answers_unlock_the_locker(film: Film) -> None:
     user.drop([top / "foreign"])
     steps.click("file-refused")
     steps.at("key")
-    user.drop_folders(film.stick("ed"))
+    user.choose_folders(film.stick("ed"))
     user.answer("passphrase", passphrase=PASSPHRASE)  # nobody asks which production
     steps.fails("not-for-me")
     steps.desk()
@@ -104,7 +104,7 @@ def dropped_answers_unlock_the_locker(film: Film) -> None:
     assert "One more approval" in user.text()
     steps.drop_answers(top / "from-bo")
     user.has("[data-does=choose-folder]")
-    user.drop_folders(top / "keepers")
+    user.choose_folders(top / "keepers")
     user.click("continue")
     user.has("[data-does=roll-A001]")
 

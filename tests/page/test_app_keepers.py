@@ -27,7 +27,7 @@ def open_keepers(page, world, key="home", disks=KEEPERS):
 
 def choose_more(page, button, *disks):
     page.click(button)
-    page.drop_folders(*disks)
+    page.choose_folders(*disks)
     page.click("continue")
 
 
@@ -92,9 +92,9 @@ def a_dead_disk_is_replaced(top):
         page.look("keepers-one-away")
         page.click("replace")
         page.click("dead-c")
-        page.drop_folders(world.top / "a")
+        page.choose_folders(world.top / "a")
         page.reads("a is in use already", ".wrong")
-        page.drop_folders(world.top / "out")
+        page.choose_folders(world.top / "out")
         page.answer("new-keeper", keeper="<i>آبی")
         assert page.screen() == "new-keeper"  # The safety question is still open.
         page.click("#separate")
@@ -171,7 +171,7 @@ def a_kit_sends_its_spool_and_shows_no_names(top):
         assert page.count("[data-does=send]") == 0
         page.click("read")
         page.click("member-key")
-        page.drop_folders(world.top / "home")
+        page.choose_folders(world.top / "home")
         page.click("repair")
         page.reads("The verification has ended")
         page.click("switch-key")

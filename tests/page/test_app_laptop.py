@@ -42,7 +42,7 @@ def set_up(user, *folders):
     """Returns the film's and the kit's passphrase."""
     user.click("new-film")
     user.click("alone")
-    user.drop_folders(*folders)
+    user.choose_folders(*folders)
     name_disks(user, {})
     passphrases = choose_passphrases(user)
     user.answer("last-yes")

@@ -115,10 +115,10 @@ def another_key_reveals_no_name_of_a_locked_backup(user, film):
     user.at("locked")
     user.click("switch-key")
     user.click("other-key")
-    user.drop_folders(stranger.stick)
+    user.choose_folders(stranger.stick)
     user.answer("passphrase", passphrase=stranger.passphrase)
     if user.screen() == "choose-keepers":
-        user.drop_folders(*stranger.disks)
+        user.choose_folders(*stranger.disks)
         user.click("continue")
     user.place("backup")
     user.has("#at-backup #at-step-source")

@@ -144,7 +144,7 @@ class Assistant(AppUser):
         if desk.stick in desk.places.values():  # The page has one keeper, and names the others.
             self.click("more-disks")
             self.at("choose-keepers")
-            self.drop_folders(*(desk.places[name] for name in keepers))
+            self.choose_folders(*(desk.places[name] for name in keepers))
             self.click("continue")
         self.has("#backup-keepers")
         assert (desk.stick / "safelight-state").exists() == used  # opening needs no permission
@@ -235,7 +235,7 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         assert "blue" in page.text() and "green" not in page.text()
         assert "must stay plugged in" in page.text()
         page.hold("copying")
-        page.drop_folders(desk.places["blue"])
+        page.choose_folders(desk.places["blue"])
         page.see_held("copying", "step-pull-card")
         page.step("pull-card")  # without pulling it
         touch_system_files(card, *SYSTEM_FILES)
@@ -252,7 +252,7 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         desk.plug("green", "green 1")
         page.has("#at-step-return-disk .drop")
         page.look("offload-return-disk-again")
-        page.drop_folders(desk.places["green"])
+        page.choose_folders(desk.places["green"])
         page.hold("reading-back")
         page.return_card("A001", "A001 1")
         page.see_held("reading-back", "safe")

@@ -74,13 +74,13 @@ class Film:
         self.user.click("help")
         self.steps.click("help", button)
         self.steps.at("key" if button == "waiting" else "stick")
-        self.user.drop_folders(self.stick(who))
+        self.user.choose_folders(self.stick(who))
 
     def with_keepers(self, who: str) -> None:
         """Up to People."""
         self.begin("waiting", who)
         self.steps.desk("keepers", "people-no-keeper")
-        self.user.drop_folders(self.top / "keepers")
+        self.user.choose_folders(self.top / "keepers")
         self.user.click("continue")
         self.user.has("[data-does=carry]")
 
@@ -228,7 +228,7 @@ def the_new_administrator_takes_office_and_proposes_trustees(film: Film) -> None
     codes = steps.new_key("مینا", film.top / "mina.card")
     assert codes == [film.run("ed", "person", "show", "mina.card")["words"]]
     steps.click("help", "new-key")
-    user.drop_folders(film.stick("mina"))
+    user.choose_folders(film.stick("mina"))
     user.has("#at-stick .wrong")  # it has a key already
     codes += [film.newcomer("trustee", who) for who in ("ana2", "bo2")]
     film.with_keepers("ed")

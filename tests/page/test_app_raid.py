@@ -52,7 +52,7 @@ class Film(World):
 def enter_with_phrase(page, film, disk):
     page.click("raided")
     page.click("phrase")
-    page.drop_folders(film.top / disk)
+    page.choose_folders(film.top / disk)
     page.click("continue")
     page.answer("phrase", phrase=film.phrase)
     at_step(page, "taken")
@@ -67,14 +67,14 @@ def enter_with_key(page, film, key, disks):
 def move_key(page, stick):
     """Returns the new passphrase."""
     page.click("what-was-taken")
-    page.drop_folders(stick)
+    page.choose_folders(stick)
     return choose_passphrase(page, "film-passphrase")
 
 
 def add_disk(page, disk):
     at_step(page, "disks")
     page.click("new-disk")
-    page.drop_folders(disk)
+    page.choose_folders(disk)
     page.click("#separate")
     page.answer("new-keeper")
     page.has("#keeper-job")
@@ -88,7 +88,7 @@ def make_kit(page, stick):
     page.click("new-kit")
     page.answer("kit-name", name=stick.name)
     page.click("stick")
-    page.drop_folders(stick)
+    page.choose_folders(stick)
     passphrase = choose_passphrase(page, "kit-passphrase")
     page.at("kit-made")
     page.click("continue")
@@ -109,7 +109,7 @@ def the_film_is_saved_ten_clicks_after_start(top):
             assert fates(page) == {"here": ["A001", "A003"], "skipped": ["A002"], "unlisted": []}
             page.click("save-film")
             page.has(".warning")
-            page.drop_folders(out)
+            page.choose_folders(out)
             page.at("film-saved")
             print("# clicks:", page.clicks)
             assert page.clicks <= 10
@@ -154,7 +154,7 @@ def the_path_ends_at_a_safe_card_after_each_of_two_raids(top):
         page.reads("in another place", "[data-step=card]")
         page.look("raid-done")
         page.click("connect")
-        page.drop_folders(film.top / "oak")
+        page.choose_folders(film.top / "oak")
         page.click("continue")
         page.click("verify")
         page.click("read")
@@ -214,12 +214,12 @@ def doubtful_rolls_are_labelled_and_can_be_saved(top):
         page.click("[data-does='roll-A001~1']")
         page.reads("Watch both", "#chosen")
         page.click("save")
-        page.drop_folders(one := film.empty("one"))
+        page.choose_folders(one := film.empty("one"))
         page.has("[data-save=saved]")
         assert list(one.rglob("C0001.MP4"))
         page.click("read")
         page.click("save-film")
-        page.drop_folders(out := film.empty("all"))
+        page.choose_folders(out := film.empty("all"))
         page.has("[data-outcome=untrusted]")
         assert not list(out.rglob("A005"))
         page.click("save-unconfirmed")
@@ -304,7 +304,7 @@ def the_rolls_of_an_older_set_are_named_by_their_fate(top):
         assert found["here"] == ["A005"] and found["elsewhere"] == ["A001", "A003"], found
         add_disk(page, film.empty("fir"))
         page.click("connect-source")
-        page.drop_folders(film.top / "c")
+        page.choose_folders(film.top / "c")
         page.click("continue")
         page.has("[data-does=new-disk]")
         assert fates(page)["missing"] == ["A002", "A004"]
@@ -321,10 +321,10 @@ def a_kit_and_an_editor_learn_who_can_act(top):
         page.reads("Call the administrator today, unless they may be arrested")
         page.look("kit-only")
         page.click("back")
-        page.drop_folders(film.top / "ed")
+        page.choose_folders(film.top / "ed")
         page.click("no-disks")
         page.click("#no-status [data-does=connect]")
-        page.drop_folders(film.top / "c")
+        page.choose_folders(film.top / "c")
         page.click("continue")
         at_step(page, "administrator")
         assert fates(page)["here"] == ["A001", "A003"]

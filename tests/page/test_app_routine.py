@@ -143,7 +143,7 @@ def a_good_evening(page, top):
     look(page, "good-result")
     page.click("pack-tonight")
     (days.top / "upload").mkdir()
-    page.drop_folders(days.top / "upload")
+    page.choose_folders(days.top / "upload")
     page.click("pack")
     page.reads("Take red away", "#at-parcels-packed")
     page.click("done")

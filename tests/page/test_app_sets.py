@@ -115,7 +115,7 @@ def a_read_only_stick_remembers_a_disk_that_left(top):
 def new_disk(page, world, name):
     page.reads(f"Plug in the new disk {name},")
     (world.top / name).mkdir()
-    page.drop_folders(world.top / name)
+    page.choose_folders(world.top / name)
 
 
 def the_film_continues_on_new_disks(top):
@@ -146,7 +146,7 @@ def the_film_continues_on_new_disks(top):
         page.click("new-kit")
         page.answer("kit-name", name="crew")
         page.click("stick")
-        page.drop_folders(world.top / "out")
+        page.choose_folders(world.top / "out")
         page.answer("kit-passphrase", first=KIT_PASSPHRASE, twice=KIT_PASSPHRASE)
         page.click("continue")
         page.click("no-more-kits")
@@ -156,7 +156,7 @@ def the_film_continues_on_new_disks(top):
         page.click("close-set")
         page.at("close-set")
         page.click("connect")
-        page.drop_folders(world.top / "b")
+        page.choose_folders(world.top / "b")
         page.click("continue")
         page.has("#health")
         assert page.count("[data-task=close-set]") == 0
@@ -189,7 +189,7 @@ def a_replacement_names_the_disk_with_the_only_copy(top):
         page.place("keepers")
         page.click("replace")
         page.click("dead-a")
-        page.drop_folders(world.top / "out")
+        page.choose_folders(world.top / "out")
         page.click("#separate")
         page.answer("new-keeper", keeper="d")
         page.reads("b may hold the only copy", "#keeper-job[data-state=incomplete]")

@@ -88,7 +88,7 @@ def the_checklist_asks_for_a_new_key(film: Film) -> None:
                               (top / "safelight-first-key-Dee.txt").read_text())
     user.again()
     user.click("open-film")
-    user.drop_folders(film.stick("mina"))
+    user.choose_folders(film.stick("mina"))
     user.has("#at-checklist")
     user.drop([top / "mail"])
     user.reads("make a new key", "[data-kind=key-file]")

@@ -73,7 +73,7 @@ def the_app_shows_the_reading_after_a_raid(laptop):
             page.speak(language)
             page.click("raided")
             page.click("phrase")
-            page.drop_folders(laptop.top / "c")
+            page.choose_folders(laptop.top / "c")
             page.click("continue")
             page.answer("phrase", phrase=phrase)
             page.has(BANNER)

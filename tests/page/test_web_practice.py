@@ -161,7 +161,7 @@ def practice_in_the_app_cannot_reach_a_real_folder(laptop):
     laptop.found()
     with AppUser(online=True) as page:
         page.click("open-film")
-        page.drop_folders(laptop.top / "maker")
+        page.choose_folders(laptop.top / "maker")
         page.at("choose-keepers")
         page.click("lock")
         page.click("start")
