@@ -294,9 +294,10 @@ struct sl_offload {
  * name. */
 sl_rc sl_offload_forget(struct sl *sl, const struct sl_home_at *at, const char *roll, bool dry_run,
                         unsigned *dropped, struct sl_err *err);
-/* The same for one run, which is chosen by its time in `unfinished_times` of struct sl_status. */
-sl_rc sl_offload_forget_at(struct sl *sl, const struct sl_home_at *at, int64_t time, bool dry_run,
-                           struct sl_err *err);
+/* The same for one run, which is chosen by its time in `unfinished_times` of struct sl_status.
+ * Unless `roll` is NULL, the run must also have that name. */
+sl_rc sl_offload_forget_at(struct sl *sl, const struct sl_home_at *at, int64_t time,
+                           const char *roll, bool dry_run, struct sl_err *err);
 
 /* the card compared with its checksum manifests (MHL); all 0 if it has none */
 struct sl_verdict_mhl {

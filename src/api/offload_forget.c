@@ -12,22 +12,22 @@
 #include "update/kept_entries.h"
 
 struct choice {
-    const char *roll; /* NULL: the time chooses */
-    int64_t time;
+    const char *roll;    /* NULL: any */
+    const int64_t *time; /* NULL: all with that name */
 };
 
 static sl_rc delete_states(const struct sl_production *prod, struct choice choice, bool dry_run,
                            unsigned *dropped, struct sl_err *err)
 {
-    if (choice.roll != NULL)
+    if (choice.time == NULL)
         SL_TRY(sl_state_delete_by_roll_name(prod->home, prod->vault, choice.roll, dry_run, dropped,
                                             err));
     else
-        SL_TRY(
-            sl_state_delete_by_time(prod->home, prod->vault, choice.time, dry_run, dropped, err));
+        SL_TRY(sl_state_delete_by_time(prod->home, prod->vault, *choice.time, choice.roll, dry_run,
+                                       dropped, err));
     if (*dropped > 0)
         return SL_OK;
-    if (choice.roll != NULL)
+    if (choice.time == NULL)
         return sl_fail(err, SL_E_MISSING, _("this machine has no unfinished roll '%s'"),
                        choice.roll);
     return sl_fail(err, SL_E_MISSING,
@@ -59,10 +59,12 @@ sl_rc sl_offload_forget(struct sl *sl, const struct sl_home_at *at, const char *
     return forget_offload(sl, at, (struct choice){ .roll = roll }, dry_run, dropped, err);
 }
 
-sl_rc sl_offload_forget_at(struct sl *sl, const struct sl_home_at *at, int64_t time, bool dry_run,
-                           struct sl_err *err)
+sl_rc sl_offload_forget_at(struct sl *sl, const struct sl_home_at *at, int64_t time,
+                           const char *roll, bool dry_run, struct sl_err *err)
 {
     unsigned dropped = 0;
 
-    return forget_offload(sl, at, (struct choice){ .time = time }, dry_run, &dropped, err);
+    if (roll != NULL)
+        SL_TRY(sl_alias_check(sl_view_of(roll), _("roll"), err));
+    return forget_offload(sl, at, (struct choice){ roll, &time }, dry_run, &dropped, err);
 }

@@ -49,7 +49,7 @@ static unsigned count_unfinished(bool forgets)
     sl_rc rc = sl_status_known(sl, &at, &status, &desk.w.err);
     const unsigned count = status.unfinished;
     if (forgets && count > 0)
-        rc = sl_offload_forget_at(sl, &at, status.unfinished_times[0], false, &desk.w.err);
+        rc = sl_offload_forget_at(sl, &at, status.unfinished_times[0], NULL, false, &desk.w.err);
     sl_status_clear(&status);
     CHECK_EQ(world_finish(&desk.w, sl, rc), SL_OK);
     return count;

@@ -111,17 +111,11 @@ static sl_rc refuse_offload_options(struct sl_cli *c, const struct sl_offload *j
         bool is_given;
         const char *name;
     } others[] = {
-        { args->roll_count > 0, "--roll" },
-        { job->locker != NULL, "--to" },
-        { job->without_count > 0, "--without" },
-        { job->leave_out_count > 0, "--leave-out" },
-        { job->deleted_count > 0, "--deleted" },
-        { job->clear, "--clear" },
-        { job->proxies, "--proxies" },
-        { job->shrink, "--shrink" },
-        { job->unplug != NULL, "--unplug" },
-        { args->update_disks, "--update-disks" },
-        { args->roll_to_forget != NULL && args->time_to_forget != NULL, "--forget-at" },
+        { args->roll_count > 0, "--roll" },      { job->locker != NULL, "--to" },
+        { job->without_count > 0, "--without" }, { job->leave_out_count > 0, "--leave-out" },
+        { job->deleted_count > 0, "--deleted" }, { job->clear, "--clear" },
+        { job->proxies, "--proxies" },           { job->shrink, "--shrink" },
+        { job->unplug != NULL, "--unplug" },     { args->update_disks, "--update-disks" },
     };
 
     for (size_t i = 0; i < sizeof others / sizeof *others; i++)
@@ -130,14 +124,14 @@ static sl_rc refuse_offload_options(struct sl_cli *c, const struct sl_offload *j
 }
 
 static sl_rc forget_offload_at(struct sl_cli *c, const struct sl_offload *job, const char *text,
-                               struct sl_err *err)
+                               const char *roll, struct sl_err *err)
 {
     const int64_t time = (int64_t)sl_view_number(sl_view_of(text));
 
     if (time < 0)
         return sl_fail(err, SL_E_USAGE,
                        _("--forget-at needs a time in seconds, as `safelight status` prints it"));
-    SL_TRY(sl_offload_forget_at(c->sl, &c->at, time, job->dry_run, err));
+    SL_TRY(sl_offload_forget_at(c->sl, &c->at, time, roll, job->dry_run, err));
     sl_cli_print(&c->out,
                  job->dry_run ? _("the unfinished offload of %s would be discarded\n")
                               : _("the unfinished offload of %s was discarded\n"),
@@ -375,13 +369,13 @@ sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
     if (args.measure && !is_shrink_preview)
         return sl_fail(err, SL_E_USAGE,
                        _("--measure works only as: offload CARD --shrink --dry-run --measure"));
-    if (args.roll_to_forget != NULL) {
+    if (args.roll_to_forget != NULL && args.time_to_forget == NULL) {
         SL_TRY(refuse_offload_options(c, &job, &args, "--forget", err));
         return forget_unfinished_roll(c, &job, args.roll_to_forget, err);
     }
     if (args.time_to_forget != NULL) {
         SL_TRY(refuse_offload_options(c, &job, &args, "--forget-at", err));
-        return forget_offload_at(c, &job, args.time_to_forget, err);
+        return forget_offload_at(c, &job, args.time_to_forget, args.roll_to_forget, err);
     }
     if (args.update_disks && job.unplug == NULL)
         return sl_fail(err, SL_E_USAGE, _("--update-disks works only with --unplug"));

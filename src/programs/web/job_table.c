@@ -38,7 +38,7 @@ static const struct web_job JOBS[] = {
       { "offload", "--unplug", "--more-cards", "--update-disks", "--shrink{shrink?}",
         "--to={locker}", "--roll={roll}", "{disk}" } },
     { "forget-backup", 0, { "offload", "--forget-at={time}" } },
-    { "forget-roll", 0, { "offload", "--forget={roll}" } },
+    { "forget-roll", 0, { "offload", "--forget={roll}", "--forget-at={time}" } },
     { "send", WEB_SHARED | WEB_WIPES, { "send" } },
     { "update-disks", WEB_SHARED | WEB_WIPES, { "send", "--disks-only" } },
     /* Jobs that create a production and back up its key. */

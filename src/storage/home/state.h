@@ -178,6 +178,7 @@ sl_rc sl_state_list_times(struct sl_home *h, const struct sl_vault *v, int64_t *
  * is lost. `dry_run` only counts. SL_E_RETRY: an offload of it is running. */
 sl_rc sl_state_delete_by_roll_name(struct sl_home *h, const struct sl_vault *v, const char *roll,
                                    bool dry_run, unsigned *deleted, struct sl_err *err);
-/* The same for one state with this date, even if several have it. */
+/* The same for one state with this date, even if several have it. `roll` may be NULL. */
 sl_rc sl_state_delete_by_time(struct sl_home *h, const struct sl_vault *v, int64_t time,
-                              bool dry_run, unsigned *deleted, struct sl_err *err);
+                              const char *roll, bool dry_run, unsigned *deleted,
+                              struct sl_err *err);

@@ -311,7 +311,7 @@ sl_rc sl_state_list_times(struct sl_home *h, const struct sl_vault *v, int64_t *
 struct dated_search {
     const struct sl_filestore *store;
     int64_t time;
-    struct matching_states matches;
+    struct matching_states matches; /* An empty prefix stands for every roll. */
 };
 
 static sl_rc collect_state_name_with_time(void *ctx, const struct sl_os_entry *entry,
@@ -320,13 +320,14 @@ static sl_rc collect_state_name_with_time(void *ctx, const struct sl_os_entry *e
     struct dated_search *search = ctx;
 
     if (state_file_stem_length(entry) > 0 &&
+        strncmp(entry->name, search->matches.prefix, strlen(search->matches.prefix)) == 0 &&
         get_time_of_state(search->store, entry->name) == search->time)
         add_match(&search->matches, entry);
     return SL_OK;
 }
 
 sl_rc sl_state_delete_by_time(struct sl_home *h, const struct sl_vault *v, int64_t time,
-                              bool dry_run, unsigned *deleted, struct sl_err *err)
+                              const char *roll, bool dry_run, unsigned *deleted, struct sl_err *err)
 {
     SL_AUTO_FREE(state_slot) *slot = NULL;
     sl_rc rc = SL_OK;
@@ -335,6 +336,8 @@ sl_rc sl_state_delete_by_time(struct sl_home *h, const struct sl_vault *v, int64
     SL_TRY(sl_state_slot_new(h, v, NULL, &slot, err));
     assert(slot != NULL);
     struct dated_search search = { .store = slot->store, .time = time };
+    if (roll != NULL)
+        sl_state_derive_name_prefix(&v->state_key, roll, search.matches.prefix);
     SL_TRY(sl_filestore_list(slot->store, "", collect_state_name_with_time, &search, err));
     for (unsigned i = 0; i < search.matches.count && *deleted == 0; i++)
         rc = delete_state_if_unused(slot, search.matches.names[i], dry_run, deleted, err);
