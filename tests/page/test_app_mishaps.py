@@ -87,6 +87,9 @@ def a_stopped_backup_is_given_up_and_home_ends_green(page, top):
     look(page, "two-stopped")
     older, newer = kit_status(days)["unfinished_times"]
     page.click("[data-task=unfinished]:nth-child(2) [data-does=give-up-backup]")
+    page.at("give-up-backup")
+    look(page, "give-up")
+    page.click("yes")
     page.reads("whose backup stopped today", "#banner.red")
     assert kit_status(days)["unfinished_times"] == [older] and older < newer
     (put_back(first) / "PRIVATE/M4ROOT/CLIP/A002C003_270103AB.MP4").write_bytes(os.urandom(9000))
@@ -94,6 +97,7 @@ def a_stopped_backup_is_given_up_and_home_ends_green(page, top):
     page.reads("Safe to format: A002", ".verdict.red .group")
     look(page, "safe-and-stopped")
     page.click("[data-task=unfinished] [data-does=give-up-backup]")
+    page.click("yes")
     page.reads("Format A002", "#tasks")
     assert page.filled() == {"green"} and "not safe" not in page.text()
     page.carry_disks(days)
@@ -102,6 +106,27 @@ def a_stopped_backup_is_given_up_and_home_ends_green(page, top):
     assert kit_status(days)["unfinished"] == 0
     home(page, "kept")
     assert page.filled() == {"green"} and "not finished" not in page.text()
+
+
+def giving_up_a_card_keeps_another_of_the_same_name(page, top):
+    (days := Days(top)).swap()
+    first, second = days.camera_card("A002"), days.camera_card("A003")
+    page.open_kit(days, days.disks())
+    copy_card(page, first)
+    (older,) = kit_status(days)["unfinished_times"]
+    page.open_kit(days, days.disks())
+    page.at("card")
+    page.list_folder(second)
+    name_card(page, second, "A002")
+    answer_step(page, "pull-card", "give-up")
+    page.at("not-safe")
+    page.place("home")
+    page.click("give-up-A002")
+    page.click("no")
+    page.click("give-up-A002")
+    page.click("yes")
+    page.reads("whose backup stopped today", "#banner.red h2")
+    assert kit_status(days)["unfinished_times"] == [older]
 
 
 def one_disk_gets_a_copy_and_the_same_roll_is_finished_later(page, top):
@@ -227,6 +252,7 @@ def main():
         return run_cases("app_mishaps", [
             three_cards_and_a_returned_disk_need_one_passphrase,
             a_stopped_backup_is_given_up_and_home_ends_green,
+            giving_up_a_card_keeps_another_of_the_same_name,
             one_disk_gets_a_copy_and_the_same_roll_is_finished_later,
             a_folder_on_the_laptop_is_kept_beside_a_card,
             a_card_that_gained_a_hidden_name_is_not_safe,

@@ -217,6 +217,7 @@ def a_failed_card_stays_on_home_after_it_was_put_aside(page, top):
     page.gone("#looking")
     assert page.text("#banner.red h2") == "Do not format A002" and "green" not in page.filled()
     page.click("give-up-A002")
+    page.click("yes")
     page.has("#at-home #banner:not(.red)[data-state]")
     assert "Do not format" not in page.text()
 

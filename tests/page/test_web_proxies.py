@@ -47,6 +47,12 @@ def prepare(laptop: Laptop, passphrase: str = "") -> pathlib.Path:
     return wait
 
 
+def back_up_with_proxies(window: Window) -> None:
+    """They are off at first, because this film has sent nothing abroad."""
+    window.click(".proxy-choice input:not(:checked)")
+    window.click(GO)
+
+
 def verdict(window: Window) -> tuple[object, ...]:
     window.reads("A001", ".verdict.safe h2")
     window.details()
@@ -78,7 +84,7 @@ def proxies_are_stopped_and_continued(laptop: Laptop) -> None:
     window = Window(laptop)
     window.reads("for about 1 minute", ".proxy-choice")
     window.look("proxy-choice")
-    window.click(GO)
+    back_up_with_proxies(window)
     window.click("confirm")
     first = verdict_while_in_use(window)
     window.look("making-proxies")
@@ -104,7 +110,7 @@ def the_verdict_survives_a_lock_a_new_window_and_a_pulled_card(laptop: Laptop) -
     window = Window(laptop, "--alone", "10")
     window.run("window.present = true; setInterval(() => world.touched = present, 100)")
     window.open_film("lantern oboe quiver")
-    window.click(GO)
+    back_up_with_proxies(window)
     first = verdict_while_in_use(window)
     window.run("present = false")
     window.has("#at-locked #at-making-proxies")
@@ -127,7 +133,7 @@ def the_verdict_survives_a_lost_result(laptop: Laptop) -> None:
     """A command that crashes leaves an empty result."""
     prepare(laptop)
     window = Window(laptop)
-    window.click(GO)
+    back_up_with_proxies(window)
     first = verdict_while_in_use(window)
     window.run("""{ const { post } = host; host.post = async (route, ...rest) =>
         route === "/answer" && rest[0].run === world.runs[0].run
@@ -141,7 +147,7 @@ def other_cards_go_on_and_a_no_is_remembered(laptop: Laptop) -> None:
     """No disk is sent away while any card is in use."""
     wait = prepare(laptop)
     window = Window(laptop)
-    window.click(GO)
+    back_up_with_proxies(window)
     verdict_while_in_use(window)
     window.click("next-card")
     for name in ("B001", "C001"):

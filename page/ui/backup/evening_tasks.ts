@@ -15,11 +15,11 @@ import { sessionState } from "../core/session";
 import { say } from "../core/text";
 import { packUpload } from "../parcels/send";
 import {
-    colourOf, isFolder, isGuided, isMakingProxies, isSameCard, notesOf, offloads, rollOf,
+    colourOf, isCurrent, isFolder, isGuided, isMakingProxies, isSameCard, notesOf, offloads, rollOf,
 } from "../shoot/cards";
 import { cardCount } from "../shoot/disk_facts";
 import { otherKitTask } from "../shoot/other_kits";
-import { giveUpCardButton, showCardButton, stoppedTask } from "../shoot/stopped";
+import { giveUpCardButton, howToFinish, showCardButton, stoppedTask } from "../shoot/stopped";
 import { step, type Task } from "../shoot/task_list";
 import { diskTasks, keysInUse, otherKits, rotationAfter } from "../shoot/tasks_of_kits";
 import { isUpdating } from "../shoot/update";
@@ -39,7 +39,8 @@ function unsafeCardTasks({ shown, red, running, stopped }: Tonight, key?: Key) {
         ...red.filter(({ one }) => !isSameCard(one, shown.one))
             .map(({ one, answer }): Task => ({ kind: "red", sign: ["x", "bad"],
                 title: say(_("Do not format %s"), rollOf(one)),
-                text: maskedIfLocked(one, () => adviceFor(one, answer)[0]),
+                text: [maskedIfLocked(one, () => adviceFor(one, answer)[0]),
+                    !isCurrent(one) && [" ", howToFinish()]],
                 tool: showCardButton(one) || giveUpCardButton(one) })),
         ...stopped.map(stoppedTask),
         ...running.map((one) => ({ tool: showCardButton(one),

@@ -13,6 +13,7 @@ import { draw } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { amount, named, say } from "../core/text";
 import { world } from "../core/world";
+import { offloads, verdictOf } from "../shoot/cards";
 import { sendsAbroad } from "../shoot/film_facts";
 import { keysInUse } from "../shoot/tasks_of_kits";
 import { duration } from "./pace";
@@ -34,8 +35,10 @@ export function proxyAnswer() {
     return lastAnswer;
 }
 
+/** A window that was opened again has lost the answer, but knows the evening's backups. */
 export function wantsProxies() {
-    return lastAnswer ?? sendsAbroad(session.key ? keysInUse(session.key) : []);
+    return lastAnswer ?? (sendsAbroad(session.key ? keysInUse(session.key) : []) ||
+        offloads().some((one) => verdictOf(one)?.proxies));
 }
 
 export function setWantsProxies(wanted: boolean | undefined) {

@@ -8,7 +8,7 @@ import { sharedStatus } from "../core/shared_status";
 import { listed } from "../core/text";
 import { type Run } from "../core/world";
 import {
-    colourOf, isCurrent, notesOf, offloads, redCards, rollOf, verdictOf,
+    colourOf, isCurrent, isSameCard, notesOf, offloads, redCards, rollOf, verdictOf,
 } from "../shoot/cards";
 import { type FilmFacts, filmFactsAfter, noteFilmFacts } from "../shoot/film_facts";
 import { type StoppedBackup, withoutNamedCards } from "../shoot/stopped";
@@ -40,11 +40,14 @@ function finished(cards: Run[]): Finished[] {
 
 /** In the window, each card has a run of its own. */
 export function tonightOf(shown: Run, key?: Key): Tonight {
-    const current = offloads().filter(isCurrent);
+    const current = offloads().filter(isCurrent), red = redCards();
+    // A backup that was refused before its start is in no list, but its result may be shown.
+    if (colourOf(shown) === "red" && !red.some((one) => isSameCard(one, shown)))
+        red.push(shown);
     if (key && sharedStatus(key).fresh)
         noteFilmFacts(keysInUse(key), key.id);
     const film = filmFactsAfter(offloads().pop() ?? shown);
-    return { shown: finished([shown])[0], red: finished(redCards()), film,
+    return { shown: finished([shown])[0], red: finished(red), film,
         stopped: withoutNamedCards(film?.stopped ?? []),
         safe: finished(current.filter((one) => colourOf(one) !== "red")),
         running: current.filter((one) => verdictOf(one) === undefined) };

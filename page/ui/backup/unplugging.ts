@@ -13,7 +13,7 @@ import { type Step } from "../core/offload";
 import { folded, heading, pill, soft, wrong } from "../core/parts";
 import { listed, named, say } from "../core/text";
 import { type Run, world } from "../core/world";
-import { colourOf, notesOf, rollOf } from "../shoot/cards";
+import { colourOf, isFolder, notesOf, rollOf } from "../shoot/cards";
 import { justFinishedCard, lastCopyStep } from "../shoot/evening";
 import { runningHead, runWarnings } from "./card_parts";
 import { localFolderButton } from "./card_question";
@@ -30,7 +30,7 @@ interface Instruction {
 function returnOneOfSeveral(one: Run): Instruction {
     const last = justFinishedCard(one);
     return { title: say(_("Put the card %s in again, and choose it"), rollOf(one)),
-        text: last && colourOf(last) !== "red"
+        text: last && colourOf(last) !== "red" && !isFolder(last)
             ? say(_("First take out the card that was just verified. Its tape must say %s."),
                 rollOf(last))
             : _("Each card is compared with its copies, and gets its own verdict."),

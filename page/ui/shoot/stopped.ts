@@ -6,15 +6,17 @@
 import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
 import { type Banner } from "../core/banner";
-import { button } from "../core/controls";
+import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { type JobFields, progressOf, run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { trouble } from "../core/messages";
 import { goTo, mayChangeKeepers, navigation, routes } from "../core/navigation";
+import { big, heading, warning } from "../core/parts";
 import { bytesOf } from "../core/paths";
-import { moment, within } from "../core/screen";
+import { moment, question, within } from "../core/screen";
 import { session } from "../core/session";
+import { loadStatus } from "../core/status";
 import { clockTime, listed, say } from "../core/text";
 import { type Run } from "../core/world";
 import { dayName, shootingDaysAgo } from "./card_rows";
@@ -31,33 +33,59 @@ export interface StoppedBackup {
 
 const EXIT_MISSING = 3;
 
+/** Returns the exit code, after showing any error but that no such backup exists. */
 async function forget(job: "forget-backup" | "forget-roll", fields: JobFields, key: Key) {
-    if (!await mayChangeKeepers())
-        return false;
-    moment();
-    await within(host.backup.prepareState(key));
-    const answer = await run(job, fields, key), isGone = [0, EXIT_MISSING].includes(answer.exit);
-    if (!isGone)
+    const answer = await run(job, fields, key);
+    if (![0, EXIT_MISSING].includes(answer.exit))
         await trouble(() => _("The card is gone, or was backed up again"), answer);
-    return isGone;
+    return answer.exit;
+}
+
+/** Another card may have stopped under the same name, so only the newest such backup goes. */
+async function forgetCard(one: Run, key: Key) {
+    const status = await within(key.kit ? host.readKitStatus(key) : loadStatus(key));
+    if (!status.unfinished_times)
+        return trouble(() => _("The card is gone, or was backed up again"), status);
+    let exit = EXIT_MISSING;
+    for (const time of hasBegunRoll(one) ? [...status.unfinished_times].reverse() : [])
+        if (exit === EXIT_MISSING)
+            exit = await forget("forget-roll", { roll: bytesOf(rollOf(one)), time }, key);
+    return [0, EXIT_MISSING].includes(exit) && giveUpCard(one);
+}
+
+/** A slip here would remove the only warning about a card that is not safe. */
+function confirmGivingUp(warningText: () => Content) {
+    return question<boolean>("give-up-backup", (done) => [
+        heading(_("Is this card gone, or safe in a later backup?")), warning(warningText()),
+        big(_("If not, back it up again. After a yes, Safelight no longer warns of this card.")),
+        actions(button("yes", _("Yes, I am sure"), () => done(true), "main"),
+            button("no", _("No: cancel"), () => done(false)))]);
 }
 
 /** Behind the lock, it first asks for the passphrase. */
-function giveUpButton(does: string, act: (key: Key) => Promise<unknown>) {
+function giveUpButton(does: string, warningText: () => Content,
+    act: (key: Key) => Promise<unknown>) {
     const place = navigation().place === "home" ? "home" : "backup";
     return button(does, _("The card is gone, or was backed up again"), () =>
-        goTo("backup", (key) => act(key).then(() => goTo(place))));
+        goTo("backup", async (key) => {
+            if (await confirmGivingUp(warningText) && await mayChangeKeepers()) {
+                moment();
+                await within(host.backup.prepareState(key));
+                await act(key);
+            }
+            goTo(place);
+        }));
 }
 
 /** For a card that has a name on the screen. */
 export function giveUpCardButton(one: Run) {
-    return one.ended && giveUpButton("give-up-" + rollOf(one), async (key) =>
-        await forget("forget-roll", { roll: bytesOf(rollOf(one)) }, key) && giveUpCard(one));
+    return one.ended && giveUpButton("give-up-" + rollOf(one),
+        () => say(_("Do not format %s"), rollOf(one)), (key) => forgetCard(one, key));
 }
 
-function giveUpBackupButton({ time, keyId }: StoppedBackup) {
-    return giveUpButton("give-up-backup", (key) =>
-        forget("forget-backup", { time }, session.unlocked.get(keyId) ?? key));
+function giveUpBackupButton(one: StoppedBackup) {
+    return giveUpButton("give-up-backup", () => stoppedTitle([one]), (key) =>
+        forget("forget-backup", { time: one.time }, session.unlocked.get(one.keyId) ?? key));
 }
 
 export function stoppedBackups(all: KeyStatus[]): StoppedBackup[] {
@@ -85,7 +113,7 @@ export function stoppedTitle(all: StoppedBackup[]) {
         : say(_("Do not format %s whose backup is not finished"), cardCount(all.length));
 }
 
-function howToFinish() {
+export function howToFinish() {
     return _("To finish a backup, put its card in, and back it up under the same name.");
 }
 

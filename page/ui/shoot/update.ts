@@ -147,7 +147,7 @@ async function startUpdate(key: Key) {
 export function updateButton(key: Key | undefined, disk: string): Content {
     return isBackingUp() ? small(_("The update follows the backup."))
         : button("update-" + disk, say(_("Update %s"), disk),
-            () => key ? go(startUpdate, key) : goTo("backup"));
+            () => key ? go(startUpdate, key) : goTo("backup", startUpdate));
 }
 
 /** Those of a backup appear below its result. */
