@@ -70,6 +70,11 @@ IN_PAGE = """(guard, inWorker) => {
             workers.add(this);
             postMessage.call(this, {testWritable: writable});
         }
+        // A kit must not remember a language that a test only tries.
+        postMessage(message, moved) {
+            if (!(window.testTriesLanguages && message.name === "screens.json"))
+                super.postMessage(message, moved);
+        }
         terminate() {
             workers.delete(this);
             super.terminate();

@@ -79,6 +79,7 @@ def check(page, screen):
     if AXE.exists() and page.run("typeof axe") == "undefined":
         page.run(AXE.read_text("utf-8"))
     faults = ["it does not lock after ten minutes"] if page.run(STAYS_UNLOCKED) else []
+    page.run("window.testTriesLanguages = true")
     for language, size, theme, with_axe in VIEWS:
         view = f"{language}-{size[0]}"
         page.speak(language)
@@ -94,6 +95,8 @@ def check(page, screen):
         if "SL_PICTURES" in os.environ and size == LAPTOP:
             pathlib.Path(os.environ["SL_PICTURES"], f"{screen}-{view}.png").write_bytes(
                 base64.b64decode(page.call("Page.captureScreenshot")["data"]))
+    page.speak("en")
+    page.run("window.testTriesLanguages = false")
     faults += [one for one in page.complaints if "Failed to load resource" not in one]
     LOOKED.setdefault(screen, []).extend(faults)
     report(screen, faults)

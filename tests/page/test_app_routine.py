@@ -159,7 +159,9 @@ def a_good_evening(page, top):
     days.let_a_day_pass()
     page.open_kit(days, days.disks())
     assert page.updated_disks() == ["blue"]
-    assert "Keep red in another place" in home(page, "kept") and page.filled() == {"green"}
+    assert "Keep red in another place" in home(page, "kept")
+    page.has("#banner.green")  # It has no colour until the status is fresh.
+    assert page.filled() == {"green"}
     assert lost_in_a_raid(page, days) == [] and cards_at_risk(page) == 0
     print("# words on Home beside its table:", page.run(WORDS))
     assert page.run(WORDS) <= 60

@@ -87,6 +87,7 @@ class Assistant(AppUser):
         self.run(script + "; 0")
         self.click("open-film")
         self.choose_folders(shoot.top / "KIT")
+        self.has("#at-which-key, #at-passphrase")
         if self.screen() == "which-key":
             self.click("key-0")
         self.answer("passphrase", passphrase=PASSPHRASE)

@@ -139,7 +139,6 @@ class Screens(Browser):
     def look(self, screen: str) -> None:
         """Checks this screen against the design's rules. It ends wide and in English."""
         screen_rules.check(self, screen)
-        self.speak("en")
         self.size(1300)
 
     def visit(self) -> None:
