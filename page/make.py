@@ -50,7 +50,7 @@ PAGES = {
     "letter.html": Page("letter", "page_read_letter", "letter/letter.ts", SMALL_STYLE, []),
     APP: Page("app", "", "app/main.ts", "style/safelight.css", []),
 }
-COMMON = ["common/crypto.c", "common/page.c"]  # in every page
+COMMON = ["common/crypto.c", "common/page.c", "common/sha256.c"]  # in every page
 # What any page may need; the linker takes what it does need.
 MODULES = [
     "base/amount.c", "base/base64.c", "base/bytes.c", "base/confusables.c", "base/err.c",

@@ -11,6 +11,7 @@ import {
     type Ending, type Handlers, type InputFiles, type ToPage, type WriteObstacle,
 } from "./engine/messages";
 import { type Chosen } from "./engine/volume";
+import { HelperWorkers } from "./helper_workers";
 import { CommandListings, dropListings } from "./kept_journal";
 import { answerSimulatedCall } from "./practice/disks";
 import { simulatedSource } from "./practice/handles";
@@ -67,6 +68,7 @@ interface CommandRequest {
     onRestart?: () => unknown;
 }
 
+type Message = { type: string } & Record<string, unknown>;
 type Listed = File | "unreadable" | "closed" | ListedFolder;
 type ListedFolder = Map<string, Listed>;
 
@@ -80,7 +82,7 @@ export const engine = {
     /** by the first name below /media */
     devices: new Map<string, number>(),
     /** sends to each running command */
-    commands: new Set<(message: object) => void>(),
+    commands: new Set<(message: Message) => void>(),
     /** locked paths, of all commands */
     locks: new Set<string>(),
     safeBrowsingOff: false,
@@ -271,8 +273,8 @@ export function testWriting(folder: FileSystemDirectoryHandle) {
 /** Bytes are moved, so that no copy of a key stays in the page. */
 async function sendAnswer(worker: Worker, question: number, pending: unknown) {
     const answer = await pending;
-    worker.postMessage({ type: "answer", question, answer },
-        answer instanceof Uint8Array ? [answer.buffer] : []);
+    const { buffer } = (answer ?? {}) as { buffer?: ArrayBuffer };
+    worker.postMessage({ type: "answer", question, answer }, buffer ? [buffer] : []);
 }
 
 function startWorker(request: CommandRequest, lostLargeFile: () => void) {
@@ -285,11 +287,21 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
     const converter = new ConverterWorker();
     let resolve: (result: CommandResult) => void = () => {};
     const done: Promise<CommandResult> = new Promise((given) => { resolve = given; });
-    let stopped = false;
+    let stopped = false, helpers: HelperWorkers;
+    const states = new Map<string, string>();
+
+    /** Each worker has its own write gate. */
+    function noteState(worker: string, state: string) {
+        const all = [...states.set(worker, state).values()];
+        onState?.(["online", "checking"].find((one) => all.includes(one)) ?? "running");
+    }
 
     function end({ exit = -1, kept = {}, removed = [], crash, diskWork }: Partial<CommandResult>) {
         engine.commands.delete(send);
-        started.then((worker) => worker.terminate(), () => {});
+        started.then((worker) => {
+            worker.terminate();
+            helpers.end();
+        }, () => {});
         [...locks.held.keys()].forEach((path) => locks.release(path));
         listings.end();
         converter.end();
@@ -297,13 +309,17 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
             stderr: output.stderr.text });
     }
 
-    function send(message: object) {
-        started.then((worker) => worker.postMessage(message), () => {});
+    function send(message: Message) {
+        started.then((worker) => {
+            worker.postMessage(message);
+            helpers.tell(message);
+        }, () => {});
     }
 
     const handlers: Handlers<ToPage> = {
         output: ({ stream, bytes }) => output[stream].add(bytes),
-        state: ({ state }) => onState?.(state),
+        state: ({ state }) => noteState("engine", state),
+        helper: (job) => helpers.ask(job),
         lock: (wanted) => locks.take(wanted),
         unlock: ({ path }) => locks.release(path),
         find(question) {
@@ -336,6 +352,8 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
     const folders = chosenFolders().filter(({ name }) => !request.hidden?.includes(name));
     const started = engine.loaded.then(({ module, script }) => {
         const worker = new Worker(script);
+        helpers = new HelperWorkers({ module, script },
+            { onState: noteState, onDeath: (crash) => end({ crash }) });
         worker.onerror = (event) => end({ crash: `the worker failed: ${event.message}` });
         worker.onmessage = async ({ data }) => {
             if (!engine.commands.has(send))
@@ -347,8 +365,10 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         worker.postMessage({ type: "input", text: request.input ?? "", ends: !interactive });
         if (interactive) // It has the passphrase, and such a command never starts again.
             delete request.input;
-        if (engine.safeBrowsingOff)
+        if (engine.safeBrowsingOff) {
             worker.postMessage({ type: "confirm" });
+            helpers.tell({ type: "confirm" });
+        }
         worker.postMessage({ type: "start", module, args, files, folders });
         return worker;
     });

@@ -33,45 +33,6 @@ void randombytes_buf(void *const to, const size_t count)
 
 /* ---- SHA-256 ---- */
 
-struct sl_sha256 {
-    crypto_hash_sha256_state state;
-};
-
-sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err)
-{
-    struct sl_sha256 *hash = malloc(sizeof *hash);
-
-    if (hash == NULL)
-        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
-                          _("out of memory: cannot start a hash"));
-    sl_sha256_restart(hash);
-    *ret = hash;
-    return SL_OK;
-}
-
-void sl_sha256_restart(struct sl_sha256 *hash)
-{
-    /* libsodium's SHA-256 functions always return 0. */
-    (void)crypto_hash_sha256_init(&hash->state);
-}
-
-void sl_sha256_update(struct sl_sha256 *hash, struct sl_view in)
-{
-    (void)crypto_hash_sha256_update(&hash->state, in.at, in.len);
-}
-
-void sl_sha256_get_digest(const struct sl_sha256 *hash, uint8_t ret[SL_SHA256_BYTES])
-{
-    struct sl_sha256 copy = *hash;
-
-    (void)crypto_hash_sha256_final(&copy.state, ret);
-}
-
-void sl_sha256_free(struct sl_sha256 *hash)
-{
-    free(hash);
-}
-
 void sl_sha256_of(struct sl_view in, uint8_t ret[SL_SHA256_BYTES])
 {
     sl_sha256_of_pieces(&in, 1, ret);
@@ -79,12 +40,13 @@ void sl_sha256_of(struct sl_view in, uint8_t ret[SL_SHA256_BYTES])
 
 void sl_sha256_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_SHA256_BYTES])
 {
-    struct sl_sha256 hash;
+    crypto_hash_sha256_state state;
 
-    sl_sha256_restart(&hash);
+    /* libsodium's SHA-256 functions always return 0. */
+    (void)crypto_hash_sha256_init(&state);
     for (size_t i = 0; i < count; i++)
-        sl_sha256_update(&hash, in[i]);
-    (void)crypto_hash_sha256_final(&hash.state, ret);
+        (void)crypto_hash_sha256_update(&state, in[i].at, in[i].len);
+    (void)crypto_hash_sha256_final(&state, ret);
 }
 
 /* ---- HMAC and HKDF ---- */

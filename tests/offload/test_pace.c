@@ -19,8 +19,8 @@ static struct desk {
     struct sl_offload_args args;
     struct sl_uploader uploader;
     struct offload o;
-    bool in_browser;
-    uint64_t now_ns, warned_ns, closing_ns, closing_ns_per_s;
+    bool in_browser, slow_closes;
+    uint64_t now_ns, warned_ns;
     unsigned warnings;
     char warning[800];
 } desk;
@@ -32,7 +32,7 @@ static uint64_t read_clock(void *)
 
 static int describe_space(void *, int, struct sl_os_space *ret)
 {
-    *ret = (struct sl_os_space){ .in_browser = desk.in_browser, .closing_ns = desk.closing_ns };
+    *ret = (struct sl_os_space){ .in_browser = desk.in_browser, .slow_closes = desk.slow_closes };
     return 0;
 }
 
@@ -209,7 +209,6 @@ static void copy_in_browser(unsigned mb_s, unsigned seconds)
     for (unsigned s = 0; s < seconds; s++) {
         read_alone(SL_PACE_FIRST_READ, PIECE, SECOND);
         desk.o.done_bytes += mb_s * MB;
-        desk.closing_ns += desk.closing_ns_per_s;
         desk.o.shown_ns = desk.now_ns;
         sl_pace_warn_of_slow_devices(&desk.o);
     }
@@ -232,13 +231,13 @@ static void browser__gives_only_general_advice(void)
 
 static void browser__does_not_blame_the_reader_for_slow_closes(void)
 {
-    for (unsigned tenths = 2; tenths <= 8; tenths += 6) {
+    for (int slow_closes = 0; slow_closes <= 1; slow_closes++) {
         begin(true);
-        desk.closing_ns_per_s = tenths * SECOND / 10;
+        desk.slow_closes = slow_closes;
         copy_in_browser(20, 100);
         copy_in_browser(9, 60);
         CHECK_EQ(desk.warnings, 1);
-        CHECK((strstr(desk.warning, "USB 2") != NULL) == (tenths == 2));
+        CHECK((strstr(desk.warning, "USB 2") != NULL) == !slow_closes);
     }
 }
 

@@ -19,8 +19,16 @@ IN_WORKER = """{
     performance.now = () => now() + skippedMs;
     addEventListener("message", ({data}) => {
         rules = data.scannerRules ?? rules;
-        isCommand ||= data.type === "start";
+        isCommand ||= ["start", "help"].includes(data.type);
+        if (data.job?.opening)
+            places.set(data.job.opening.handle, data.job.opening.place);
     });
+    const post = postMessage;
+    self.postMessage = (message, how) => { // The writer must know the paths of its files.
+        if (message?.job?.opening)
+            message.job.opening.place = placeOf(message.job.opening.handle);
+        post(message, how);
+    };
 
     const watch = (owner, call, locate = placeOf) => {
         const real = owner[call];
@@ -28,8 +36,10 @@ IN_WORKER = """{
             const place = locate(this, ...values), name = values[1]?.create ? "create" : call;
             const rule = rules.find((one) => one.call === name && one.times > 0 &&
                 new RegExp(one.path).test(place.path) && (place.end ?? 0) >= one.bytes);
-            if (rule) {
+            if (rule && rule.skip-- <= 0) {
                 rule.times--;
+                if (rule.delay)
+                    await new Promise((go) => setTimeout(go, rule.delay));
                 skippedMs += rule.ms;
                 if (isCommand)
                     postMessage({type: "output", stream: "stderr", bytes: new Uint8Array(0),
@@ -66,7 +76,7 @@ IN_PAGE = """((inWorker) => {
     part("engine-worker").firstChild.insertData(0, inWorker);
     Worker.prototype.postMessage = function (message, moved) {
         const rules = scannerRules;
-        if (!["start", "writeTest"].includes(message.type))
+        if (!["start", "help", "writeTest"].includes(message.type))
             return post.call(this, message, moved);
         this.addEventListener("message", ({data}) =>
             data?.scannerRule !== undefined && rules[data.scannerRule].times--);
@@ -79,8 +89,9 @@ ERRORS = {"arrayBuffer": "NotReadableError", "createWritable": "NoModificationAl
 
 def rule(call: str, path: str, **more: Any) -> dict[str, Any]:
     """`call` fails `times` for paths that match; a move has its new path. A stream must have taken
-    `bytes` before. Each failure advances the worker's clock by `ms`."""
-    return {"call": call, "path": path, "times": 2, "bytes": 0, "ms": 0,
+    `bytes` before. Each failure advances the worker's clock by `ms`, and comes after a real
+    `delay`. The first `skip` calls work."""
+    return {"call": call, "path": path, "times": 2, "bytes": 0, "ms": 0, "delay": 0, "skip": 0,
             "error": ERRORS.get(call, "InvalidStateError"), **more}
 
 

@@ -27,7 +27,7 @@ from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks
 SLOW_CLOSES = """Blob = new Proxy(Blob, {construct: (Real, [parts, how]) => new Real(
     /javascript/.test(how?.type) ? [`{ const {close} = WritableStream.prototype;
         WritableStream.prototype.close = async function () {
-            await new Promise((done) => setTimeout(done, 300)); return close.call(this); }; }`,
+            await new Promise((done) => setTimeout(done, 1100)); return close.call(this); }; }`,
         ...parts] : parts, how)});"""
 # On a fast computer, a screen of progress would end before the test has seen it.
 HOLD_PROGRESS = """{ const start = startCommand;

@@ -104,17 +104,21 @@ def simd_loops_agree_with_libsodium_and_isal(page, _disk):
 # ---- the worker's scripts, with calls in an order that the C cannot force ----
 
 def in_scripts(page, disk, code):
-    """Runs `code` with `file`, a new DiskFile, and `large`, which is too much to be collected."""
+    """Runs `code` with `file`, a new DiskFile, and `large`, which is too much to be collected.
+    The writer's jobs are done in place."""
     bundle = page.run("document.getElementById('engine-worker').textContent")
     scripts = bundle[bundle.index("{") + 1:bundle.rindex("}")]  # Its wrapper hides all names.
     return page.run(f"""(async () => {{
         let onmessage;
-        const postMessage = () => {{}}, navigator = {{onLine: false}};
+        const navigator = {{onLine: false}};
+        const postMessage = async ({{type, question, job, buffer, count}}) => type === "helper" &&
+            takeAnswer({{question, answer: {{
+                result: await doWriterJob(job, new Uint8Array(buffer, 0, count))}}}});
         {scripts}
         const folder = {page.handle_of(disk)};
         const handle = await folder.getFileHandle('script', {{create: true}});
         const file = new DiskFile(handle, true, () => {{}}, folder);
-        const large = () => new Uint8Array(STREAM_FROM_BYTES);
+        const large = () => new Uint8Array(LARGE_WRITE_BYTES);
         try {{ {code} }} finally {{ await file.dropStream(); }}
     }})()""")
 
@@ -137,7 +141,7 @@ def a_write_that_fails_at_4_gib_is_too_large(page, disk):
     assert in_scripts(page, disk, """
         await file.write(0, large);
         file.streamSize = 2 ** 32 - 2;
-        file.stream.write = () => Promise.reject(new DOMException('', 'InvalidStateError'));
+        file.stream.writeParts = () => Promise.reject(new DOMException('', 'InvalidStateError'));
         return await file.write(2 ** 32 - 2, large).catch((why) => why.errno) === ERRNO.EFBIG;""")
 
 

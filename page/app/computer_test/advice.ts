@@ -6,14 +6,13 @@ import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
 import { host } from "../../ui/core/host";
 import { say } from "../../ui/core/text";
+import { hasSlowCloses } from "../engine/disk_meter";
 import { type Measurements, type ProxyTrial } from "./measurements";
 import { KEEPERS, MADE_UP_BYTES } from "./throwaway_film";
 
 const CARD_BYTES = 64e9;
 /** Such a card at 24 Mbit/s. A clip of a still scene would promise days of footage. */
 const FOOTAGE_S_MAX = 6 * 3600;
-/** With this time for each shard, closing alone takes 25 minutes of a card's copy. */
-const SLOW_CLOSE_MS = 100;
 /** Bytes a second. USB 2 carries at most 40 MB/s. */
 const SLOW_CARD = 45e6, SLOW_DISK = 20e6, SLOW_COPY = 6e6;
 /** A shorter trial mostly measures the start of the converter. */
@@ -65,9 +64,7 @@ function diskAdvice({ failure, storing }: Measurements): Advice | false {
     const writeSpeed = 1000 * KEEPERS.length ** 2 * MADE_UP_BYTES / storing.writeMs;
     if (writeSpeed < SLOW_DISK && storing.writeMs > storing.closeMs)
         return { change: "disk", text: _("This disk writes slowly. Use a hard disk or an SSD, with a USB 3 cable and port.") };
-    // A busy computer closes slowly too, but does everything else as slowly.
-    if (storing.closeMs > SLOW_CLOSE_MS * storing.closes &&
-        storing.closeMs / KEEPERS.length > storing.ms / 3)
+    if (hasSlowCloses(storing))
         return { change: "browser", text: _("This browser takes long to finish each file, often because of a virus scanner. Test the other browser, Chrome or Edge. On Windows, you can also back up with safelight.exe.") };
     return storing.speed < SLOW_COPY && { change: "computer",
         text: _("This computer copies slowly. Close other programs, connect the power, and test again.") };

@@ -4,6 +4,7 @@
 // in memory. Both its keepers are on the spare disk, so the computer works as for two disks.
 
 import { answerOf, progressOf } from "../../ui/core/jobs";
+import { type Step } from "../../ui/core/offload";
 import { within } from "../../ui/core/screen";
 import { type InputFiles } from "../engine/messages";
 import { type CommandResult, engine, removeFolder, setFolder, startCommand } from "../runner";
@@ -37,6 +38,11 @@ function isSame(a: Uint8Array, b?: Uint8Array) {
     return true;
 }
 
+/** The made-up card cannot be pulled out, so its backup ends after the copy. */
+function replyTo({ step }: Step) {
+    return ["source", "one-drive", "begin"].includes(step) ? "yes\n" : "no\n";
+}
+
 export class ThrowawayFilm {
     /** Of the current step. */
     share = 0;
@@ -52,14 +58,17 @@ export class ThrowawayFilm {
 
     /** The command sees only these keepers, and no folder that the user has chosen. */
     private async run(keepers: string[], args: string[], onShare: (share: number) => void) {
+        const isGuided = args.includes("--unplug");
         for (const name of keepers)
             setFolder("." + name, { handle: await within(keeperFolder(this.folder, name)) });
         const files: InputFiles = { ...this.home };
         this.card.forEach((bytes, path) => { files[path] = bytes.length; });
-        this.command = startCommand({ files, added: this.card,
+        this.command = startCommand({ files, added: this.card, interactive: isGuided,
             args: ["--json", "--progress=json", "--home=" + HOME, ...args],
             hidden: [...engine.folders.keys()].filter((name) => !keepers.includes(name.slice(1))),
             onLine: (line) => {
+                if (isGuided && line.startsWith('{"step"'))
+                    this.command?.write(replyTo(answerOf<Step>(line)));
                 const { task, done_bytes: done = 0 } = progressOf({ progress: line });
                 if (task === args[0])
                     onShare(done / MADE_UP_BYTES);
@@ -91,10 +100,16 @@ export class ThrowawayFilm {
             "test"], () => {});
         if (created.exit !== 0)
             throw new TestFailure();
-        const start = performance.now() - this.pausedMs;
+        // Only a guided offload lets its closes overlap, as the user's backups do. Its last steps
+        // take as long for this card as for a large one, so they are not timed.
+        const now = () => performance.now() - this.pausedMs, start = now();
+        let copiedAt: number | undefined;
         const { exit, diskWork } = await this.run(KEEPERS,
-            ["offload", "--to=camera", "--roll=TEST", CARD], (share) => { this.share = share; });
-        const ms = performance.now() - this.pausedMs - start;
+            ["offload", "--unplug", "--to=camera", "--roll=TEST", CARD], (share) => {
+                this.share = share;
+                copiedAt ??= share >= 1 ? now() : undefined;
+            });
+        const ms = (copiedAt ?? now()) - start;
         if (exit !== NOT_PROVED || !diskWork || diskWork.errors.includes("QuotaExceededError"))
             throw new TestFailure();
         this.measured.storing = { ...diskWork, ms, speed: 1000 * MADE_UP_BYTES / ms };

@@ -9,17 +9,20 @@ import { ERRNO, errnoOf, fail, isNamed } from "./errors";
 import { FileStream } from "./file_stream";
 import { Bytes, CHUNK_BYTES } from "./memory_volume";
 import { tellPage } from "./page_link";
+import { RemoteStream } from "./remote_stream";
 import { mayBeHeld, Retrier } from "./retry";
 import { SpilledChunks, spilling } from "./spilled_chunks";
 import { writeGate } from "./write_gate";
 
-const STREAM_FROM_BYTES = 256 << 10; // one write of this size is not worth collecting
+const LARGE_WRITE_BYTES = 2 << 20; // Only footage comes in such pieces. It goes to the writer.
 const SLOW_CLOSE_BYTES = 64 << 20; // the browser reads a whole file again to hash it
 const FAT_BYTES_MAX = 2 ** 32 - 1;
 
 /** @implements {OpenFile} */
 export class DiskFile {
     users = 0;
+    /** below its volume's top, when it was opened */
+    path = "";
     isEmpty: boolean;
     /** the state on the disk, as last seen */
     snapshot: File | null = null;
@@ -27,9 +30,11 @@ export class DiskFile {
     collected: Bytes | null = null;
     /** of a proxy's scratch file; `collected` then has only what follows them */
     spilled: SpilledChunks | null = null;
-    stream: FileStream | null = null;
+    stream: FileStream | RemoteStream | null = null;
     streamSize = 0;
     unlinked = false;
+    /** while its close goes on in the background (late_closes.ts) */
+    private isClosingLate = false;
     /** Once a change is lost, nothing may succeed that would hide the loss. */
     lost = 0;
     queue: Promise<unknown> = Promise.resolve();
@@ -37,6 +42,10 @@ export class DiskFile {
     constructor(public handle: FileSystemFileHandle, isNew: boolean, public onClosed: () => void,
         private folder: FileSystemDirectoryHandle, private readonly retrier = new Retrier()) {
         this.isEmpty = isNew; // known without asking the browser
+    }
+
+    get blob() {
+        return this.collected || this.lost ? undefined : this.snapshot ?? undefined;
     }
 
     /** Several threads may use one file; their calls run one after the other. */
@@ -105,16 +114,15 @@ export class DiskFile {
         return this.stream ?? fail(ERRNO.EIO);
     }
 
-    openStream(keepExistingData: boolean) {
-        this.stream = new FileStream(this.handle, keepExistingData, this.retrier);
+    /** @param next bytes that follow the collected ones, and share their write */
+    async streamCollected(collected: Bytes, isLarge = false, next?: () => Uint8Array) {
+        const parts = Array.from({ length: Math.ceil(collected.size / CHUNK_BYTES) },
+            (_, i) => () => collected.view(i * CHUNK_BYTES, CHUNK_BYTES));
+        this.stream = isLarge ? new RemoteStream(this.handle, this.retrier)
+            : new FileStream(this.handle, false, this.retrier);
         this.snapshot = null;
-    }
-
-    async streamCollected(collected: Bytes) {
-        this.openStream(false);
-        for (let at = 0; at < collected.size; at += CHUNK_BYTES)
-            await this.writer.write(at, collected.view(at, CHUNK_BYTES).slice());
-        this.streamSize = collected.size;
+        await this.stream.writeParts(0, next ? [...parts, next] : parts);
+        this.streamSize = collected.size + (next?.().length ?? 0);
         collected.resize(0);
         this.collected = null;
     }
@@ -127,7 +135,8 @@ export class DiskFile {
         this.isEmpty = false;
         if (file && file.size > CHUNK_BYTES) {
             this.streamSize = file.size;
-            this.openStream(true);
+            this.stream = new FileStream(this.handle, true, this.retrier);
+            this.snapshot = null;
             return;
         }
         const content = file ? await this.readFromDisk(0, file.size) : new Uint8Array(0);
@@ -146,15 +155,16 @@ export class DiskFile {
                 return this.spilled.takeFrom(this.collected);
             }
             if (this.collected && !this.unlinked &&
-                (count >= STREAM_FROM_BYTES || at + count > CHUNK_BYTES))
-                await this.streamCollected(this.collected);
+                (count >= LARGE_WRITE_BYTES || at + count > CHUNK_BYTES)) {
+                if (at === this.collected.size)
+                    return this.streamCollected(this.collected, true, view);
+                await this.streamCollected(this.collected, true);
+            }
             if (this.collected)
                 return this.collected.write(at, view());
             if (at > this.streamSize)
                 await this.writer.truncate(at);
-            // Chromium keeps its own copy of each write until it collects garbage, and only new
-            // arrays make it do so. Without this copy, the tab grows with all that is written.
-            await this.writer.write(at, view().slice()).catch((error) => {
+            await this.writer.writeParts(at, [view]).catch((error) => {
                 // A browser does not name a disk's file system, nor this error.
                 const passesFat = this.streamSize <= FAT_BYTES_MAX && at + count > FAT_BYTES_MAX;
                 if (passesFat && error instanceof DOMException && !isNamed(error, "NotFoundError"))
@@ -193,6 +203,26 @@ export class DiskFile {
         return this.inTurn(() => this.finishChanges(), true);
     }
 
+    /** Returns when the browser has closed the file. Every other call waits for that. */
+    async closeLate() {
+        this.users++;
+        this.isClosingLate = true;
+        try {
+            await this.sync();
+        } catch (error) {
+            this.lost ||= ERRNO.EIO;
+            throw error;
+        } finally {
+            this.isClosingLate = false;
+            await this.release();
+        }
+    }
+
+    async removeIfEmpty() {
+        await this.handle.getFile().then(({ size }) =>
+            size === 0 ? this.folder.removeEntry(this.handle.name) : undefined).catch(errnoOf);
+    }
+
     async move(folder: FileSystemDirectoryHandle, name: string) {
         await this.sync();
         await this.inTurn(() =>
@@ -203,9 +233,9 @@ export class DiskFile {
 
     /** Deletes what is left of the browser's second files. */
     async dropStream() {
-        await this.stream?.abort();
-        await this.stream?.removeSwapFiles(this.folder);
+        const { stream } = this;
         this.stream = null;
+        await stream?.end(this.folder);
     }
 
     /**
@@ -226,15 +256,19 @@ export class DiskFile {
 
     async close() {
         try {
-            if (!this.unlinked)
+            if (!this.unlinked && !this.isClosingLate)
                 await this.sync();
         } finally {
-            if (--this.users === 0) {
-                this.onClosed();
-                this.collected?.resize(0);
-                await this.spilled?.removeAll();
-                await this.dropStream();
-            }
+            await this.release();
         }
+    }
+
+    private async release() {
+        if (--this.users > 0)
+            return;
+        this.onClosed();
+        this.collected?.resize(0);
+        await this.spilled?.removeAll();
+        await this.dropStream();
     }
 }

@@ -5,7 +5,12 @@
 
 import { type DiskWork } from "./messages";
 
-export const diskWork: DiskWork = { closes: 0, closeMs: 0, closingMs: 0, writeMs: 0, errors: [] };
+/** So many files are closed at once on each disk (late_closes.ts). */
+export const CLOSES_MAX = 12;
+/** With this time for each shard, those closes allow only 50 MB/s, half a card's speed. */
+const SLOW_CLOSE_MS = 1000;
+
+export const diskWork: DiskWork = { closes: 0, closeMs: 0, writeMs: 0, errors: [] };
 
 /** The command causes these by asking whether something exists. */
 const ROUTINE_ERRORS = ["NotFoundError", "TypeMismatchError"];
@@ -21,18 +26,23 @@ export async function timedWrite(write: () => Promise<void>) {
     diskWork.writeMs += performance.now() - start;
 }
 
-const closing = { count: 0, countedUntil: 0 };
-
 export async function timedClose(stream: FileSystemWritableFileStream) {
     const start = performance.now();
-    if (closing.count++ === 0)
-        closing.countedUntil = start;
     await stream.close().finally(() => {
-        const end = performance.now();
         diskWork.closes++;
-        diskWork.closeMs += end - start;
-        diskWork.closingMs += end - closing.countedUntil;
-        closing.countedUntil = end;
-        closing.count--;
+        diskWork.closeMs += performance.now() - start;
     });
+}
+
+/** Adds what the writer has measured. */
+export function takeOverDiskWork({ closes, closeMs, writeMs, errors }: DiskWork) {
+    diskWork.closes += closes;
+    diskWork.closeMs += closeMs;
+    diskWork.writeMs += writeMs;
+    diskWork.errors = [...new Set([...diskWork.errors, ...errors])];
+}
+
+/** The one rule for the backup's warning and for the test of the computer. */
+export function hasSlowCloses({ closes, closeMs }: DiskWork) {
+    return closeMs > SLOW_CLOSE_MS * closes;
 }

@@ -3,12 +3,15 @@
 // The calls on files that os_page.c makes: descriptors, paths and locks. The volumes (mounts.ts) do
 // the rest. A descriptor of a folder is only its path, so it follows a disk that comes back.
 
-import { diskWork } from "./disk_meter";
+import { DiskFile } from "./disk_file";
+import { diskWork, hasSlowCloses } from "./disk_meter";
 import { ERRNO, errnoOf, fail } from "./errors";
 import { heap } from "./heap";
+import { syncLateCloses } from "./late_closes";
 import { MemoryFile, memoryUse } from "./memory_volume";
 import { mounts } from "./mounts";
 import { askPage, tellPage } from "./page_link";
+import { ReadAhead } from "./read_ahead";
 import { standardInput, writeOutput } from "./standard_streams";
 import { type OpenFile, type Volume } from "./volume";
 
@@ -19,8 +22,6 @@ const OPEN = {
 };
 const IS_FILE = 1, IS_FOLDER = 2, IS_PIPE = 3, PATH_BYTES = 8192, WORKING_FOLDER = -100;
 
-const READ_AHEAD_BYTES = 1 << 20, READ_AHEAD_MS = 1000;
-
 interface Descriptor {
     path: string[];
     /** null for a folder */
@@ -28,11 +29,7 @@ interface Descriptor {
     writes: boolean;
     /** for read() and write() */
     offset: number;
-    /** where the last read ended */
-    next: number;
-    /** what follows `next` */
-    ahead: Uint8Array | null;
-    aheadSince: number;
+    reader: ReadAhead;
     listing: ReturnType<Volume["list"]> | null;
     /** the path that it has locked */
     lock: string | null;
@@ -139,30 +136,6 @@ async function openUnnamed(path: string[]) {
     return Object.assign(new MemoryFile(), { named: false, users: 1 });
 }
 
-// ---- reading ----
-
-/**
- * Each read costs a message to the browser's main process, so small reads that follow each other
- * are served from a larger one. No byte is served twice, or long after it was read.
- * @param use gets at most `count` bytes
- * @returns their number
- */
-async function readOn(from: Descriptor, file: OpenFile, at: number, count: number,
-    use: (bytes: Uint8Array) => void): Promise<number> {
-    const follows = at === from.next;
-    let bytes = from.ahead, aheadSince = from.aheadSince;
-    if (!bytes || !follows || performance.now() - aheadSince > READ_AHEAD_MS) {
-        const more = follows && !from.writes && !(file instanceof MemoryFile);
-        bytes = await file.read(at, more ? Math.max(count, READ_AHEAD_BYTES) : count);
-        aheadSince = performance.now();
-    }
-    const used = Math.min(count, bytes.length);
-    const ahead = bytes.length > used ? bytes.subarray(used) : null;
-    Object.assign(from, { ahead, aheadSince, next: at + used });
-    use(bytes.subarray(0, used));
-    return used;
-}
-
 // ---- locks: runner.ts keeps them, for all commands of the page ----
 
 function unlock(holder: Descriptor) {
@@ -220,8 +193,9 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
         let fd = 3;
         while (descriptors.has(fd))
             fd++;
-        descriptors.set(fd, { path, file, writes: (flags & OPEN.write) !== 0, offset: 0, next: -1,
-            ahead: null, aheadSince: 0, listing: null, lock: null });
+        const writes = (flags & OPEN.write) !== 0;
+        descriptors.set(fd, { path, file, writes, offset: 0, listing: null, lock: null,
+            reader: new ReadAhead(!writes && !(file instanceof MemoryFile)) });
         return fd;
     },
 
@@ -230,6 +204,7 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
             return;
         const open = descriptorOf(fd);
         descriptors.delete(fd);
+        open.reader.end();
         try {
             await open.file?.close();
         } finally {
@@ -246,7 +221,7 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
         let done = 0;
         while (done < wanted) {
             const filled = done;
-            const got = await readOn(open, file, start + filled, wanted - filled,
+            const got = await open.reader.read(file, start + filled, wanted - filled,
                 (bytes) => heap.scatter(vectors, count, filled, bytes));
             if (got === 0)
                 break;
@@ -276,6 +251,18 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
 
     async sync(fd) {
         await descriptorOf(fd).file?.sync();
+    },
+
+    async beginClose(fd) {
+        const { file, path } = descriptorOf(fd);
+        if (file instanceof DiskFile)
+            await (await mounts.locate(path)).volume.lateCloses?.begin(file);
+    },
+
+    async syncDisk(fd) {
+        const { volume } = await mounts.locate(descriptorOf(fd).path);
+        await syncLateCloses(volume.lateCloses,
+            (await mounts.volumes()).flatMap((one) => one.lateCloses ?? []));
     },
 
     // Without a path, it describes `dir` itself.
@@ -354,7 +341,7 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
         const space = inMemory ? { free: memoryUse.limit - memoryUse.bytes, total: memoryUse.limit }
             : keeper ? await askPage("keeperSpace", { keeper }) : undefined;
         heap.putNumbers(result, [Number(inMemory), Number(await volume.isReadOnly()),
-            space?.free ?? 0, space?.total ?? 0, diskWork.closingMs]);
+            space?.free ?? 0, space?.total ?? 0, Number(hasSlowCloses(diskWork))]);
     },
 
     async ready(fd, toWrite, _c, _d, ms) {

@@ -55,6 +55,16 @@ export class FileStream {
             this.changes = null;
     }
 
+    async writeParts(position: number, parts: (() => Uint8Array)[]) {
+        for (const part of parts) {
+            // Chromium keeps its own copy of each write until it collects garbage, and only new
+            // arrays make it do so. Without this copy, the tab grows with all that is written.
+            const copy = part().slice();
+            await this.write(position, copy);
+            position += copy.length;
+        }
+    }
+
     truncate(size: number) {
         return this.apply((stream) => stream.truncate(size));
     }
@@ -65,7 +75,7 @@ export class FileStream {
     }
 
     /** Discards the changes, unless the stream was closed. */
-    async abort() {
+    private async abort() {
         await this.current?.abort().catch(() => {});
         // Without the earlier changes, a new stream would leave a hole in the file.
         if (this.changes)
@@ -73,10 +83,11 @@ export class FileStream {
     }
 
     /**
-     * The browser cannot delete the swap file of a failed stream while that file is held, and
-     * numbers the next one. A swap file that still remains only wastes space.
+     * Discards what was not closed. The browser cannot delete the swap file of a failed stream
+     * while that file is held, and numbers the next one. One that still remains only wastes space.
      */
-    async removeSwapFiles(folder: FileSystemDirectoryHandle) {
+    async end(folder: FileSystemDirectoryHandle) {
+        await this.abort();
         for (let i = 0; i < this.failedStreams; i++) {
             const name = `${this.handle.name}${i > 0 ? "." + i : ""}.crswap`;
             await this.retrier.run(() => folder.removeEntry(name)).catch(errnoOf);

@@ -6,6 +6,7 @@
 
 import { DiskFile } from "./disk_file";
 import { ERRNO, fail, isNamed } from "./errors";
+import { LateCloses } from "./late_closes";
 import { mayBeHeld, Retrier } from "./retry";
 import { findWriteObstacle } from "./small_file";
 import { type OpenFile, type OpenMode } from "./volume";
@@ -34,6 +35,7 @@ export class HandleVolume {
     /** closed files that lack what was written, with the errno */
     incomplete = new Map<string, number>();
     readonly retrier = new Retrier();
+    readonly lateCloses = new LateCloses();
 
     constructor(public top: FileSystemDirectoryHandle) {}
 
@@ -79,6 +81,7 @@ export class HandleVolume {
     async find(names: string[]): Promise<FileSystemFileHandle | "folder" | "missing"> {
         if (names.length === 0)
             return this.top.keys().next().then(() => "folder");
+        await this.lateCloses.waitFor(this.openFiles.get(names.join("/")));
         const parent = await this.folder(names.slice(0, -1));
         try {
             return await unlessRefused(parent.getFileHandle(names[names.length - 1]));
@@ -124,15 +127,17 @@ export class HandleVolume {
             found = await this.create(() =>
                 parent.getFileHandle(names[names.length - 1], { create: true }));
             this.incomplete.delete(key);
+            this.lateCloses.forget(key);
         }
         let file = this.openFiles.get(key);
         if (!file || file.lost)
-            this.openFiles.set(key, file = this.newFile(parent, found, isNew));
+            this.openFiles.set(key, file = this.newFile(parent, found, key, isNew));
         file.users++;
         return file;
     }
 
-    newFile(parent: FileSystemDirectoryHandle, handle: FileSystemFileHandle, isNew: boolean) {
+    newFile(parent: FileSystemDirectoryHandle, handle: FileSystemFileHandle, path: string,
+        isNew: boolean) {
         const file = new DiskFile(handle, isNew, () => {
             for (const [key, open] of this.openFiles)
                 if (open === file) {
@@ -141,7 +146,7 @@ export class HandleVolume {
                         this.incomplete.set(key, file.lost);
                 }
         }, parent, this.retrier);
-        return file;
+        return Object.assign(file, { path });
     }
 
     async makeFolder(names: string[]) {
@@ -157,12 +162,14 @@ export class HandleVolume {
         const file = this.openFiles.get(key);
         this.openFiles.delete(key);
         this.incomplete.delete(key);
+        this.lateCloses.forget(key);
         this.folders.delete(key);
         await file?.unlink();
     }
 
     async rename(from: string[], to: string[], replace: boolean) {
         const fromKey = from.join("/"), toKey = to.join("/");
+        await this.lateCloses.waitFor(this.openFiles.get(fromKey));
         const lost = this.incomplete.get(fromKey);
         if (lost) // it would get its final name without its content
             fail(lost);

@@ -33,6 +33,11 @@ enum page_call {
     CALL_CONVERTER_START,
     CALL_CONVERTER_READ,
     CALL_CONVERTER_END,
+    CALL_BEGIN_CLOSE,
+    CALL_SYNC_DISK,
+    CALL_HASH_ADD,
+    CALL_HASH_COLLECT,
+    CALL_MAKE_HEADERS,
 };
 
 /* Suspends this thread until the script has answered. Returns the answer, or -1 with errno.

@@ -17,6 +17,10 @@ const PROBED_FILES = 8;
 class ListedFile {
     constructor(public file: File, private readonly volume: ListedVolume) {}
 
+    get blob() {
+        return this.file;
+    }
+
     /** A file on a disk that was pulled also has the size 0. Only reading it shows which it is. */
     async stat() {
         if (this.file.size === 0) {

@@ -15,8 +15,6 @@ export type InputFiles = Record<string, Blob | string | Uint8Array | number>;
 export interface DiskWork {
     closes: number;
     closeMs: number;
-    /** How long at least one file was being closed. */
-    closingMs: number;
     writeMs: number;
     /** The names of the browser's errors, also of those that a retry has cured. */
     errors: string[];
@@ -38,6 +36,33 @@ export interface Ending {
 /** Why a folder takes no new file. Each is also a kind of message. */
 export type WriteObstacle = "read-only" | "disk-full" | "disk-gone";
 
+/** What the engine asks of each helper worker. A job may come with footage. */
+export interface HelperJobs {
+    writer: {
+        id: number,
+        opening?: { handle: FileSystemFileHandle, disk: number },
+        step: { call: "write", position: number } | { call: "truncate", size: number } |
+            { call: "close" } | { call: "end", folder: FileSystemDirectoryHandle },
+    };
+    hasher: { id: number, state?: Uint8Array, isLast: boolean } | { headerBytes: number };
+}
+
+export interface HelperResults {
+    /** `diskWork` is the writer's since its last answer. */
+    writer: { browserError?: string, errno?: number, canRewrite: boolean, diskWork: DiskWork };
+    hasher: Uint8Array;
+}
+
+/** The footage is the first `count` bytes of `buffer`, which returns with the answer. */
+interface HelperRequest {
+    helper: keyof HelperJobs;
+    job: HelperJobs[keyof HelperJobs];
+    buffer?: ArrayBuffer;
+    count?: number;
+}
+
+export interface HelperAnswer { result: HelperResults[keyof HelperResults], buffer?: ArrayBuffer }
+
 export interface ToWorker {
     start: { module: WebAssembly.Module, args: string[], folders: Chosen[], files: InputFiles };
     folders: { folders: Chosen[] };
@@ -53,6 +78,9 @@ export interface ToWorker {
     };
     /** Instead of `start`: the worker only answers whether the folder is read-only. */
     writeTest: { folder: FileSystemDirectoryHandle };
+    /** Instead of `start`: the worker is a helper. Only the hasher needs the module. */
+    help: { module: WebAssembly.Module | false };
+    job: HelperRequest & { number: number };
 }
 
 export interface ToPage {
@@ -76,6 +104,7 @@ export interface ToPage {
     shardAdded: { keeper: string };
     /** Another program may have held a file that was too large for the worker to write again. */
     lostLargeFile: object;
+    helper: HelperRequest;
     hasConverter: object;
     startConverter: { port: MessagePort };
     endConverter: object;
@@ -85,6 +114,7 @@ export interface ToPage {
 /** The page's answers to the messages that are questions. */
 export interface PageAnswers {
     lock: boolean;
+    helper: HelperAnswer;
     hasConverter: boolean;
     scrypt: Uint8Array | undefined;
     readAdded: Uint8Array | undefined;

@@ -95,6 +95,12 @@ export const mounts = {
         return { volume: this.media, names: path.slice(1) };
     },
 
+    /** Those of the chosen folders that the command has used. */
+    async volumes() {
+        const all = [...this.folders.values()].map(({ volume }) => volume?.catch(() => undefined));
+        return (await Promise.all(all)).flatMap((volume) => volume ?? []);
+    },
+
     /** Every file in memory that the command may have changed, by its path. */
     async filesInMemory() {
         const files = [...this.memory.files("")];

@@ -91,6 +91,19 @@ static int page_flush_file_to_os(void *, int fd)
     return CALL(CALL_SYNC, fd, 0, 0);
 }
 
+/* A browser writes a file back by closing it, so only a complete file can start. A failure to start
+ * leaves the work to close() or fsync(). */
+static void page_begin_close(void *, int fd, off_t, size_t count)
+{
+    if (count == 0)
+        (void)CALL(CALL_BEGIN_CLOSE, fd, 0, 0);
+}
+
+static int page_wait_for_closes(void *, int fd)
+{
+    return CALL(CALL_SYNC_DISK, fd, 0, 0);
+}
+
 static int page_fstatat(void *, int dir, const char *path, struct stat *ret)
 {
     struct {
@@ -165,7 +178,7 @@ static int page_lock_file(void *, int fd)
 static int page_describe_file_system(void *, int fd, struct sl_os_space *ret)
 {
     struct {
-        double in_memory, read_only, free_bytes, total_bytes, closing_ms;
+        double in_memory, read_only, free_bytes, total_bytes, slow_closes;
     } info;
 
     if (CALL(CALL_SPACE, fd, &info, 0) < 0)
@@ -177,7 +190,7 @@ static int page_describe_file_system(void *, int fd, struct sl_os_space *ret)
                                  .in_memory = info.in_memory != 0,
                                  .read_only = info.read_only != 0,
                                  .in_browser = true,
-                                 .closing_ns = (uint64_t)(info.closing_ms * 1e6) };
+                                 .slow_closes = info.slow_closes != 0 };
     return 0;
 }
 
@@ -194,7 +207,6 @@ static int page_wait_ready(void *, int fd, bool to_write, unsigned ms)
  * sl_os_space.in_browser. */
 static int ignore_fchmod(void *, int, mode_t) { return 0; }
 static int ignore_futimens(void *, int, const struct timespec[2]) { return 0; }
-static void ignore_write_back(void *, int, off_t, size_t) {}
 
 static int unsupported_linkat(void *, int, const char *, int, const char *)
     { return fail_with_errno(EPERM); }
@@ -269,8 +281,8 @@ const struct sl_os *sl_os_real(void)
         .preadv = page_preadv,
         .pwritev = page_pwritev,
         .fsync = page_flush_file_to_os,
-        .syncfs = page_flush_file_to_os,
-        .write_back = ignore_write_back,
+        .syncfs = page_wait_for_closes,
+        .write_back = page_begin_close,
         .fstat = page_fstat,
         .fstatat = page_fstatat,
         .ftruncate = page_ftruncate,

@@ -12,9 +12,10 @@ export function tellPage<T extends keyof ToPage>(type: T, fields: ToPage[T],
     postMessage({ type, ...fields }, { transfer });
 }
 
-export function askPage<T extends keyof PageAnswers>(type: T, fields: ToPage[T]) {
+export function askPage<T extends keyof PageAnswers>(type: T, fields: ToPage[T],
+    transfer: Transferable[] = []) {
     const question = ++questionCount;
-    tellPage(type, { question, ...fields });
+    tellPage(type, { question, ...fields }, transfer);
     return new Promise<PageAnswers[T]>((resolve) =>
         openQuestions.set(question, (answer) => resolve(answer as PageAnswers[T])));
 }

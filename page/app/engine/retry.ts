@@ -21,11 +21,14 @@ export function mayBeHeld(error: unknown): error is DOMException {
     return error instanceof DOMException && ERRORS_OF_HELD_FILES.includes(error.name);
 }
 
+let retrierCount = 0;
+
 /**
  * There is one for each disk. After waiting in vain it does not wait again for a while, because a
  * damaged disk would otherwise cost RETRY_MS for each of thousands of files.
  */
 export class Retrier {
+    readonly id = ++retrierCount;
     private gaveUpAt = -Infinity;
 
     async run<T>(call: () => Promise<T>): Promise<T> {

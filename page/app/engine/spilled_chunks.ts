@@ -45,7 +45,7 @@ export class SpilledChunks {
         const stream = new FileStream(handle, false, this.retrier);
         await stream.write(0, bytes);
         await stream.close();
-        await stream.removeSwapFiles(this.folder);
+        await stream.end(this.folder);
         this.files.push(handle);
     }
 

@@ -4,6 +4,8 @@
 // simulated disk. `names` is a path below the volume's top.
 // A method fails by throwing (errors.ts).
 
+import { type LateCloses } from "./late_closes";
+
 interface FileFacts {
     folder: boolean;
     /** a folder that the user has no permission to open */
@@ -14,6 +16,8 @@ interface FileFacts {
 }
 
 export interface OpenFile {
+    /** Its content, if the browser can stream that from a disk. */
+    readonly blob?: Blob;
     stat(): Promise<FileFacts>;
     /** A new array, which may be shorter than `count`. It is empty only at the end of the file. */
     read(at: number, count: number): Promise<Uint8Array>;
@@ -28,6 +32,7 @@ export interface OpenMode { create: boolean, exclusive: boolean, write: boolean 
 
 export interface Volume {
     inMemory: boolean;
+    lateCloses?: LateCloses;
     isReadOnly(): Promise<boolean>;
     stat(names: string[]): Promise<FileFacts>;
     list(names: string[]): AsyncGenerator<{ name: string, folder: boolean }, void>;

@@ -8,10 +8,13 @@ import { diskWork } from "./disk_meter";
 import { errnoOf } from "./errors";
 import { fileCalls } from "./file_calls";
 import { heap } from "./heap";
+import { finishLateCloses } from "./late_closes";
 import { MemoryFile } from "./memory_volume";
-import { type Handlers, type InputFiles, type ToWorker } from "./messages";
+import { type Handlers, type HelperJobs, type InputFiles, type ToWorker } from "./messages";
 import { fileInPage, mounts } from "./mounts";
 import { askPage, takeAnswer, tellPage } from "./page_link";
+import { doHasherJob, hashCalls } from "./remote_hash";
+import { doWriterJob } from "./remote_stream";
 import { findWriteObstacle, writeSmallFile } from "./small_file";
 import { standardInput } from "./standard_streams";
 import { type EngineExports, Threads } from "./threads";
@@ -32,6 +35,8 @@ const CALLS: ((...values: number[]) => Promise<number | void>)[] = [
         computed?.fill(0);
     },
     converterCalls.available, converterCalls.start, converterCalls.read, converterCalls.end,
+    fileCalls.beginClose, fileCalls.syncDisk,
+    hashCalls.add, hashCalls.collect, hashCalls.makeHeaders,
 ];
 
 const threads = new Threads((call, ...values) =>
@@ -84,6 +89,7 @@ function placeFiles(files: InputFiles) {
 
 /** @param given the paths of the input files */
 async function finish(exit: number, given: string[]) {
+    await finishLateCloses();
     const files = await mounts.filesInMemory();
     for (const { chosen, volume } of mounts.folders.values())
         if (volume && chosen.added)
@@ -130,11 +136,32 @@ async function runCommand({ module, args, folders, files }: ToWorker["start"]) {
         .then((exit) => finish(exit, Object.keys(files))).catch(crash);
 }
 
+async function becomeHelper({ module }: ToWorker["help"]) {
+    const name = "helper " + crypto.getRandomValues(new Uint32Array(4)).join();
+    // Where a browser refuses locks, the page learns only of a helper that ends with an error.
+    navigator.locks?.request(name, () => {
+        postMessage({ type: "holdsLock", name });
+        return new Promise(() => {});
+    }).catch(() => {});
+    if (module)
+        await instantiate(module);
+}
+
+async function doJob({ number, helper, job, buffer, count }: ToWorker["job"]) {
+    const bytes = new Uint8Array(buffer ?? new ArrayBuffer(0), 0, count);
+    const result = helper === "writer" ? await doWriterJob(job as HelperJobs["writer"], bytes)
+        : doHasherJob(threads.module, job as HelperJobs["hasher"], bytes);
+    postMessage({ type: "helperAnswer", number, result, buffer },
+        { transfer: buffer ? [buffer] : [] });
+}
+
 const MESSAGES: Handlers<ToWorker> = {
     start: runCommand,
     scrypt: runScrypt,
     smallFile: (file) => writeSmallFile(file).catch(() => false).then((done) => postMessage(done)),
     writeTest: ({ folder }) => findWriteObstacle(folder).then((found) => postMessage(found)),
+    help: becomeHelper,
+    job: (job) => void doJob(job).catch(crash), // The writer's jobs overlap.
     folders: ({ folders }) => mounts.set(folders),
     input: ({ text, ends }) => standardInput.add(text, ends),
     confirm: () => writeGate.confirm(),

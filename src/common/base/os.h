@@ -60,8 +60,7 @@ struct sl_os_space { /* describes the file system that holds a folder */
     /* A folder that a browser gave to the app page. The browser reports no free space (free_bytes
      * is UINT64_MAX, total_bytes is 0), sets no dates, and cannot flush or bypass a cache. */
     bool in_browser;
-    /* In a browser: how long this command has so far been closing written files, on any disk. */
-    uint64_t closing_ns;
+    bool slow_closes;  /* in a browser: closing written files is slow enough to limit a copy */
     bool windows;      /* names must follow the rules of Windows */
     bool cloud_synced; /* a cloud service such as OneDrive uploads this folder */
 };
@@ -131,7 +130,8 @@ struct sl_os {
     int (*fsync)(void *self, int fd);
     int (*syncfs)(void *self, int fd); /* syncs the entire file system that holds fd */
     /* Starts writeback of this range without waiting. It guarantees nothing: only a sync makes data
-     * durable and reports errors. */
+     * durable and reports errors. A `count` of 0 means that the file is complete. A browser then
+     * begins to close it, and close() does not wait for that; syncfs(), fsync() and a rename do. */
     void (*write_back)(void *self, int fd, off_t at, size_t count);
     int (*fstat)(void *self, int fd, struct stat *ret);
     /* never follows symlinks */

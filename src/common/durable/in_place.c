@@ -22,7 +22,8 @@ void sl_durable_remove_swap_file(const struct sl_durable_parent *parent)
 }
 
 sl_rc sl_filestore_put_in_place(struct sl_filestore *store, const char *path,
-                                const struct sl_view *pieces, size_t count, struct sl_err *err)
+                                const struct sl_view *pieces, size_t count, bool defer_sync,
+                                struct sl_err *err)
 {
     SL_AUTO_CLEAR(durable_parent) parent = { 0 };
     const struct sl_os *os = store->os;
@@ -36,9 +37,12 @@ sl_rc sl_filestore_put_in_place(struct sl_filestore *store, const char *path,
                                            err);
     if (file.fd < 0)
         return sl_fail_errno(err, _("cannot write '%s'"), path);
-    if (sl_durable_write_pieces(os, file.fd, pieces, count) == 0 &&
-        os->fsync(os->self, file.fd) == 0)
-        return SL_OK;
+    if (sl_durable_write_pieces(os, file.fd, pieces, count) == 0) {
+        if (defer_sync)
+            os->write_back(os->self, file.fd, 0, 0);
+        if (defer_sync || os->fsync(os->self, file.fd) == 0)
+            return SL_OK;
+    }
     const sl_rc rc = sl_fail_errno(err, _("cannot write '%s'"), path);
     /* If the empty file remains, the next writer of this name fills it. */
     (void)os->unlinkat(os->self, sl_durable_parent_fd(&parent), parent.name, 0);

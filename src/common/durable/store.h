@@ -71,9 +71,11 @@ sl_rc sl_filestore_sync_all(struct sl_filestore *store, struct sl_err *err);
 
 /* Like sl_filestore_put_with_flags() with SL_FILESTORE_FILL_EMPTY, but without a temporary name.
  * Use it only in a browser, whose own swap file makes the write atomic. A kill leaves an empty file
- * at `path`, and perhaps that swap file. */
+ * at `path`, and perhaps that swap file. With `defer_sync`, the file may be empty until
+ * sl_filestore_sync_all() has succeeded. */
 sl_rc sl_filestore_put_in_place(struct sl_filestore *store, const char *path,
-                                const struct sl_view *pieces, size_t count, struct sl_err *err);
+                                const struct sl_view *pieces, size_t count, bool defer_sync,
+                                struct sl_err *err);
 /* Removes what a killed sl_filestore_put_in_place() left, but no file with content. Nobody may be
  * writing `path`. Returns false if nothing was there. */
 bool sl_filestore_remove_if_unfinished(struct sl_filestore *store, const char *path);

@@ -46,7 +46,6 @@ struct pace {
     uint64_t counted_until_ns;
     struct sl_meter writes[SL_KEEPERS_MAX];
     struct device_pace card, keepers[SL_KEEPERS_MAX], browser;
-    uint64_t closing_before_ns; /* the browser's time for closing files, before it became slow */
 };
 
 sl_rc sl_pace_new(struct offload *o, struct sl_err *err)
@@ -253,20 +252,13 @@ static void warn_if_keeper_is_slow(struct offload *o, size_t slot)
                      o->slots[slot].info->alias, megabytes_per_second(keeper));
 }
 
-static uint64_t closing_ns_so_far(const struct offload *o)
-{
-    struct sl_os_space space = { 0 };
-
-    return o->os->space(o->os->self, sl_card_fd(o->card), &space) == 0 ? space.closing_ns : 0;
-}
-
-/* If half of the time went into closing files, no other reader or cable would help. */
+/* If closing files is slow, no other reader or cable would help. */
 static void warn_of_slow_browser(struct offload *o)
 {
-    const struct device_pace *browser = &o->pace->browser;
-    const unsigned speed = megabytes_per_second(browser);
+    const unsigned speed = megabytes_per_second(&o->pace->browser);
+    struct sl_os_space space = { 0 };
 
-    if (closing_ns_so_far(o) >= o->pace->closing_before_ns + browser->slow.ns / 2)
+    if (o->os->space(o->os->self, sl_card_fd(o->card), &space) == 0 && space.slow_closes)
         sl_reporter_warn(o->args->reporter, SL_TAG("saving-slow", .speed = SL_NUMBER(speed)),
                          _("copying is slow: %u MB/s\n"
                            "  the browser needs a long time to save each file; another computer "
@@ -292,15 +284,11 @@ static void warn_if_browser_is_slow(struct offload *o)
     const struct sl_meter now = { o->done_bytes, o->shown_ns };
     sl_mutex_unlock(o->mutex);
     /* The first interval starts now, after the questions and the bytes of an earlier run. */
-    if (browser->start.ns == 0) {
+    if (browser->start.ns == 0)
         browser->start = now;
-        o->pace->closing_before_ns = closing_ns_so_far(o);
-    }
     if (!finish_interval(browser, now, BROWSER_INTERVAL_NS, &interval))
         return;
     record_interval(browser, interval, SLOW_BROWSER_BYTES_S);
-    if (browser->slow_intervals == 0)
-        o->pace->closing_before_ns = closing_ns_so_far(o);
     /* The intervals take half a minute, so only the rest of the card counts as work. */
     if (mark_if_slow(browser, total > now.bytes ? total - now.bytes : 0))
         warn_of_slow_browser(o);

@@ -16,7 +16,8 @@ struct open_parcel {
     struct sl_recorded_parcel *recorded;
     struct sl_parcel_writer *writer;
     size_t pack_shards; /* number of the current pack's shards that are already written */
-    bool write_failed;
+    uint32_t label;
+    bool write_failed, is_notice;
     struct sl_number_list omitted; /* positions of the items that could not be read */
 };
 
@@ -124,6 +125,8 @@ static void mark_written(const struct open_parcel *parcel)
 {
     struct sl_recorded_parcel *recorded = parcel->recorded;
 
+    if (parcel->is_notice) /* The uploads still lack its number. */
+        return;
     if (!sl_parcel_record_is_written(recorded))
         recorded->state = parcel->run->job->courier ? SL_RECORDED_CARRIED : SL_RECORDED_WRITTEN;
     if (recorded->roll == SL_PARCEL_RECORD_NO_ROLL) {
@@ -158,6 +161,11 @@ static sl_rc finish_file(struct sl_packing *run, struct sl_parcel_writer *writer
     return SL_OK;
 }
 
+static bool is_cancelled(const struct sl_packing *run, uint32_t number)
+{
+    return number < run->first && run->earlier[number].is_cancelled;
+}
+
 /* The receiver would ask for a number that never comes, so a cancelled parcel goes empty. */
 static sl_rc write_cancelled_parcel(struct sl_packing *run, uint32_t number, struct sl_err *err)
 {
@@ -176,56 +184,93 @@ static sl_rc write_cancelled_parcel(struct sl_packing *run, uint32_t number, str
     return SL_OK;
 }
 
-static sl_rc write_parcel(struct sl_packing *run, uint32_t number, struct sl_err *err)
+/* Fills the parcel's temporary file. `parcel->writer` stays NULL if nothing is left to finish. */
+static sl_rc fill_parcel(struct open_parcel *parcel, uint32_t number, struct sl_err *err)
 {
-    struct sl_recorded_parcel *recorded = &run->record.parcels[number - 1];
-    __attribute__((cleanup(open_parcel_clear))) struct open_parcel parcel = { .run = run,
-                                                                              .recorded =
-                                                                                  recorded };
+    struct sl_packing *run = parcel->run;
+    struct sl_recorded_parcel *recorded = parcel->recorded = &run->record.parcels[number - 1];
     struct sl_parcel_head head = sl_parcel_record_get_series_position(&run->record, number);
     const bool has_entries = recorded->roll == SL_PARCEL_RECORD_NO_ROLL;
     const bool was_written = sl_parcel_record_is_written(recorded);
     const size_t objects = (size_t)recorded->items * (has_entries ? 1u : run->prod.vault->need);
-    const bool is_notice = run->job->courier && sl_parcel_record_is_notice(recorded);
 
-    if (number < run->first && run->earlier[number].is_cancelled)
+    if (is_cancelled(run, number))
         return write_cancelled_parcel(run, number, err);
-    if (is_notice)
+    parcel->label = head.number;
+    parcel->is_notice = run->job->courier && sl_parcel_record_is_notice(recorded);
+    if (parcel->is_notice)
         head.since = head.number;
-    SL_TRY(begin_file(run, number, &head, objects, &parcel.writer, err));
-    SL_TRY(has_entries ? copy_entries_into_parcel(&parcel, err)
-                       : copy_packs_into_parcel(&parcel, err));
-    if (parcel.omitted.count == recorded->items) {
-        if (!was_written)
-            recorded->state = SL_RECORDED_UNREADABLE;
-        return SL_OK;
-    }
+    SL_TRY(begin_file(run, number, &head, objects, &parcel->writer, err));
+    SL_TRY(has_entries ? copy_entries_into_parcel(parcel, err)
+                       : copy_packs_into_parcel(parcel, err));
+    const bool is_empty = parcel->omitted.count == recorded->items;
     /* The file in the folder may hold what the disks have lost, so it is not replaced by less. */
-    if (parcel.omitted.count == 0 || number >= run->first || !run->earlier[number].is_in_folder) {
-        SL_TRY(finish_file(run, parcel.writer, head.number, err));
-    } else if (was_written) {
-        return SL_OK;
-    }
-    if (!is_notice) /* The uploads still lack its number. */
-        mark_written(&parcel);
+    if (!is_empty &&
+        (parcel->omitted.count == 0 || number >= run->first || !run->earlier[number].is_in_folder))
+        return sl_parcel_writer_complete(parcel->writer, err);
+    sl_parcel_writer_free(SL_TAKE(parcel->writer));
+    if (!was_written && is_empty)
+        recorded->state = SL_RECORDED_UNREADABLE;
+    else if (!was_written)
+        mark_written(parcel);
     return SL_OK;
+}
+
+/* Gives a filled parcel its name, and only then counts it. Does nothing if none is open. */
+static sl_rc finish_parcel(struct open_parcel *parcel, size_t *done, struct sl_err *err)
+{
+    struct sl_packing *run = parcel->run;
+
+    if (parcel->recorded == NULL)
+        return SL_OK;
+    if (parcel->writer != NULL) {
+        SL_TRY(finish_file(run, parcel->writer, parcel->label, err));
+        mark_written(parcel);
+    }
+    open_parcel_clear(parcel);
+    *parcel = (struct open_parcel){ .run = run };
+    run->progress.done_files = ++*done;
+    sl_log_progress(run->sl, &run->progress);
+    return SL_OK;
+}
+
+/* A browser closes one parcel of footage while the next is filled (PAGE-17). Other parcels change
+ * the record while they are filled, so they keep their order. */
+static bool may_overlap(const struct sl_packing *run, size_t position)
+{
+    struct sl_os_space space = { 0 };
+
+    for (size_t i = position; i <= position + 1; i++)
+        if (i == run->queue.count || is_cancelled(run, run->queue.at[i]) ||
+            run->record.parcels[run->queue.at[i] - 1].roll == SL_PARCEL_RECORD_NO_ROLL)
+            return false;
+    return run->os->space(run->os->self, run->folder.fd, &space) == 0 && space.in_browser;
 }
 
 static sl_rc write_queued_parcels(struct sl_packing *run, size_t *done, struct sl_err *err)
 {
     const size_t save_interval =
         1 + (run->record.pack_count + run->record.entry_count) / RECORD_ROWS_PER_PARCEL;
+    __attribute__((cleanup(open_parcel_clear))) struct open_parcel closing = { .run = run };
 
     SL_TRY(sl_packing_create_output_folder(run, err));
-    while (*done < run->queue.count) {
-        const uint32_t number = run->queue.at[*done];
+    for (size_t i = 0; i < run->queue.count; i++) {
+        __attribute__((cleanup(open_parcel_clear))) struct open_parcel parcel = { .run = run };
+        const uint32_t number = run->queue.at[i];
         const uint64_t end = run->progress.done_bytes + sl_packing_parcel_bytes(run, number);
-        if (*done % save_interval == 0) /* The first of these calls makes the plan durable. */
-            SL_TRY(sl_packing_save_parcel_record(run, err));
-        SL_TRY(write_parcel(run, number, err));
+        struct sl_err cause = { 0 };
+        /* The first save makes the plan durable. */
+        sl_rc rc = i % save_interval == 0 ? sl_packing_save_parcel_record(run, &cause) : SL_OK;
+        if (rc == SL_OK)
+            rc = fill_parcel(&parcel, number, &cause);
+        SL_TRY(finish_parcel(&closing, done, err));
+        if (rc != SL_OK)
+            return sl_fail_from(err, rc, &cause);
         run->progress.done_bytes = end;
-        run->progress.done_files = ++*done;
-        sl_log_progress(run->sl, &run->progress);
+        closing = parcel;
+        parcel = (struct open_parcel){ 0 };
+        if (!may_overlap(run, i))
+            SL_TRY(finish_parcel(&closing, done, err));
     }
     return SL_OK;
 }

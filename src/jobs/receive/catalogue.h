@@ -27,6 +27,7 @@ struct sl_catalogue_object {
     uint8_t state;    /* enum sl_catalogue_state */
     bool identified;  /* the journal accounts for its name */
     bool in_source;   /* an intact copy stays in its parcel: it waits, or this is a dry run */
+    bool is_closing;  /* stored by this run, but a browser may still fail to close it */
     bool unusable;    /* an entry that came as it was packed, but does not verify */
     bool covered;     /* the destination has this entry, or k shards of this pack, under any name */
     bool in_whole_roll; /* on a pack's first row: a roll that has all its packs uses this one */

@@ -87,10 +87,14 @@ static sl_rc add_existing_file_to_catalogue(void *ctx, const struct sl_os_entry 
         return SL_OK;
     SL_TRY(sl_catalogue_find_or_add_object(&run->catalogue, &l->keeper, &name, &index, err));
     struct sl_catalogue_object *o = &run->catalogue.objects[index];
-    const bool unchanged = run->os->fstatat(run->os->self, l->dir, entry->name, &st) == 0 &&
-                           S_ISREG(st.st_mode) && hash_change_times(&st) == o->stamp &&
+    const bool is_file =
+        run->os->fstatat(run->os->self, l->dir, entry->name, &st) == 0 && S_ISREG(st.st_mode);
+    const bool unchanged = is_file && hash_change_times(&st) == o->stamp &&
                            (uint64_t)st.st_size == sl_object_bytes(name.kind);
     o->state = unchanged && !run->job->read_all ? SL_CATALOGUE_VERIFIED : SL_CATALOGUE_UNCHECKED;
+    /* A closed tab leaves empty shards, which the next put fills. */
+    if (is_file && st.st_size == 0 && name.kind == SL_OBJECT_SHARD && o->stamp == 0)
+        o->state = SL_CATALOGUE_ABSENT;
     return SL_OK;
 }
 
@@ -328,6 +332,14 @@ static bool is_name_taken_by_damaged_file(const struct sl_catalogue *c,
     return known != NULL && known->state == SL_CATALOGUE_DAMAGED;
 }
 
+static sl_rc count_as_stored(struct sl_receive_run *run, struct sl_catalogue_object *o,
+                             struct sl_err *err)
+{
+    run->result->stored_objects++;
+    run->result->stored_bytes += sl_object_bytes(o->name.kind);
+    return mark_verified(run, o, err);
+}
+
 sl_rc sl_receive_store_object(struct sl_receive_run *run, struct sl_catalogue_object object,
                               struct sl_err *err)
 {
@@ -345,9 +357,36 @@ sl_rc sl_receive_store_object(struct sl_receive_run *run, struct sl_catalogue_ob
     if (c->objects[index].state == SL_CATALOGUE_VERIFIED)
         return SL_OK;
     SL_TRY(open_keeper(run, &object.keeper, &keeper, err));
-    SL_TRY(sl_keeper_put(keeper, &object.name, &content, 1, err));
-    run->result->stored_objects++;
-    run->result->stored_bytes += content.len;
+    object.is_closing = object.name.kind == SL_OBJECT_SHARD && sl_keeper_closes_late(keeper);
+    SL_TRY(object.is_closing ? sl_keeper_put_new_shard(keeper, &object.name, &content, 1, true, err)
+                             : sl_keeper_put(keeper, &object.name, &content, 1, err));
     c->objects[index] = object;
-    return mark_verified(run, &c->objects[index], err);
+    if (!object.is_closing)
+        return count_as_stored(run, &c->objects[index], err);
+    c->objects[index].state = SL_CATALOGUE_VERIFIED; /* No other parcel's copy is needed. */
+    return SL_OK;
+}
+
+sl_rc sl_receive_wait_for_closes(struct sl_receive_run *run, struct sl_err *err)
+{
+    struct sl_keeper *keeper = run->keepers[0].handle; /* All of them are on one disk. */
+    struct sl_err cause = { 0 };
+
+    if (keeper == NULL || !sl_keeper_closes_late(keeper))
+        return SL_OK;
+    const sl_rc sync_rc = sl_keeper_sync_deferred(keeper, &cause);
+    for (size_t i = 0; i < run->catalogue.object_count; i++) {
+        struct sl_catalogue_object *o = &run->catalogue.objects[i];
+        uint64_t bytes = SL_SHARD_BYTES;
+        if (!o->is_closing)
+            continue;
+        o->is_closing = false;
+        o->state = SL_CATALOGUE_ABSENT;
+        /* The file of a failed close stays empty. */
+        if (sync_rc == SL_OK || (sl_filestore_file_size(run->destination, path_of_object(o).text,
+                                                        &bytes, NULL) == SL_OK &&
+                                 bytes == SL_SHARD_BYTES))
+            (void)count_as_stored(run, o, cause.rc == SL_OK ? &cause : NULL);
+    }
+    return cause.rc == SL_OK ? SL_OK : sl_fail_from(err, cause.rc, &cause);
 }

@@ -62,6 +62,8 @@ sl_rc sl_receive_verify_existing_objects(struct sl_receive_run *run, enum sl_obj
 /* Durably stores the object that was verified last. It may add a row to the catalogue. */
 sl_rc sl_receive_store_object(struct sl_receive_run *run, struct sl_catalogue_object object,
                               struct sl_err *err);
+/* Call it after the shards are stored, also after a failure. In a browser they count only now. */
+sl_rc sl_receive_wait_for_closes(struct sl_receive_run *run, struct sl_err *err);
 sl_rc sl_receive_save_receipt(struct sl_receive_run *run, struct sl_err *err);
 
 /* ---- find_parcels.c ---- */

@@ -129,6 +129,10 @@ static sl_rc receive_shards(struct sl_receive_run *run, struct sl_err *err)
     sl_rc rc = sl_receive_verify_existing_objects(run, SL_OBJECT_SHARD, err);
     if (rc == SL_OK)
         rc = sl_receive_unpack_objects(run, SL_OBJECT_SHARD, err);
+    const sl_rc close_rc = sl_receive_wait_for_closes(run, rc == SL_OK ? err : NULL);
+    if (rc == SL_OK)
+        rc = sl_note(err, close_rc, "%s",
+                     _("keep the parcels: the same command continues from here"));
     /* If this fails too, the next run merely reads the stored shards again. */
     if (rc != SL_OK)
         (void)sl_receive_save_receipt(run, NULL);

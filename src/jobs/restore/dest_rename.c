@@ -68,7 +68,8 @@ void sl_restore_commit_queued(struct restore *r)
 
     if (queue->count == 0)
         return;
-    sl_rc sync_rc = sl_restore_dest_sync(r, &sync_error);
+    /* A browser's rename waits for its file's close, so one failure spoils no other file. */
+    const sl_rc sync_rc = r->in_browser ? SL_OK : sl_restore_dest_sync(r, &sync_error);
     for (size_t i = 0; i < queue->count; i++) {
         const struct queued_file *file = &queue->files[i];
         struct sl_err cause = sync_error;
@@ -103,8 +104,10 @@ sl_rc sl_restore_set_attrs_queue_rename(struct restore *r, struct plan_line *l, 
 
     if (os->fchmod(os->self, fd, l->mode & SL_RESTORE_MODE_MASK) != 0 ||
         os->futimens(os->self, fd, times) != 0 ||
-        (queue->fsync_each_file && os->fsync(os->self, fd) != 0))
+        (queue->fsync_each_file && !r->in_browser && os->fsync(os->self, fd) != 0))
         return sl_fail_errno(err, _("cannot write to the destination"));
+    if (r->in_browser)
+        os->write_back(os->self, fd, 0, 0);
     if (queue->count == 0)
         queue->since_ns = os->monotonic_ns(os->self);
     queue->files[queue->count].line = l;

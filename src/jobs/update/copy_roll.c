@@ -87,7 +87,7 @@ static sl_rc copy_part(struct update *u, const struct sl_listed_part *part,
     const bool has_shards = collect_results(u, total);
     if (u->shard_failure.rc != SL_OK)
         return sl_fail_from(err, u->shard_failure.rc, &u->shard_failure);
-    if (!u->was_verified && sl_keeper_can_defer_sync(target))
+    if (sl_keeper_closes_late(target) || (!u->was_verified && sl_keeper_can_defer_sync(target)))
         SL_TRY(sl_keeper_sync_deferred(target, err));
 
     const struct sl_object entry =

@@ -123,7 +123,7 @@ static sl_rc check_shard_fits(struct dir_keeper *k, const struct sl_object *name
 /* Every writer of a shard's name writes the same bytes, so an empty shard may be filled. That is
  * not true of entries, which are encrypted anew for each copy. */
 static sl_rc put_object(struct dir_keeper *k, const struct sl_object *name,
-                        const struct sl_view *pieces, size_t count, bool in_place, unsigned flags,
+                        const struct sl_view *pieces, size_t count, bool in_place, bool defer_sync,
                         struct sl_err *err)
 {
     char text[SL_OBJECT_TEXT];
@@ -132,12 +132,13 @@ static sl_rc put_object(struct dir_keeper *k, const struct sl_object *name,
     err = err != NULL ? err : &unused;
     SL_TRY(check_shard_fits(k, name, err));
     sl_object_name_text(name, text);
-    flags |= name->kind == SL_OBJECT_SHARD ? SL_FILESTORE_FILL_EMPTY : 0;
+    const unsigned flags = (name->kind == SL_OBJECT_SHARD ? SL_FILESTORE_FILL_EMPTY : 0) |
+                           (defer_sync ? SL_FILESTORE_DEFER_FOLDER_SYNC : 0);
     sl_rc rc = name->kind == SL_OBJECT_SHARD ? keep_reserve_file(k, err) : SL_OK;
     if (rc == SL_OK)
         rc = precreate_folders_if_due(k, name, err);
     if (rc == SL_OK)
-        rc = in_place ? sl_filestore_put_in_place(k->store, text, pieces, count, err)
+        rc = in_place ? sl_filestore_put_in_place(k->store, text, pieces, count, defer_sync, err)
                       : sl_filestore_put_with_flags(k->store, text, pieces, count, flags, err);
     if (release_reserve_file(k, rc, err) && name->kind == SL_OBJECT_ENTRY)
         rc = sl_filestore_put_with_flags(k->store, text, pieces, count, flags, err);
@@ -151,7 +152,7 @@ static sl_rc put_object(struct dir_keeper *k, const struct sl_object *name,
 sl_rc sl_keeper_dir_put(struct sl_keeper *k, const struct sl_object *name,
                         const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    return put_object((struct dir_keeper *)k, name, pieces, count, false, 0, err);
+    return put_object((struct dir_keeper *)k, name, pieces, count, false, false, err);
 }
 
 sl_rc sl_keeper_dir_put_new_shard(struct sl_keeper *keeper, const struct sl_object *name,
@@ -160,9 +161,13 @@ sl_rc sl_keeper_dir_put_new_shard(struct sl_keeper *keeper, const struct sl_obje
 {
     struct dir_keeper *k = (struct dir_keeper *)keeper;
 
-    return put_object(
-        k, name, pieces, count, k->in_browser,
-        defer_sync && sl_keeper_can_defer_sync(keeper) ? SL_FILESTORE_DEFER_FOLDER_SYNC : 0, err);
+    return put_object(k, name, pieces, count, k->in_browser,
+                      defer_sync && (k->in_browser || sl_keeper_can_defer_sync(keeper)), err);
+}
+
+bool sl_keeper_closes_late(const struct sl_keeper *k)
+{
+    return k->kind == &sl_keeper_dir && ((const struct dir_keeper *)k)->in_browser;
 }
 
 void sl_keeper_remove_leftovers(struct sl_keeper *k)

@@ -215,8 +215,10 @@ sl_rc sl_keeper_put(struct sl_keeper *k, const struct sl_object *name, const str
 sl_rc sl_keeper_put_new_shard(struct sl_keeper *k, const struct sl_object *name,
                               const struct sl_view *pieces, size_t count, bool defer_sync,
                               struct sl_err *err);
-/* Returns whether `defer_sync` has any effect. It has only for a folder on a local disk. */
+/* Returns whether `defer_sync` saves the sync of each shard's folder, as on a local disk. */
 bool sl_keeper_can_defer_sync(struct sl_keeper *k);
+/* Returns whether `defer_sync` lets the shards' closes overlap, as in a browser (PAGE-17). */
+bool sl_keeper_closes_late(const struct sl_keeper *k);
 /* Makes the shards durable that were stored through any handle of this keeper, provided that its
  * disk was not disconnected in between. */
 sl_rc sl_keeper_sync_deferred(struct sl_keeper *k, struct sl_err *err);

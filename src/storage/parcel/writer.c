@@ -22,7 +22,7 @@ struct sl_parcel_writer {
     struct sl_fd file;
     int dir;
     char name[SL_PARCEL_NAME_TEXT], temp_name[SL_PARCEL_NAME_TEXT];
-    bool temp_exists;
+    bool temp_exists, is_complete;
     bool needs_truncation; /* the file may have bytes beyond `end` */
     uint64_t end;          /* the offset after the last object */
     struct sl_parcel_label label;
@@ -134,7 +134,7 @@ void sl_parcel_writer_drop_last_objects(struct sl_parcel_writer *writer, size_t 
     }
 }
 
-sl_rc sl_parcel_writer_finish(struct sl_parcel_writer *writer, uint64_t *bytes, struct sl_err *err)
+sl_rc sl_parcel_writer_complete(struct sl_parcel_writer *writer, struct sl_err *err)
 {
     static const uint8_t zeros[SL_TAR_END_BYTES];
     const struct sl_os *os = writer->file.os;
@@ -146,6 +146,17 @@ sl_rc sl_parcel_writer_finish(struct sl_parcel_writer *writer, uint64_t *bytes, 
         return fail_to_write(writer, err);
     SL_TRY(write_at(writer, writer->end, (struct sl_view){ zeros, sizeof zeros }, err));
     SL_TRY(write_at(writer, 0, sl_buf_view(&label), err));
+    os->write_back(os->self, writer->file.fd, 0, 0);
+    writer->is_complete = true;
+    return SL_OK;
+}
+
+sl_rc sl_parcel_writer_finish(struct sl_parcel_writer *writer, uint64_t *bytes, struct sl_err *err)
+{
+    const struct sl_os *os = writer->file.os;
+
+    if (!writer->is_complete)
+        SL_TRY(sl_parcel_writer_complete(writer, err));
     if (os->fsync(os->self, writer->file.fd) != 0 ||
         os->renameat(os->self, writer->dir, writer->temp_name, writer->dir, writer->name, true) !=
             0)
@@ -154,7 +165,7 @@ sl_rc sl_parcel_writer_finish(struct sl_parcel_writer *writer, uint64_t *bytes, 
     if (os->fsync(os->self, writer->dir) != 0)
         return fail_to_write(writer, err);
     if (bytes != NULL)
-        *bytes = writer->end + sizeof zeros;
+        *bytes = writer->end + SL_TAR_END_BYTES;
     return SL_OK;
 }
 

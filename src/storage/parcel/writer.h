@@ -31,7 +31,10 @@ sl_rc sl_parcel_writer_add_object(struct sl_parcel_writer *writer, const struct 
 /* Removes the last `count` objects, such as the shards of a pack that has too few good ones. */
 void sl_parcel_writer_drop_last_objects(struct sl_parcel_writer *writer, size_t count);
 
-/* Writes the label, and durably names the file, replacing an earlier parcel with that name. `bytes`
+/* Writes the label, and lets the disk work while the caller begins another parcel. Afterwards no
+ * object can be added. */
+sl_rc sl_parcel_writer_complete(struct sl_parcel_writer *writer, struct sl_err *err);
+/* Completes the file if necessary, and durably names it, replacing an earlier parcel. `bytes`
  * receives the file's size, and may be NULL. Afterwards the writer can only be freed. */
 sl_rc sl_parcel_writer_finish(struct sl_parcel_writer *writer, uint64_t *bytes, struct sl_err *err);
 

@@ -119,8 +119,8 @@ static void tag_leaf(struct sl_aead *aead, const uint8_t *bytes, unsigned leaf,
     memcpy(header + TAG_OFFSET, tag, sizeof tag);
 }
 
-void sl_shard_header_make(struct sl_aead *aead, const struct sl_shard_id *id, const uint8_t *slice,
-                          uint8_t ret[SL_SHARD_HEADER_BYTES])
+void sl_shard_header_make_here(struct sl_aead *aead, const struct sl_shard_id *id,
+                               const uint8_t *slice, uint8_t ret[SL_SHARD_HEADER_BYTES])
 {
     set_tag_key(aead, id);
     init_shard_header(ret);
@@ -128,9 +128,9 @@ void sl_shard_header_make(struct sl_aead *aead, const struct sl_shard_id *id, co
         tag_leaf(aead, slice + (size_t)leaf * SL_LEAF_BYTES, leaf, ret);
 }
 
-void sl_shard_build_all(struct sl_aead *aead, const struct sl_shard_coder *c,
-                        const uint8_t *payload, uint8_t *const *parity,
-                        const struct sl_shard_output *shards, size_t count)
+void sl_shard_build_all_here(struct sl_aead *aead, const struct sl_shard_coder *c,
+                             const uint8_t *payload, uint8_t *const *parity,
+                             const struct sl_shard_output *shards, size_t count)
 {
     uint8_t keys[SL_KEEPERS_MAX][SL_AEAD_KEY_BYTES];
 
@@ -254,7 +254,7 @@ sl_rc sl_shard_recompute(unsigned need, const uint8_t *payload, const struct sl_
 
     SL_TRY(sl_aead_new(&aead, err));
     SL_TRY(sl_shard_coder_new(need, NULL, &shard->id.number, 1, &coder, err));
-    sl_shard_build_all(aead, coder, payload, &slice, &recomputed, 1);
+    sl_shard_build_all_here(aead, coder, payload, &slice, &recomputed, 1);
     return memcmp(to, shard->header, SL_SHARD_HEADER_BYTES) == 0 ? SL_OK : fail_faulty_memory(err);
 }
 

@@ -2,6 +2,7 @@
 sources = files(
   'erasure_code.c',
   'header.c',
+  'header_in_thread.c',
   'matrix.c',
   'slices.c',
 )

@@ -121,6 +121,12 @@ struct sl_shard_output {
 void sl_shard_build_all(struct sl_aead *aead, const struct sl_shard_coder *c,
                         const uint8_t *payload, uint8_t *const *parity,
                         const struct sl_shard_output *shards, size_t count);
+/* The two functions above, computed by the calling thread. The app uses another worker instead. */
+void sl_shard_header_make_here(struct sl_aead *aead, const struct sl_shard_id *id,
+                               const uint8_t *slice, uint8_t ret[SL_SHARD_HEADER_BYTES]);
+void sl_shard_build_all_here(struct sl_aead *aead, const struct sl_shard_coder *c,
+                             const uint8_t *payload, uint8_t *const *parity,
+                             const struct sl_shard_output *shards, size_t count);
 
 /* Computes only the headers, for when there is no memory for the parity slices; `slice` is ignored.
  * Before tagging, it decodes the data from `need` of the shards, starting at index `first` and
