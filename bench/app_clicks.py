@@ -19,9 +19,9 @@ sys.dont_write_bytecode = True
 TOP = pathlib.Path(__file__).resolve().parents[1]
 os.environ.setdefault("SL_SOURCE", str(TOP))
 sys.path.append(str(TOP / "tests/page"))
-from app_cost import used_so_far  # noqa: E402
 from app_counts import start_counting, take_counts  # noqa: E402
 from app_screens import AppUser  # noqa: E402
+from browser_cost import usage_of  # noqa: E402
 
 KEEPERS = ["a", "b", "c"]
 PASSPHRASE = "orbit velvet maple candle harbor river"
@@ -90,15 +90,15 @@ class Clicks:
 
     def note(self, name: str, until: str, action: str = "true") -> None:
         take_counts(self.page)
-        before = used_so_far(self.page)
+        before = usage_of(self.page)
         self.page.run(action)
         while not self.page.run(f"guardWork(true), Boolean({until})"):  # Prevents the lock.
             waited = time.monotonic() - before.clock
             if waited > PATIENCE_S:
                 raise TimeoutError(f"{name}: {self.page.text()}")
             time.sleep(0.02 + waited / 50)  # Asking costs processor time too.
-        used = used_so_far(self.page).since(before)
-        cost = Cost(used.clock, used.tab + used.rest_of_browser, take_counts(self.page).file_calls)
+        used = usage_of(self.page).since(before)
+        cost = Cost(used.clock, used.whole, take_counts(self.page).file_calls)
         self.costs.setdefault(name, []).append(cost)
         print(f"{name}: {format_cost(cost)}", file=sys.stderr)
 

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Processor time of offload and restore in the app page and in the native program, and the memory
-of the page's tab. Any 3 of 5 keepers are needed, and two are missing for the restore. Each side
-restores what the other has offloaded. The page's offload is guided, as users run it. There is
-no passphrase, so unlocking is not measured."""
+"""Processor time of the app beside that of a bare page, for a guided backup to two disks at any 1
+of 3, the update of the third, and a restore. There is no passphrase, so unlocking is not measured.
+With --close-ms, it instead times the copy of a card of 90 MB/s, with and without slow closes."""
 import argparse
 import contextlib
+import json
 import os
 import pathlib
 import shutil
@@ -13,52 +13,55 @@ import sys
 import tempfile
 import time
 from collections.abc import Iterator
-from typing import NamedTuple
 
 sys.dont_write_bytecode = True
 TOP = pathlib.Path(__file__).resolve().parents[1]
 os.environ.setdefault("SL_SOURCE", str(TOP))
 sys.path.append(str(TOP / "tests/page"))
 import app  # noqa: E402
+import bare_page  # noqa: E402
 import common  # noqa: E402
 import unplugging  # noqa: E402
+from browser_cost import Usage, usage_of  # noqa: E402
 
-KEEPERS = ["a", "b", "c", "d", "e"]
+JOBS = ["copy", "read-back", "update", "restore"]
+WITH_KIT = "--json --home=/media/stick/state {} --kit=/media/stick/set.kit"
 SETTLE_S = 5
 
-
-class PageCost(NamedTuple):
-    """Seconds, and MB."""
-    clock: float
-    tab: float
-    rest_of_browser: float
-    tab_peak: float
-
-    def since(self, before: "PageCost") -> "PageCost":
-        """What was used between two readings."""
-        return PageCost(self.clock - before.clock, self.tab - before.tab,
-                        self.rest_of_browser - before.rest_of_browser, self.tab_peak)
-
-
-def used_so_far(page: app.App) -> PageCost:
-    """By Chromium's own account of its processes."""
-    session, page.session = page.session, ""
-    found = page.call("SystemInfo.getProcessInfo")["processInfo"]
-    page.session = session
-    tab = max((one for one in found if one["type"] == "renderer"), key=lambda one: one["cpuTime"])
-    status = pathlib.Path(f"/proc/{tab['id']}/status").read_text("ascii").split()
-    tabs = sum(one["cpuTime"] for one in found if one["type"] == "renderer")
-    return PageCost(time.monotonic(), tabs, sum(one["cpuTime"] for one in found) - tabs,
-                    int(status[status.index("VmHWM:") + 1]) * 1024 / 1e6)
+# Runs before each worker's own script. Only the card is read during a copy.
+SLOW_DEVICES = """((closeMs, cardBytesS) => {
+    const until = (time) => new Promise((done) => setTimeout(done, time - performance.now()));
+    let cardFreeAt = 0;
+    const slowRead = (owner, call, bytesOf) => {
+        const real = owner[call];
+        owner[call] = async function (...values) {
+            const start = performance.now(), got = await real.apply(this, values);
+            // A timer that is late must not slow the card down.
+            cardFreeAt = Math.max(cardFreeAt, start - 50) + 1000 * bytesOf(got) / cardBytesS;
+            await until(cardFreeAt);
+            return got;
+        };
+    };
+    slowRead(Blob.prototype, "arrayBuffer", (buffer) => buffer.byteLength);
+    slowRead(ReadableStreamBYOBReader.prototype, "read", ({value}) => value?.length ?? 0);
+    const {close} = WritableStream.prototype;
+    WritableStream.prototype.close = async function () {
+        await close.call(this);
+        await until(performance.now() + closeMs);
+    };
+})(%d, %d);"""
 
 
 @contextlib.contextmanager
-def new_browser(html: pathlib.Path, top: pathlib.Path, folders: list[str]) -> Iterator[app.App]:
+def new_browser(html: pathlib.Path, top: pathlib.Path, folders: list[str],
+                script: str = "") -> Iterator[app.App]:
     """The page with these folders, once the browser has finished starting."""
     with app.App(page=html) as page:
+        page.run(f"part('engine-worker').firstChild.insertData(0, {json.dumps(script)})")
         for name in folders:
             (page.give_listing if name == "card" else page.give)(top / name)
         page.command("version")
+        page.run("Worker.prototype.terminate = () => {}; true")  # Their threads are read later.
         time.sleep(SETTLE_S)
         yield page
 
@@ -79,71 +82,90 @@ def check_exit(running: app.Running) -> None:
         sys.exit(f"a command ended with {result.exit}:\n{result.stdout}{result.stderr}")
 
 
-def offload_in_page(html: pathlib.Path, top: pathlib.Path) -> list[PageCost]:
+def new_film(program: str, top: pathlib.Path) -> None:
+    """Disk c is away."""
+    for name in "a", "b", "c", "c.away", "stick", "out", "home":
+        shutil.rmtree(top / name, ignore_errors=True)
+    for name in "a", "b", "c", "stick", "out":
+        (top / name).mkdir()
+    for args in (["init", "film", "--no-passphrase", "--need=1", "--locker=camera",
+                  *(f"--keeper={name}={top / name},device={name}" for name in "abc")],
+                 ["kit", "camera", "--out=stick/set.kit", "--new-no-passphrase"]):
+        common.timed([program, "--home=home", *args], good=(0, 7), at=top)
+    (top / "c").rename(top / "c.away")
+
+
+def back_up(html: pathlib.Path, top: pathlib.Path, script: str = "") -> list[Usage]:
     """Returns the cost of the copying, and of the read-back."""
-    with new_browser(html, top, [*KEEPERS, "stick", "card"]) as page:
-        running = page.start(*"--json --home /media/stick/state offload --unplug /media/card "
-                             "--kit /media/stick/page.kit --to camera --roll P".split(),
-                             interactive=True)
+    with new_browser(html, top, ["a", "b", "stick", "card"], script) as page:
+        command = WITH_KIT.format("offload --unplug /media/card --to=camera --roll=A")
+        running = page.start(*command.split(), interactive=True)
         phases = unplugging.follow_steps(top, output_lines(page, running), running.write,
-                                         lambda: used_so_far(page))
+                                         lambda: usage_of(page))
         check_exit(running)
         return [end.since(start) for start, end in phases]
 
 
-def restore_in_page(html: pathlib.Path, top: pathlib.Path) -> PageCost:
-    """Restores the native program's roll."""
-    with new_browser(html, top, [*KEEPERS[2:], "home", "out"]) as page:
-        before = used_so_far(page)
-        running = page.start(*"--home /media/home restore camera/N /media/out/page".split())
+def run_in_page(html: pathlib.Path, top: pathlib.Path, folders: list[str], command: str) -> Usage:
+    """The cost of the whole command."""
+    with new_browser(html, top, folders) as page:
+        before = usage_of(page)
+        running = page.start(*command.split())
         page.run(f"{running.name}.command.done.then(() => true)")
-        cost = used_so_far(page).since(before)
+        used = usage_of(page).since(before)
         check_exit(running)
-        return cost
+        return used
 
 
-def measure(program: str, html: pathlib.Path, top: pathlib.Path, mib: int) -> None:
-    """Prints the table."""
-    def native(args: str) -> float:
-        return common.timed([program, *args.split()], good=(0, 7), at=top).cores
+def compare_with_bare_page(program: str, html: pathlib.Path, top: pathlib.Path, gib: float) -> None:
+    """The restore reads the updated disk, so its comparison with the card covers every step."""
+    with tempfile.TemporaryDirectory(dir=top) as name:
+        bare = bare_page.measure(top / "card", pathlib.Path(name), JOBS)
+    new_film(program, top)
+    used = back_up(html, top)
+    (top / "c.away").rename(top / "c")
+    used.append(run_in_page(html, top, ["a", "c", "stick"], WITH_KIT.format("send")))
+    used.append(run_in_page(html, top, ["c", "home", "out"],
+                            "--home=/media/home restore camera/A /media/out/A"))
+    subprocess.run(["diff", "-r", "-x", "ascmhl", "card", "out/A"], cwd=top, check=True)
+    print("| seconds for each GiB | busiest thread | bare page's | ratio | whole browser | "
+          "bare page's | ratio | tab's peak | clock |\n|---|---|---|---|---|---|---|---|---|")
+    for job, ours in zip(JOBS, used):
+        pairs = (ours.busiest, bare[job].busiest), (ours.whole, bare[job].whole)
+        print(f"| {job} | " + "".join(f"{a / gib:.1f} | {b / gib:.1f} | {a / b:.2f} | "
+                                      for a, b in pairs) +
+              f"{ours.tab_peak:.0f} MiB | {ours.clock / gib:.1f} |")
 
-    def row(name: str, cores: float, cost: PageCost) -> None:
-        total = cost.tab + cost.rest_of_browser
-        print(f"| {name} | {cores:.1f} s | {total:.1f} s ({cost.tab:.1f} + "
-              f"{cost.rest_of_browser:.1f}) | {total / cores:.1f} | {cost.tab_peak:.0f} MB | "
-              f"{cost.clock:.0f} s |", flush=True)
 
-    for name in *KEEPERS, "stick", "out":
-        (top / name).mkdir()
-    common.make_card(top / "card", mib)
-    native("--home home init film --no-passphrase --need 3 --locker camera " +
-           " ".join(f"--keeper={name}={top / name},device={name}" for name in KEEPERS))
-    for kit in "native", "page":  # two kits, so that neither offload reuses the other's packs
-        native(f"--home home kit camera --out stick/{kit}.kit --new-no-passphrase")
-    print("| | native | page (tab + rest of the browser) | ratio | tab's memory | page's clock |\n"
-          "|---|---|---|---|---|---|")
-    whole = native("--home state offload card --kit stick/native.kit --to camera --roll N")
-    copying, read_back = offload_in_page(html, top)
-    row("offload", whole, copying)
-    row("its read-back, beside the same native offload", whole, read_back)
-    for name in KEEPERS[:2]:
-        shutil.rmtree(top / name)
-    row("restore", native("--home home restore camera/P out/native"), restore_in_page(html, top))
-    for name in "native", "page":
-        subprocess.run(["diff", "-r", "-x", "ascmhl", "card", f"out/{name}"], cwd=top, check=True)
+def compare_slow_closes(program: str, html: pathlib.Path, top: pathlib.Path, close_ms: int,
+                        card_mb_s: int) -> None:
+    """Prints the clock's time of both copies."""
+    seconds = []
+    for delay in 0, close_ms:
+        new_film(program, top)
+        seconds.append(back_up(html, top, SLOW_DEVICES % (delay, card_mb_s * 10**6))[0].clock)
+    print(f"copy: {seconds[0]:.1f} s; with {close_ms} ms for each close: {seconds[1]:.1f} s; "
+          f"ratio {seconds[1] / seconds[0]:.2f}")
 
 
 def main() -> None:
-    """Needs eight times the card's size on the disk."""
+    """Needs five times the card's size on the disk."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--safelight", required=True)
     parser.add_argument("--page", type=pathlib.Path, default=app.PAGE, help="another app.html")
     parser.add_argument("--mib", type=int, default=2048, help="size of the card")
+    parser.add_argument("--close-ms", type=int, help="delay of each close")
+    parser.add_argument("--card-mb-s", type=int, default=90, help="with --close-ms")
     parser.add_argument("--folder", default="/var/tmp", help="where to work; on a disk")
     given = parser.parse_args()
+    program, html = os.path.abspath(given.safelight), given.page.resolve()
     with tempfile.TemporaryDirectory(dir=given.folder) as name:
-        measure(os.path.abspath(given.safelight), given.page.resolve(), pathlib.Path(name),
-                given.mib)
+        top = pathlib.Path(name)
+        common.make_card(top / "card", given.mib)
+        if given.close_ms is None:
+            compare_with_bare_page(program, html, top, given.mib / 1024)
+        else:
+            compare_slow_closes(program, html, top, given.close_ms, given.card_mb_s)
 
 
 if __name__ == "__main__":
