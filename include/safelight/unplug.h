@@ -54,8 +54,8 @@ enum sl_unplug_reply {
     /* To SL_UNPLUG_SOURCE or _PULL_CARD: it is a folder on this computer. It is read twice where it
      * is, and will be called "kept". */
     SL_UNPLUG_LOCAL,
-    /* To SL_UNPLUG_PULL_CARD or _PULL_DISK: it has disappeared, but the user has not said that it is
-     * pulled out. SL_UNPLUG_CLAIM asks that later. Another card may follow. */
+    /* To SL_UNPLUG_PULL_CARD or _PULL_DISK: it has disappeared, but the user has not said that it
+     * is pulled out. SL_UNPLUG_CLAIM asks that later. Another card may follow. */
     SL_UNPLUG_GONE,
 };
 enum sl_unplug_shrink { SL_UNPLUG_SHRINK_SAME, SL_UNPLUG_SHRINK_YES, SL_UNPLUG_SHRINK_NO };

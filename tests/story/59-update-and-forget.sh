@@ -43,7 +43,7 @@ exits 3 "forget_at__knows_no_other_time" on_set offload --forget-at 1700000001
 that "forget_at__has_a_dry_run" yields 0 "j.dry_run" on_set offload --forget-at 1700000000 --dry-run
 exits 3 "forget_at__keeps_a_run_of_another_name" on_set offload --forget-at 1700000000 --forget A003
 for left in 1 0; do
-    [ $left = 1 ] && set -- --forget A002 || set --
+    if [ $left = 1 ]; then set -- --forget A002; else set --; fi
     that "forget_at__discards_one_run" \
         yields 0 "j.forgot_at == 1700000000" on_set offload --forget-at 1700000000 "$@"
     that "  and_leaves_$left" yields 0 "len(j.unfinished_times) == $left" on_set status

@@ -67,7 +67,7 @@ export class ThrowawayFilm {
             args: ["--json", "--progress=json", "--home=" + HOME, ...args],
             hidden: [...engine.folders.keys()].filter((name) => !keepers.includes(name.slice(1))),
             onLine: (line) => {
-                if (isGuided && line.startsWith('{"step"'))
+                if (isGuided && line.startsWith("{\"step\""))
                     this.command?.write(replyTo(answerOf<Step>(line)));
                 const { task, done_bytes: done = 0 } = progressOf({ progress: line });
                 if (task === args[0])

@@ -25,6 +25,10 @@ interface FileSystemFileHandle {
     move(folder: FileSystemDirectoryHandle, name: string): Promise<void>;
 }
 
+interface ReadableStream {
+    getReader(how: { mode: "byob" }): ReadableStreamBYOBReader;
+}
+
 interface ArrayBuffer {
     transfer?(length: number): ArrayBuffer;
 }

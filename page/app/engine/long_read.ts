@@ -41,7 +41,7 @@ export class LongRead {
             if (!value) // It was cancelled.
                 return undefined;
             buffer = value.buffer;
-            used += value.length;
+            used += value.byteLength;
             ended = done;
         }
         return new Uint8Array(buffer, 0, used);
