@@ -223,7 +223,7 @@ def a_restore_loses_only_the_file_whose_close_failed(page):
 
 def parcels_count_only_after_their_closes(page):
     with new_world(page, {b"LONG.MP4": os.urandom(1_000_003) * 150}) as world:
-        finish_backup(world, start_backup(page))
+        world.native("offload", "card", "--to=camera", "--roll=A001", "--without=c", codes=(0, 7))
         upload, received = world.top / "upload", world.top / "received"
         for folder in upload, received:
             folder.mkdir()
@@ -240,6 +240,8 @@ def parcels_count_only_after_their_closes(page):
         page.run("testGate.isClosed = false; testGate.tell('writer', 'open')")
         assert running.finish().exit == 0
 
+        for name in "ab":
+            page.take(name)
         receive = (*HOME, "receive", "/media/upload", "/media/received")
         page.run("Object.assign(testGate, {isClosed: true, held: 0})")
         running = page.start(*receive)

@@ -133,7 +133,10 @@ static sl_rc add_received_copy(void *ctx, struct dir_found_copy *copy, struct sl
         SL_TRY(sl_check_alloc(search->keeper, err));
         search->keeper->keeper =
             (struct sl_keeper){ .kind = &sl_keeper_dir, .read_only = true, .is_received = true };
-        search->keeper->os = search->config->os;
+        const struct sl_os *os = search->keeper->os = search->config->os;
+        struct sl_os_space space = { 0 };
+        search->keeper->in_browser =
+            os->space(os->self, copy->folder, &space) == 0 && space.in_browser;
         memcpy(search->keeper->keeper.display_name, copy->display_name, sizeof copy->display_name);
     }
     sl_id_text(search->config->folder, name);
