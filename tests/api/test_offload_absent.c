@@ -182,7 +182,8 @@ static void further_disk__finishes_the_same_roll(void)
         connect_all_but(1u << other);
         CHECK(offload("A001") == SL_OK && desk.v.proved == 3 && desk.v.resumed_bytes > 0);
         CHECK(desk_shards(0) == 1 && desk_shards(disk) == 1 && desk_shards(HOME) == 0);
-        CHECK(desk.read_back[disk] >= SL_SHARD_BYTES && desk.read_back[disk] < 2 * SL_SHARD_BYTES);
+        CHECK(desk.read_back[disk] >= SL_SHARD_BYTES &&
+              desk.read_back[disk] < 2ull * SL_SHARD_BYTES);
         CHECK(rotation.cards == 1 && rotation.disks[disk].verified == 1);
         CHECK_EQ(rotation.disks[other].lacks, 1);
         CHECK(desk_check("A001", false, false) == SL_OK && desk.unplugged.disks == 3);

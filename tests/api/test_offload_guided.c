@@ -519,7 +519,7 @@ static void folder_on_this_computer__is_read_twice_where_it_is_and_kept(void)
     for (unsigned i = 0; i < 2; i++) {
         desk_reset();
         desk.user.local_at = 1u << steps[i];
-        CHECK(desk_offload("A001") == SL_OK && desk.v.kept && desk.read_back[CARD] >= 2 * 70800);
+        CHECK(desk_offload("A001") == SL_OK && desk.v.kept && desk.read_back[CARD] >= 2ull * 70800);
         CHECK(desk.asked_for[SL_UNPLUG_PULL_CARD] == i && !desk.asked_for[SL_UNPLUG_RETURN_CARD]);
         CHECK_EQ(desk.asked_for[SL_UNPLUG_PULL_DISK], KEEPERS);
         CHECK(strcmp(desk.v.remark_meanings[0].kinds[0], "read-in-place") == 0);
