@@ -61,12 +61,13 @@ static void another_card__neither_proves_a_roll_nor_marks_it_as_misread(void)
     CHECK(restores(0) && desk_has_reason("card-not-read"));
 }
 
-/* PAGE-14 */
+/* PAGE-14, PAGE-15 */
 static void a_keeper_on_one_card__counts_for_no_card(void)
 {
-    for (unsigned card = 0; card < 2; card++) {
+    for (unsigned i = 0; i < 4; i++) {
         evening_reset();
-        desk.user.device[3] = evening.cards[card].device;
+        desk.user.says_nothing = i >= 2;
+        desk.user.device[3] = evening.cards[i % 2].device;
         CHECK_EQ(evening_offload(0x3), SL_OK);
         CHECK_EQ(evening.cards[0].verdict.may_be_lost, KEEPERS - 1 - NEED);
         CHECK_EQ(evening.cards[1].verdict.may_be_lost, KEEPERS - 1 - NEED);

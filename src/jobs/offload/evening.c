@@ -209,6 +209,8 @@ bool sl_evening_ask_for_card(struct sl_evening *e, const struct sl_err *problem,
         return false;
     *ret = sl_unplug_prompt_step(e, NULL, request, 0);
     e->gave_up = ret->reply == SL_UNPLUG_STOP;
+    if (ret->reply == SL_UNPLUG_YES)
+        sl_unplug_note_keepers_gone_with_card(e);
     return ret->reply == SL_UNPLUG_YES;
 }
 

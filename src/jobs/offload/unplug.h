@@ -117,6 +117,9 @@ void sl_unplug_set_keeper_facts(const struct unplug *u, size_t slot, struct sl_k
 /* Closes the copied card. Returns true if it can become safe, and the user has pulled it out. A
  * folder on this computer is read again instead. */
 bool sl_unplug_guide_card_removal(struct offload *o);
+/* PAGE-15. Call it when the next card is offered. The last card may have been only ejected at its
+ * step, and has taken a keeper on its other partition along since. */
+void sl_unplug_note_keepers_gone_with_card(struct sl_evening *e);
 void sl_unplug_guide_disk_removals(struct sl_evening *e);
 /* Returns the waiting card that was read back with its roll, or that the user skipped. */
 struct offload *sl_unplug_guide_read_back(struct sl_evening *e);

@@ -224,6 +224,13 @@ static bool confirm_card_pulled(struct offload *o, uint32_t connected_before)
     return true;
 }
 
+void sl_unplug_note_keepers_gone_with_card(struct sl_evening *e)
+{
+    const uint32_t expected = e->needs_claim ? keepers_expected_connected(e) : 0;
+
+    e->on_cards |= expected & ~connected_keepers(e, expected);
+}
+
 /* PAGE-16. This cannot wait for the disks, because the user may go on working in the folder. */
 static bool reread_local_folder(struct offload *o)
 {
