@@ -66,7 +66,7 @@ static int count_fsync(void *self, int fd)
 static int count_syncfs(void *self, int fd)
 {
     counts.whole_syncs++;
-    return machine_syncfs(self, fd);
+    return browser_syncfs(self, fd); /* On Linux, no close is pending. */
 }
 
 static int count_rename(void *self, int dir, const char *from, int to_dir, const char *to,
