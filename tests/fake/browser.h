@@ -2,8 +2,8 @@
  *
  * Gives the simulated machine (machine.h) Chromium's way of writing a shard under its final name:
  * NAME stays empty, the bytes go to NAME.crswap, and a sync moves that over NAME. A kill leaves
- * both. A late close (PAGE-17) takes as long as it may: until syncfs(). Temporary files need no such
- * model, because nobody reads them.
+ * both. A late close (PAGE-17) takes as long as it may: until syncfs(). Temporary files need no
+ * such model, because nobody reads them.
  */
 #pragma once
 
