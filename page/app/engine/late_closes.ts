@@ -15,7 +15,7 @@ const disks = new Set<LateCloses>();
 
 export class LateCloses {
     private readonly pending = new Map<DiskFile, { bytes: number, ended: Promise<void> }>();
-    /** A failure is forgotten only when its file is removed or replaced. */
+    /** until sync() has reported them, or their files are removed or replaced */
     private readonly failed = new Set<DiskFile>();
 
     private isFull() {
@@ -40,14 +40,11 @@ export class LateCloses {
         await (file && this.pending.get(file)?.ended);
     }
 
-    /** Waits for the closes that have begun so far. */
-    async wait() {
-        await Promise.all([...this.pending.values()].map(({ ended }) => ended));
-    }
-
+    /** As syncfs() on Linux, it reports a failure only once. */
     async sync() {
-        await this.wait();
-        this.failed.forEach((file) => fail(file.lost));
+        const [failed] = await this.finish();
+        if (failed)
+            fail(failed.lost);
     }
 
     forget(path: string) {
@@ -56,10 +53,14 @@ export class LateCloses {
                 this.failed.delete(file);
     }
 
-    /** An empty file under a shard's name would look like damage. */
+    /** Waits for the closes that have begun so far, and returns the files that have failed. */
     async finish() {
-        await this.wait();
-        await Promise.all([...this.failed].map((file) => file.removeIfEmpty()));
+        await Promise.all([...this.pending.values()].map(({ ended }) => ended));
+        const failed = [...this.failed];
+        this.failed.clear();
+        // An empty file under a shard's name would look like damage.
+        await Promise.all(failed.map((file) => file.removeIfEmpty()));
+        return failed;
     }
 }
 

@@ -247,6 +247,23 @@ static enum sl_unplug_reply ask_about_card(const struct offload *o, enum sl_unpl
     return sl_unplug_prompt_step(o->unplug->evening, o, request, keepers).reply;
 }
 
+/* A close of an earlier card that was given up may have failed. That must not fail this card. */
+static void drop_earlier_close_failures(const struct offload *o)
+{
+    const struct sl_vault *v = o->args->vault;
+    struct sl_os_space space = { 0 };
+
+    if (o->unplug->evening->count == 0 ||
+        o->os->space(o->os->self, sl_card_fd(o->card), &space) != 0 || !space.in_browser)
+        return;
+    for (size_t i = 0; i < v->keeper_count; i++) {
+        SL_AUTO_FREE(keeper) *k = NULL;
+        if (!sl_keeper_is_server_url(v->keepers[i].url) &&
+            sl_vault_open_keeper(o->os, v, i, false, &k, NULL) == SL_OK)
+            (void)sl_keeper_sync_deferred(k, NULL);
+    }
+}
+
 sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err)
 {
     struct unplug *u = o->unplug;
@@ -273,6 +290,8 @@ sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err)
     if (reply != SL_UNPLUG_STOP)
         reply = ask_about_card(o, SL_UNPLUG_BEGIN, false);
     o->stopped = reply != SL_UNPLUG_YES;
+    if (!o->stopped)
+        drop_earlier_close_failures(o);
     return o->stopped ? fail_not_started(err) : SL_OK;
 }
 
@@ -330,19 +349,23 @@ sl_rc sl_unplug_fail_if_keeper_gone(struct offload *o, struct sl_err *err)
     return rc;
 }
 
+/* A disk reports a failure only once, and it may concern a later part. So no part may follow. */
 sl_rc sl_unplug_sync_shards(struct offload *o, struct sl_err *err)
 {
-    for (size_t i = 0; o->unplug != NULL && i < o->slot_count; i++) {
+    if (o->unplug == NULL)
+        return SL_OK;
+    struct sl_err *failure = &o->unplug->sync_failure;
+    for (size_t i = 0; failure->rc == SL_OK && i < o->slot_count; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
         struct sl_err cause = { 0 };
         if (sl_vault_open_keeper(o->os, o->args->vault, o->slots[i].queue.keeper_index, false, &k,
                                  &cause) != SL_OK ||
             sl_keeper_sync_deferred(k, &cause) != SL_OK) {
             cause.text[strcspn(cause.text, "\n")] = '\0';
-            return fail_keeper_gone(o, i, &cause, err);
+            (void)fail_keeper_gone(o, i, &cause, failure);
         }
     }
-    return SL_OK;
+    return failure->rc == SL_OK ? SL_OK : sl_fail_from(err, failure->rc, failure);
 }
 
 /* ---- facts for the verdict ---- */

@@ -64,6 +64,7 @@ struct unplug {
     struct sl_evening *evening;
     struct unplug_slot slots[SL_KEEPERS_MAX];
     struct sl_verdict_facts card_facts; /* collected before the card is pulled */
+    struct sl_err sync_failure;
     enum card_progress card;
     struct sl_err card_error; /* why `card` is CARD_DIFFERS */
     char card_path[SL_PATH_MAX + 1];
