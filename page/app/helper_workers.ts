@@ -50,9 +50,13 @@ export class HelperWorkers {
     }
 
     ask({ helper, job, buffer, count }: ToPage["helper"]) {
-        const worker = this.workers.get(helper) ?? this.start(helper), number = ++this.jobCount;
-        worker.postMessage({ type: "job", number, helper, job, buffer, count },
-            buffer ? [buffer] : []);
+        const number = ++this.jobCount;
+        try {
+            (this.workers.get(helper) ?? this.start(helper)).postMessage(
+                { type: "job", number, helper, job, buffer, count }, buffer ? [buffer] : []);
+        } catch (error) {
+            this.events.onDeath(`the ${helper} got no job: ${error}`);
+        }
         return new Promise<HelperAnswer>((resolve) => this.waiting.set(number, resolve));
     }
 

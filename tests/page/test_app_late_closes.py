@@ -97,10 +97,10 @@ def with_kit(*args):
     return ("--json", "--home=/media/stick/state", *args, "--kit=/media/stick/set.kit")
 
 
-def start_backup(page):
+def start_backup(page, *more):
     """Returns once the copy has begun."""
     running = page.start(*with_kit("offload", "--unplug", "/media/card", "--to=camera",
-                                   "--roll=A001"), interactive=True)
+                                   "--roll=A001", *more), interactive=True)
     while json.loads(running.wait_line('{"step"'))["step"] != "begin":
         running.write("yes\n")
     running.write("yes\n")
@@ -173,6 +173,23 @@ def a_backup_fails_with_a_late_close_and_the_next_try_is_safe(page, failures=FAI
 
 def a_full_disk_is_noticed_after_the_last_write(page):
     a_backup_fails_with_a_late_close_and_the_next_try_is_safe(page, FAILURES[1:2])
+
+
+def a_failed_card_does_not_fail_the_next_of_the_evening(page):
+    with new_world(page) as world:
+        for name in "second", "third":
+            page.give_listing(world.card(name, {b"A.MP4": os.urandom(20_000_000)}))
+        hold(page, late("^a/.*/f/", FAILURES[0], skip=len(CARD) * 3))
+        running = start_backup(page, "--more-cards")
+        running.wait_line('{"step":"pull-card"')
+        (world.top / "card").rename(world.top / "card.out")
+        running.write("more\n")
+        cards = ["second", "third"]
+        while (step := json.loads(running.wait_line('{"step"')))["step"] != "pull-card":
+            name = step["step"] == "next-card" and cards.pop(0)
+            running.write(f"roll {name} at /media/{name}\n" if name else "yes\n")
+        assert step["roll"] == "third" and not unspent(page), step
+        running.kill()
 
 
 def a_dead_worker_a_closed_tab_and_stop_lose_nothing(page):
@@ -277,6 +294,14 @@ def a_large_card_with_a_pulled_disk_restores_in_the_app_and_natively(page):
         subprocess.run(["diff", "-r", "-x", "ascmhl", "card", "out/app"], cwd=world.top, check=True)
 
 
+def a_read_outlasts_the_garbage_collector():
+    with app.App("--js-flags=--expose-gc") as page:
+        page.run("window.testGate = {}; "
+                 "part('engine-worker').firstChild.insertData(0, 'setInterval(gc, 20);')")
+        with new_world(page, {b"LONG.MP4": os.urandom(1_000_003) * 40}) as world:
+            finish_backup(world, start_backup(page))
+
+
 def main():
     if why := app.missing():
         print(f"1..0 # SKIP {why}")
@@ -288,6 +313,8 @@ def main():
             a_full_disk_is_noticed_after_the_last_write,
             closes_overlap_within_a_bound_and_nothing_counts_before_them,
             a_backup_fails_with_a_late_close_and_the_next_try_is_safe,
+            a_failed_card_does_not_fail_the_next_of_the_evening,
+            a_read_outlasts_the_garbage_collector,
             a_dead_worker_a_closed_tab_and_stop_lose_nothing,
             an_update_with_a_failed_close_is_not_finished,
             a_restore_loses_only_the_file_whose_close_failed,

@@ -14,15 +14,19 @@ export interface ReadFailure {
     message: string;
 }
 
+/** Chromium collects a stream that only its pending read refers to, and that read never ends. */
+const openReaders = new Set<object>();
+
 export async function readHere({ blob, range }: BlobRead): Promise<Uint8Array> {
     if (range)
         return new Uint8Array(await blob.slice(...range).arrayBuffer());
     const reader = blob.stream().getReader();
+    openReaders.add(reader);
     // A stream does not say why it has failed, but a plain read does.
     const { value } = await reader.read().catch(async (error) => {
         await blob.arrayBuffer();
         throw error;
-    });
+    }).finally(() => openReaders.delete(reader));
     await reader.cancel();
     return value ?? new Uint8Array(0);
 }

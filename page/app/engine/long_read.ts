@@ -7,10 +7,9 @@ const PIECE_BYTES = 2 << 20, PIECES_AHEAD = 3;
 /** The browser checks only when a stream begins that the file is still the one that was chosen. */
 const STRETCH_BYTES = 64 << 20;
 
-/** A stream that stalls must not hang the command. A slow card only loses its read-ahead. */
-const PATIENCE_MS = 5000;
-
 const spareBuffers: ArrayBuffer[] = [];
+/** Chromium collects a stream that only its pending read refers to, and that read never ends. */
+const openReads = new Set<LongRead>();
 
 export class LongRead {
     private readonly reader: Promise<ReadableStreamBYOBReader>;
@@ -20,6 +19,7 @@ export class LongRead {
 
     /** @param at where the next piece begins */
     constructor(blob: Blob, public at: number) {
+        openReads.add(this);
         this.last = this.reader = Promise.resolve().then(() =>
             blob.slice(at, at + STRETCH_BYTES).stream().getReader({ mode: "byob" }));
         for (let i = 0; i < PIECES_AHEAD; i++)
@@ -54,18 +54,17 @@ export class LongRead {
     async next() {
         if (this.lent)
             this.request(this.lent.buffer);
-        let timer = 0;
-        const stalled = new Promise<undefined>((end) => { timer = setTimeout(end, PATIENCE_MS); });
-        this.lent = await Promise.race([this.pieces.shift(), stalled]);
-        clearTimeout(timer);
+        this.lent = await this.pieces.shift();
         this.at += this.lent?.length ?? 0;
         return this.lent?.length ? this.lent : undefined;
     }
 
     end() {
+        openReads.delete(this);
         this.reader.then((reader) => reader.cancel()).catch(() => {});
         for (const piece of [this.lent, ...this.pieces.splice(0)])
-            Promise.resolve(piece).then((bytes) => bytes && spareBuffers.push(bytes.buffer));
+            Promise.resolve(piece).then((bytes) => bytes &&
+                spareBuffers.push(new Uint8Array(bytes.buffer).fill(0).buffer));
         this.lent = undefined;
     }
 }

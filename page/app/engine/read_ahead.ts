@@ -19,6 +19,7 @@ export class ReadAhead {
     private ahead: Uint8Array | null = null;
     private aheadSince = 0;
     private long?: LongRead;
+    private mayStream = true;
 
     constructor(private readonly mayReadAhead: boolean) {}
 
@@ -34,11 +35,14 @@ export class ReadAhead {
         }
         if (!more)
             this.first = at;
-        else if (at - this.first >= LONG_READ_FROM_BYTES && file.blob && at < file.blob.size)
-            long ??= new LongRead(file.blob, at);
+        const { blob } = file, begins = !long && more && this.mayStream &&
+            at - this.first >= LONG_READ_FROM_BYTES && blob && at < blob.size;
+        if (begins)
+            long = new LongRead(blob, at);
         const piece = await long?.next();
         if (piece)
             return { bytes: piece, long };
+        this.mayStream &&= !begins; // Safari has no such streams.
         long?.end();
         return { bytes: await file.read(at, more ? Math.max(count, READ_AHEAD_BYTES) : count) };
     }

@@ -94,6 +94,9 @@ export function doHasherJob(module: EngineExports, job: HelperJobs["hasher"], by
     heap.bytes(workspace, STATE_BYTES_MAX).set(state);
     module.page_continue_sha256(workspace, input, bytes.length);
     state.set(heap.bytes(workspace, state.length));
+    // The command may go on for hours behind the lock, and this is unencrypted footage.
+    heap.bytes(workspace, STATE_BYTES_MAX + bytes.length).fill(0);
+    bytes.fill(0);
     if (isLast)
         states.delete(id);
     else

@@ -176,6 +176,7 @@ const MESSAGES: Handlers<ToWorker> = {
 /** Each message waits for the one before it: a line of input may announce a new folder. */
 let handled = Promise.resolve(null as unknown);
 
+onmessageerror = () => crash("a message was lost");
 onmessage = ({ data }) => {
     handled = handled.then(() => MESSAGES[data.type as keyof ToWorker](data)).catch(crash);
 };
