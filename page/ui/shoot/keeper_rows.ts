@@ -13,7 +13,7 @@ import { isSlow } from "../core/progress";
 import { session } from "../core/session";
 import { facts, named, percent, say } from "../core/text";
 import { warningsAbout } from "../core/warnings";
-import { type Run } from "../core/world";
+import { type Run, world } from "../core/world";
 import { colourOf, notesOf, verdictOf } from "./cards";
 import { remedyFor } from "./disk_trouble";
 
@@ -37,7 +37,9 @@ export function refusalOf(one: Run, keeper: KeeperProgress): Message | undefined
     const messages = [...error?.values?.keeper === keeper.name ? [error] : [],
         ...warningsAbout(one, keeper.name)
             .filter((warning) => !hasKind(warning, "keeper-disk-slow"))];
+    // In the app, a close may fail after the last line of progress (PAGE-17).
     const known = messages.find((message) =>
+        (world.choosesDisks && message === error && hasKind(message, "io-error")) ||
         hasKind(message, ...FULL, "read-only", ...READ_ONLY_CAUSES, "no-hard-links",
             "no-permission",
             "counterfeit"));
