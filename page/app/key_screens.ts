@@ -202,8 +202,10 @@ export async function askKey(wanted: KeyRequest): Promise<Key | Back> {
         const added = key === "other" ? await askKeyFolder(wanted) : [key];
         if (added === BACK && keys.length === 0)
             return BACK;
-        if (added !== BACK && added.length > 0)
+        if (added !== BACK && added.length > 0) {
+            moment();
             await within(loadKitSettings(added[0]));
+        }
         const open = added !== BACK && added.length === 1 && await unlock(added[0]);
         if (open)
             return open;

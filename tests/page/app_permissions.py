@@ -70,7 +70,7 @@ IN_PAGE = """(guard, inWorker) => {
             workers.add(this);
             postMessage.call(this, {testWritable: writable});
         }
-        // A kit must not remember a language that a test only tries.
+        // A kit must not remember the languages in which a test has checked a screen.
         postMessage(message, moved) {
             if (!(window.testTriesLanguages && message.name === "screens.json"))
                 super.postMessage(message, moved);

@@ -96,7 +96,6 @@ def check(page, screen):
             pathlib.Path(os.environ["SL_PICTURES"], f"{screen}-{view}.png").write_bytes(
                 base64.b64decode(page.call("Page.captureScreenshot")["data"]))
     page.speak("en")
-    page.run("window.testTriesLanguages = false")
     faults += [one for one in page.complaints if "Failed to load resource" not in one]
     LOOKED.setdefault(screen, []).extend(faults)
     report(screen, faults)
