@@ -76,7 +76,7 @@ def a_backup_reaches_its_verdict_without_reading_keys(user, film):
     user.at("step-pull-card")
     if not SHORT_FORM:
         user.look("locked-backup")
-    until(lambda: len(workers(user)) == 1)
+    until(lambda: len(workers(user)) == 3)  # the backup and its two helpers
     # An ended worker's memory is released a moment later.
     until(lambda: in_renderers(user, film.secrets) == {CONTROL},
           lambda: str(in_renderers(user, film.secrets)))
