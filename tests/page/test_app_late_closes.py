@@ -146,6 +146,8 @@ def closes_overlap_within_a_bound_and_nothing_counts_before_them(page):
         page.run("testGate.isClosed = true")
         running = start_backup(page)
         page.wait("testGate.held >= 24")
+        page.run("new Promise((done) => setTimeout(done, 3000))")  # Further shards are ready.
+        assert page.run("testGate.held") == 24
         page.set_online(True)
         page.run("testGate.tell('writer', 'open')")
         running.wait_state("online")
