@@ -9,8 +9,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "format/setup.h"
 #include "journal/disk_sets.h"
 #include "journal/entry_copy.h"
+#include "journal/missing_parts.h"
 #include "journal/newer_entries.h"
 #include "journal/remembered.h"
 #include "journal/second_copy.h"
@@ -275,6 +277,21 @@ static void load_verified_keepers(struct grade_counter *c, const struct sl_roll 
     c->delivered |= record.pending;
 }
 
+/* Comparing files would need the manifests, so here a later roll of that name ends the matter. The
+ * margin puts this before all weak copies, which a disk in another place causes every day. */
+static void grade_unfinished_roll(struct grade_counter *c, const struct sl_roll *roll)
+{
+    const struct sl_health_grade unfinished = { .level = SL_HEALTH_WEAK,
+                                                .next_step = SL_STEP_GIVE_UP,
+                                                .restorable = true,
+                                                .margin = -(int)SL_KEEPERS_MAX,
+                                                .verified_margin = (int)SL_KEEPERS_MAX };
+
+    if (!sl_is_proxy_roll_name(roll->name) &&
+        !sl_missing_parts_has_whole_namesake(c->survey->journal, roll))
+        sl_health_tally_add(&c->tally, unfinished, 1);
+}
+
 static sl_rc grade_roll(struct grade_counter *c, const struct sl_roll *roll, struct sl_err *err)
 {
     const struct sl_journal *j = c->survey->journal;
@@ -298,8 +315,10 @@ static sl_rc grade_roll(struct grade_counter *c, const struct sl_roll *roll, str
         if (session != before)
             grade_session_entries(c, session);
     }
+    if (sl_missing_parts_is_unfinished(roll))
+        grade_unfinished_roll(c, roll);
     c->roll.level = c->tally.worst.level;
-    c->roll.given_up = !c->tally.worst.restorable &&
+    c->roll.given_up = (!c->tally.worst.restorable || sl_missing_parts_is_unfinished(roll)) &&
                        sl_findings_is_roll_given_up(j->findings, sl_survey_roll_item_id(j, roll));
     if (c->tally.worst.next_step == SL_STEP_SEND && session != SIZE_MAX &&
         sl_journal_session_at(j, session).revoked)
@@ -325,8 +344,8 @@ sl_rc sl_survey_can_give_up_roll(const struct sl_survey *s, const struct sl_roll
     SL_TRY(grade_roll(&c, roll, err));
     const struct sl_health_grade g = c.tally.worst;
     const bool never_arrived = (unsigned)__builtin_popcount(c.delivered) < s->journal->vault->need;
-    *ret = g.next_step == SL_STEP_SALVAGE || g.next_step == SL_STEP_SEND ||
-           g.next_step == SL_STEP_GIVE_UP ||
+    *ret = sl_missing_parts_is_unfinished(roll) || g.next_step == SL_STEP_SALVAGE ||
+           g.next_step == SL_STEP_SEND || g.next_step == SL_STEP_GIVE_UP ||
            (g.next_step == SL_STEP_RECONNECT && !g.restorable && never_arrived);
     return SL_OK;
 }

@@ -41,6 +41,8 @@ static void describe_weak_health(struct text_buffer line, const struct sl_health
         append_text(line, _("health: weak: roll %s is unconfirmed"), roll);
     else if (health->next == SL_STEP_DECIDE)
         append_text(line, "%s", _("health: weak: some keepers, people or kits are unconfirmed"));
+    else if (health->next == SL_STEP_GIVE_UP && health->restorable)
+        append_text(line, _("health: weak: roll %s is incomplete"), roll);
     else if (detail->has_copies_elsewhere)
         append_text(line, "%s",
                     _("health: weak only if the unplugged disks are gone: when they were last "
@@ -318,11 +320,14 @@ static void advise_next_step(struct text_buffer line, const struct sl_health *he
         break;
     case SL_STEP_FIX_KEEPER: advise_on_repair_obstacle(line, health, detail, command); break;
     case SL_STEP_GIVE_UP:
-        append_text(
-            line,
-            _("; the key that offloaded it is revoked. Next, unless that machine can still run "
-              "'safelight send': offload the card again, then run: %s"),
-            command);
+        append_text(line,
+                    health->restorable
+                        ? _(". Next: finish its offload, or offload the card again; if the card is "
+                            "gone: %s")
+                        : _("; the key that offloaded it is revoked. Next, unless that machine can "
+                            "still run "
+                            "'safelight send': offload the card again, then run: %s"),
+                    command);
         break;
     case SL_STEP_UPDATE:
         append_text(line, "%s",

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "journal/internal.h"
+#include "journal/later_lockers.h"
 #include "transfer/findings.h"
 
 sl_rc sl_missing_parts_mark_gap(const struct sl_journal *j, struct sl_roll *roll,
@@ -91,6 +92,32 @@ bool sl_missing_parts_are_given_up(const struct sl_journal *j, const struct sl_r
 
     return sl_findings_is_roll_given_up(j->findings,
                                         sl_item_id_make(session.summary.session, first.number));
+}
+
+bool sl_missing_parts_is_unfinished(const struct sl_roll *roll)
+{
+    return roll->locker >= 0 && !roll->complete && !roll->lacks_parts;
+}
+
+bool sl_missing_parts_previous_whole_namesake(const struct sl_journal *j,
+                                              const struct sl_roll *roll, struct sl_roll *at)
+{
+    for (size_t i = at->index; i-- > 0;) {
+        *at = sl_journal_roll_at(j, i);
+        if (i != roll->index && at->complete && !at->misread &&
+            at->claimed_time >= roll->claimed_time &&
+            (sl_journal_same_roll_name(roll, at) ||
+             sl_journal_same_roll_in_replacement(j, roll, at)) &&
+            !sl_missing_parts_are_given_up(j, at))
+            return true;
+    }
+    return false;
+}
+
+bool sl_missing_parts_has_whole_namesake(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    return sl_missing_parts_previous_whole_namesake(j, roll,
+                                                    &(struct sl_roll){ .index = j->roll_count });
 }
 
 static bool has_part(const struct sl_journal *j, size_t session)

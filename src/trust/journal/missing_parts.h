@@ -15,6 +15,16 @@ sl_rc sl_missing_parts_mark_lost_ends(struct sl_journal *j, struct sl_err *err);
 /* Returns whether the user has accepted the roll's losses with `repair --lost` (REPAIR-12). */
 bool sl_missing_parts_are_given_up(const struct sl_journal *j, const struct sl_roll *roll);
 
+/* Returns whether the roll is readable, and its offload was only interrupted. */
+bool sl_missing_parts_is_unfinished(const struct sl_roll *roll);
+
+/* Steps backwards through the rolls that may have replaced `roll`: those of its name, in its locker
+ * or a replacement, that are trusted, complete, not misread, not given up and not older. Begin with
+ * j->roll_count in at->index. Returns false at the end. */
+bool sl_missing_parts_previous_whole_namesake(const struct sl_journal *j,
+                                              const struct sl_roll *roll, struct sl_roll *at);
+bool sl_missing_parts_has_whole_namesake(const struct sl_journal *j, const struct sl_roll *roll);
+
 /* Returns whether a verdict shows that a roll may have lost all its parts. Nothing then shows the
  * roll's locker. A loss that the user has given up does not count. */
 bool sl_missing_parts_may_hide_roll(const struct sl_journal *j);
