@@ -432,8 +432,7 @@ sl_rc sl_list_proxies(struct sl *sl, const struct sl_home_at *at, const char *co
                       struct sl_err *err);
 
 /* ---- restore ---- */
-/* Called when roll `asked` lacks something that could not be read from its card, and roll `whole`
- * has all of `asked` plus the rest. Set *take to restore `whole` instead. */
+/* Never called: a roll's name means all rolls of that name, so there is nothing to choose. */
 typedef sl_rc sl_restore_whole(void *who, const char *asked, const char *whole, bool *take,
                                struct sl_err *err);
 struct sl_restore {
@@ -443,7 +442,7 @@ struct sl_restore {
     bool dry_run;
     bool one_thread;
     bool revoked;            /* include untrusted rolls: see struct sl_revoked_roll */
-    sl_restore_whole *whole; /* NULL: restore the requested roll, and mention the other */
+    sl_restore_whole *whole; /* ignored, like `who` */
     void *who;
     /* Several arguments instead of `what`, each as for sl_list_all(). If they cover a locker or
      * more than one roll, each roll goes into a folder with its name. */
@@ -479,7 +478,8 @@ struct sl_restored {
     unsigned keeper_count;
     struct sl_keeper_report keepers[32];
     uint64_t elapsed_ms;
-    uint64_t free_bytes; /* at the destination, before the restore */
+    uint64_t free_bytes;    /* at the destination, before the restore */
+    uint64_t awaited_files; /* of `failed_files`, those that are not uploaded yet */
 };
 /* Restore files. SL_OK: every requested byte is correct; keepers that lied are named in *ret and in
  * messages. SL_E_BROKEN: something could not be rebuilt, and the rest was restored. */

@@ -61,7 +61,7 @@ struct sl_checked {
     uint64_t disputed; /* packs whose valid shards contradict each other; no keeper is blamed */
     struct sl_unplugged unplugged; /* belongs to `verdict` */
     bool misread;                  /* an offload found that the roll differs from its card */
-    /* For a misread roll: the roll in this check whose verdict is the card's; otherwise "". */
+    /* If misread or unfinished: the roll in this check whose verdict is the card's, or "". */
     char good_roll[160];
     uint32_t other_sets; /* bit i: keepers[i] is in another set of disks than this roll */
 };

@@ -21,7 +21,7 @@ enum sl_used_reason {
     SL_USED_NOT_STORED,
     SL_USED_OTHER_CARD,   /* only another card has a clip with this name */
     SL_USED_NO_ORIGINAL,  /* only its proxy clip, sound, thumbnail or sidecar is stored */
-    SL_USED_NOT_UPLOADED, /* its proxy clip has arrived, and the roll of its original has not */
+    SL_USED_NOT_UPLOADED, /* its original has not arrived yet */
     SL_USED_FAILED,       /* it is stored, but not all of its files were restored */
     /* ambiguous, and restored, but the result is SL_E_MISSING */
     SL_USED_UNKNOWN_CARD, /* its folder or reel, such as C300, may be a card that is not stored */
@@ -32,6 +32,7 @@ enum sl_used_reason {
 struct sl_used_clip { /* a stored clip that was selected */
     char *path;       /* of its first main file: "camera/A001/CLIP/C0001.MP4" */
     uint64_t files, restored_files;
+    uint64_t awaited_files; /* not uploaded yet */
 };
 struct sl_used_media { /* one piece of media that a cut references */
     char *name;        /* its file name, or else its clip name, or else its reel */

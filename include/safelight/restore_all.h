@@ -24,7 +24,7 @@ enum sl_roll_outcome {
     SL_ROLL_REPLACED,  /* a better roll of its card has all its files */
     SL_ROLL_REJECTED,  /* blocked by the administrator */
     SL_ROLL_TESTIMONY, /* only an export checks its author's consent */
-    /* With each of the following, the film is incomplete. */
+    /* With each of the following, the film is incomplete, unless the roll `is_accepted`. */
     SL_ROLL_PENDING, /* a dry run found no obstacle, or the run ended before the roll did */
     SL_ROLL_LOCKED,
     SL_ROLL_UNTRUSTED, /* unconfirmed */
@@ -48,6 +48,8 @@ struct sl_roll_report {
     bool was_restored; /* this key folder has restored this version before, to any place */
     uint32_t plug_in;  /* bit i: keeper i is not connected, and may have the roll */
     unsigned plug_in_need;
+    /* It is unfinished, but does not fail the film: it was given up, or has only proxy clips. */
+    bool is_accepted;
 };
 
 struct sl_late_parcels {

@@ -17,6 +17,7 @@ sources = files(
   'restore_advice.c',
   'restore_all.c',
   'restore_layout.c',
+  'restore_selected.c',
   'restore_survey.c',
   'send.c',
   'siblings.c',

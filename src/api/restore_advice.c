@@ -23,6 +23,8 @@
 #include "transfer/spool.h"
 #include "update/whereabouts.h"
 
+#define KEEPER_NAMES_TEXT (SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1)
+
 static unsigned count_keepers(uint32_t mask)
 {
     return (unsigned)__builtin_popcount(mask);
@@ -122,12 +124,22 @@ static const struct sl_keeper_report *find_refusing_keeper(const struct sl_resto
     return faultless >= need ? refusing : NULL;
 }
 
+bool sl_restore_advice_may_get_more(const struct sl_production *prod, const struct sl_journal *j,
+                                    const struct sl_roll *roll, const struct sl_restored *result,
+                                    const struct sl_err *failure)
+{
+    char names[KEEPER_NAMES_TEXT];
+
+    return !sl_meaning_has_kind(&failure->meaning, "roll-incomplete") &&
+           format_keepers_to_connect(prod, j, roll, result, names, sizeof names);
+}
+
 void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
                                            const struct sl_journal *j, const struct sl_roll *roll,
                                            const uint64_t missing_before[SL_KEEPERS_MAX],
                                            const struct sl_restored *result, struct sl_err *failure)
 {
-    char names[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1];
+    char names[KEEPER_NAMES_TEXT];
 
     if (sl_received_keepers_replaced_by_copy(prod->vault) != 0) {
         (void)sl_advise(
@@ -157,6 +169,12 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
             _("roll '%s' was given up as lost: use a later roll of its card, or offload "
               "the card again"),
             roll->name);
+    else if (sl_missing_parts_is_unfinished(roll) && !roll->revoked &&
+             sl_meaning_has_kind(&failure->meaning, "roll-incomplete"))
+        (void)sl_advise(failure, failure->rc, NULL,
+                        _("finish its offload, or offload the card again; if the card is gone: "
+                          "safelight repair --lost %s"),
+                        roll->number);
     else if (roll->packs > 0)
         explain_missing_shards(prod, j, roll, missing_before, result, failure);
 }

@@ -15,6 +15,10 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
                                            const uint64_t missing_before[SL_KEEPERS_MAX],
                                            const struct sl_restored *result,
                                            struct sl_err *failure);
+/* Returns whether a keeper that is not connected may have files that failed in this roll. */
+bool sl_restore_advice_may_get_more(const struct sl_production *prod, const struct sl_journal *j,
+                                    const struct sl_roll *roll, const struct sl_restored *result,
+                                    const struct sl_err *failure);
 /* Warns if the spool has journal entries that no reachable keeper has. */
 void sl_restore_advice_warn_unsent(struct sl *sl, const struct sl_production *prod,
                                    const struct sl_journal *j);

@@ -5,6 +5,7 @@
  */
 #include <safelight/restore_all.h>
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -18,6 +19,7 @@
 #include "context/received.h"
 #include "home/later_lockers.h"
 #include "home/scratch.h"
+#include "journal/missing_parts.h"
 #include "journal/newer_entries.h"
 #include "members/revoked_rolls.h"
 #include "select/hidden_rolls.h"
@@ -51,9 +53,20 @@ static bool is_worth_trying(const struct sl_roll_report *report)
     return report->outcome == SL_ROLL_PENDING || report->outcome == SL_ROLL_PARTLY_ARRIVED;
 }
 
-static bool is_roll_due(const void *result, size_t roll)
+/* The daily step has already counted the rolls that it awaits. */
+static bool may_be_saved_already(const struct film_restore *run,
+                                 const struct sl_roll_report *report)
 {
-    return is_worth_trying(&((const struct sl_restored_all *)result)->rolls[roll]);
+    return report->outcome == SL_ROLL_ELSEWHERE ||
+           (report->outcome == SL_ROLL_NOT_ARRIVED && !is_daily_step(run));
+}
+
+static bool is_roll_due(const void *ctx, size_t roll)
+{
+    const struct film_restore *run = ctx;
+
+    return is_worth_trying(&run->result->rolls[roll]) ||
+           may_be_saved_already(run, &run->result->rolls[roll]);
 }
 
 /* Skipped rolls are selected too, so that each roll gets the same folder in every run. */
@@ -70,7 +83,7 @@ static sl_rc select_readable_rolls(struct film_restore *run, struct sl_err *err)
     }
     run->selection->in_folders = true;
     SL_TRY(sl_selection_finish(run->sl, run->prod, run->selection, err));
-    const struct sl_saved_folders_job folders = { run->job->dest, is_roll_due, run->result };
+    const struct sl_saved_folders_job folders = { run->job->dest, is_roll_due, run };
     return sl_saved_folders_choose(run->sl, run->prod, &folders, run->selection, err);
 }
 
@@ -100,12 +113,16 @@ static enum sl_roll_outcome explain_missing_data(const struct film_restore *run,
         return SL_ROLL_DAMAGED;
     if (run->result->from_parcels)
         return run->totals.unwritten > 0 ? SL_ROLL_NOT_WRITTEN : report->outcome;
-    if (!roll->complete && !roll->lacks_parts &&
+    if (run->totals.unwritten > 0 && report->is_accepted)
+        return SL_ROLL_NOT_WRITTEN;
+    if (sl_missing_parts_is_unfinished(roll) &&
         !sl_meaning_has_kind(&cause->meaning, "files-failed"))
         return SL_ROLL_UNFINISHED;
     sl_restore_survey_find_keepers(run->prod, run->selection->journal, roll, &run->result->total,
                                    report);
-    return report->plug_in != 0 ? SL_ROLL_ELSEWHERE : SL_ROLL_DAMAGED;
+    return report->plug_in != 0  ? SL_ROLL_ELSEWHERE
+           : report->is_accepted ? SL_ROLL_UNFINISHED
+                                 : SL_ROLL_DAMAGED;
 }
 
 /* Before their originals come, the proxy clips of two cards may look like those of one. They are
@@ -120,6 +137,45 @@ static bool must_follow_original(const struct film_restore *run, size_t index)
            !sl_proxies_is_proxy_roll(sl_selection_journal_roll(run->selection, index).name);
 }
 
+static sl_rc prepare_roll(struct film_restore *run, size_t index,
+                          const struct sl_roll_report *report, struct sl_selection_item *ret,
+                          struct sl_err *err)
+{
+    SL_TRY(sl_selection_get_restore_args(run->sl, run->prod, run->selection, index, ret, err));
+    ret->args.dest = run->job->dest;
+    ret->args.totals = &run->totals;
+    /* The layout has renamed this roll, so it shares its original's folder. */
+    if (sl_proxies_is_proxy_roll(report->name) && !sl_proxies_is_proxy_roll(ret->roll.name)) {
+        ret->args.card_only = true;
+        ret->args.renames = &run->copies->for_proxies;
+    } else if (!ret->roll.revoked) {
+        ret->args.renames = &run->copies->for_originals;
+    }
+    return SL_OK;
+}
+
+/* A restore verifies and keeps the files that it finds, so it needs no keeper for a roll that an
+ * earlier run has saved. The file that an unfinished roll cuts off is never saved. */
+static sl_rc find_saved_roll(struct film_restore *run, size_t index,
+                             const struct sl_roll_report *report, bool *ret, struct sl_err *err)
+{
+    const struct sl_os *os = sl_context_os(run->sl);
+    char folder[SL_PATH_MAX + SL_SELECTION_FOLDER_TEXT + 2];
+    struct sl_selection_item item;
+    uint64_t missing_bytes = 0;
+    struct stat st;
+
+    SL_TRY(prepare_roll(run, index, report, &item, err));
+    (void)snprintf(folder, sizeof folder, "%s/%s", run->job->dest, item.subfolder);
+    if (os->fstatat(os->self, SL_OS_CWD, folder, &st) != 0 &&
+        !(item.args.card_only && item.roll.complete))
+        return SL_OK;
+    if (item.roll.complete)
+        SL_TRY(sl_proxy_copies_count_bytes_needed(run->copies, &item.args, &missing_bytes, err));
+    *ret = missing_bytes == 0;
+    return SL_OK;
+}
+
 /* Fails only if the other rolls would fail too. */
 static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_roll_report *report,
                               struct sl_err *err)
@@ -130,21 +186,12 @@ static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_
     struct sl_err cause = { 0 };
 
     SL_TRY(require_same_destination(run, err));
-    SL_TRY(sl_selection_get_restore_args(run->sl, run->prod, run->selection, index, &item, err));
-    item.args.dest = run->job->dest;
-    item.args.totals = &run->totals;
-    /* The layout has renamed this roll, so it shares its original's folder. */
-    if (sl_proxies_is_proxy_roll(report->name) && !sl_proxies_is_proxy_roll(item.roll.name)) {
-        item.args.card_only = true;
-        item.args.renames = &run->copies->for_proxies;
-    } else if (!item.roll.revoked) {
-        item.args.renames = &run->copies->for_originals;
-    }
+    SL_TRY(prepare_roll(run, index, report, &item, err));
     for (size_t k = 0; k < SL_KEEPERS_MAX; k++)
         missing_before[k] = total->keepers[k].lacks_shards;
     sl_revoked_roll_warn(run->sl, run->selection->journal, &item.roll);
     sl_revoked_roll_warn_of_namesake(run->sl, run->selection->journal, &item.roll);
-    run->totals.awaits_parcels = is_daily_step(run) && report->outcome == SL_ROLL_PARTLY_ARRIVED;
+    run->totals.sums_up_awaited = is_daily_step(run) && report->outcome == SL_ROLL_PARTLY_ARRIVED;
     run->totals.unwritten = run->totals.damaged = 0;
     const sl_rc rc = must_follow_original(run, index)
                          ? sl_restore_roll(&item.args, total, &cause)
@@ -153,10 +200,13 @@ static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_
     if (rc == SL_OK) {
         report->outcome = SL_ROLL_RESTORED;
         sl_restored_rolls_add(run->sl, run->prod, &item.roll);
-    } else if (run->totals.is_disk_full || sl_meaning_has_kind(&cause.meaning, "disk-full")) {
+    } else if ((run->totals.is_disk_full && run->totals.unwritten > 0) ||
+               sl_meaning_has_kind(&cause.meaning, "disk-full")) {
         report->outcome = SL_ROLL_NO_SPACE;
     } else if (rc == SL_E_BROKEN) {
         report->outcome = explain_missing_data(run, &item.roll, &cause);
+        if (report->outcome == SL_ROLL_UNFINISHED && report->is_accepted)
+            sl_restored_rolls_add(run->sl, run->prod, &item.roll);
     } else if (rc == SL_E_CANCELLED) {
         return sl_fail_from(err, rc, &cause);
     } else {
@@ -176,11 +226,14 @@ static sl_rc restore_surveyed_rolls(struct film_restore *run, struct sl_err *err
     for (size_t i = 0; i < run->selection->rolls.count; i++) {
         struct sl_roll_report *report =
             &run->result->rolls[sl_selection_roll_at(run->selection, i).roll];
-        if (must_follow_original(run, i))
+        bool is_saved = false;
+        if (may_be_saved_already(run, report))
+            SL_TRY(find_saved_roll(run, i, report, &is_saved, err));
+        if (is_saved || must_follow_original(run, i))
             run->totals.all_bytes += report->bytes;
         else if (!is_worth_trying(report))
             continue;
-        if (run->totals.is_disk_full)
+        if (run->totals.is_disk_full && !is_saved)
             report->outcome = SL_ROLL_NO_SPACE;
         else
             SL_TRY(restore_one_roll(run, i, report, err));
@@ -234,6 +287,8 @@ static sl_rc fail_if_film_incomplete(const struct film_restore *run, struct sl_e
     for (size_t i = 0; i < result->roll_count; i++) {
         const enum sl_roll_outcome outcome = result->rolls[i].outcome;
         if (outcome == SL_ROLL_LOCKED && is_daily_step(run) && !may_be_own_footage(run, i))
+            continue;
+        if (outcome == SL_ROLL_UNFINISHED && result->rolls[i].is_accepted)
             continue;
         count += outcome >= SL_ROLL_PENDING;
         if (outcome == SL_ROLL_DAMAGED || outcome == SL_ROLL_MISREAD ||

@@ -39,7 +39,8 @@ static sl_rc count_awaited_originals(const struct layout *l, struct sl_err *err)
     return SL_OK;
 }
 
-/* Only an original that is saved, or is about to be, can take the place of a proxy clip. */
+/* Only an original that is saved, or is about to be, can take the place of a proxy clip. If the
+ * proxy roll is elsewhere too, nothing is withheld, and the destination may already have both. */
 static sl_rc index_original_of(const struct layout *l, const struct sl_roll *proxies,
                                struct sl_proxy_copies *copies, struct sl_err *err)
 {
@@ -48,7 +49,8 @@ static sl_rc index_original_of(const struct layout *l, const struct sl_roll *pro
     for (size_t i = 0; i < j->roll_count; i++) {
         const struct sl_roll_report *report = &l->result->rolls[i];
         if (strcmp(report->name, proxies->name) != 0 ||
-            (report->outcome != SL_ROLL_PENDING && !report->was_restored))
+            (report->outcome != SL_ROLL_PENDING && !report->was_restored &&
+             report->outcome != l->result->rolls[proxies->index].outcome))
             continue;
         const struct sl_roll original = sl_journal_roll_at(j, i);
         const struct sl_restore_args args = sl_restore_setup_args(l->sl, l->prod, j, &original);
@@ -69,7 +71,8 @@ static sl_rc index_proxy_rolls(struct layout *l, struct sl_proxy_copies *copies,
         bool fits_beside = false;
         if (sl_proxies_is_proxy_roll(report->name))
             SL_TRY(sl_proxy_copies_add(copies, &args, &fits_beside, err));
-        if (fits_beside && report->outcome == SL_ROLL_PENDING)
+        if (fits_beside &&
+            (report->outcome == SL_ROLL_PENDING || report->outcome == SL_ROLL_ELSEWHERE))
             SL_TRY(index_original_of(l, &roll, copies, err));
         if (report->outcome == SL_ROLL_SKIPPED && report->was_restored)
             sl_proxy_copies_mark_saved(copies, i);

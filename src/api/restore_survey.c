@@ -12,6 +12,7 @@
 #include "journal/answered.h"
 #include "journal/decisions.h"
 #include "journal/disk_sets.h"
+#include "journal/missing_parts.h"
 #include "journal/roll_name.h"
 #include "receive/last_result.h"
 #include "restore/holders.h"
@@ -20,6 +21,7 @@
 #include "select/plug_in.h"
 #include "select/proxies.h"
 #include "select/restored_rolls.h"
+#include "select/selection.h"
 
 struct roll_survey {
     struct sl *sl;
@@ -98,7 +100,7 @@ static sl_rc assess_readable_roll(const struct roll_survey *s, const struct sl_r
     struct sl_misread misread;
 
     SL_TRY(sl_misread_assess(s->sl, s->prod, s->journal, roll, &misread, err));
-    if (!roll->complete && !roll->revoked)
+    if (!roll->revoked && (!roll->complete || sl_missing_parts_are_given_up(s->journal, roll)))
         SL_TRY(sl_complete_roll_find_for_partial_roll(s->sl, s->prod, s->journal, roll, &complete,
                                                       err));
     if (misread.is_misread)
@@ -146,6 +148,7 @@ static struct sl_roll_report describe_roll(const struct roll_survey *s, const st
                                      .claimed = roll->claimed_time,
                                      .was_restored = sl_restored_rolls_has(s->restored, roll) };
 
+    report.is_accepted = sl_selection_accepts_unfinished(s->journal, roll);
     memcpy(report.number, roll->number, sizeof report.number);
     for (size_t i = 0; i < SL_RESTORED_ROLLS_VERSION_BYTES; i++)
         (void)snprintf(report.version + 2 * i, 3, "%02x", roll->last_part_hash[i]);

@@ -52,7 +52,7 @@ that "  with_a_warning" heard "is misread"
 that "a_locker__gives_the_good_roll" gives $good camera
 that "a_pattern__gives_the_good_roll" gives $good 'camera/A00?'
 that "a_clip_name__gives_the_good_clip" gives $good C0001
-that "a_pattern_that_misses_the_good_clip__fails" refuses camera/A001~2 restore 'A00?/*.MXF'
+that "a_pattern_that_misses_the_good_clip__fails" refuses camera/A001~2 restore 'A00?~1/*.MXF'
 printf 'TITLE: cut\n001  A001 V C %s\n* FROM CLIP NAME: C0001.MXF\n' \
     '00:00:00:00 00:00:01:00 00:00:00:00 00:00:01:00' >cut.edl
 that "a_cut__gives_the_good_clip" gives $good --used-in cut.edl
@@ -76,7 +76,7 @@ that "the_spoiled_clip__was_not_reused" gives B001/CLIP/C0002.MXF C0002
 
 two_cards() {
     shoot D001 C0003 && touch -d 2001-01-01 D001/CLIP/* && store_unproved D001 && mv D001 first &&
-        shoot D001 C0003 && store D001 && gives first/CLIP/C0003.MXF D001
+        shoot D001 C0003 && store D001 && gives first/CLIP/C0003.MXF D001~1
 }
 that "two_cards_with_one_name__keep_their_names" two_cards
 

@@ -301,6 +301,25 @@ def a_part_is_found_by_kit_and_member_alike():
         shutil.copytree("received-before", "received")
 
 
+def waiting_is_not_called_damage():
+    start_with_one_card(0.1, 3, 2, 2)
+    write_cut("A001C001", "A001C002", "A001C003", "A001C004")
+    run("friend", "person", "new", "--name=Friend", "--out=friend.card", "--no-passphrase")
+    for command, code in ((("restore", "conform", "--dry-run"), 4),
+                          (("restore", "conform", "--ask"), 0), (("restore", "conform"), 4),
+                          (("hand-over", "--to=friend.card", "--out=cut.age"), 4)):
+        result = run("editor", *command, "--used-in=cut.edl", codes=(code,))
+        assert [one["reason_kind"] for one in result["media"]] == ["", *["not-uploaded"] * 3]
+        assert code == 0 or result["error_kind"] == "not-uploaded", result
+        assert "A001C003" not in result["stderr"] and "repair" not in result["stderr"], result
+    assert is_identical("A001C001") and not Path("cut.age").exists()
+    run("editor", "restore", "camera/A001", "whole", "--dry-run", codes=(4,))
+    send("rest")
+    receive("rest")
+    max(Path("received").glob("**/f/*/*"), key=lambda shard: shard.stat().st_mtime_ns).unlink()
+    assert "failed" in [one["reason_kind"] for one in conform((4,))["media"]]
+
+
 def a_message_survives_messengers_and_files():
     start_with_one_card(*[0.1, 1] * 8)
     write_cut(*(f"A001C{number:03}" for number in range(3, 16, 4)))
@@ -364,7 +383,7 @@ CASES = [three_days_a_cut_and_two_couriers,
          a_cut_leaves_out_a_roll_that_has_a_code,
          reused_packs_are_asked_for_under_their_first_roll,
          missing_manifests_come_before_the_clips, a_part_is_found_by_kit_and_member_alike,
-         a_message_survives_messengers_and_files,
+         waiting_is_not_called_damage, a_message_survives_messengers_and_files,
          a_bad_request_gets_one_sentence_and_loses_nothing]
 
 

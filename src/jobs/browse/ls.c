@@ -275,6 +275,21 @@ static sl_rc list_all_lockers(struct sl *sl, struct listing_state *listing, stru
     return SL_OK;
 }
 
+/* A listing is of one roll, although a restore takes this name for all of them (PART-30). */
+static sl_rc mention_latest_version(struct sl *sl, const struct sl_journal *j,
+                                    const struct sl_roll *roll, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(roll_versions) versions = { 0 };
+
+    SL_TRY(sl_roll_versions_list(j, roll, &versions, err));
+    if (versions.trusted < 2)
+        return SL_OK;
+    const struct sl_roll latest = sl_journal_roll_at(j, versions.rolls[versions.trusted - 1]);
+    sl_log(sl, SL_SAY_INFO, _("this is the oldest roll called '%s'; the latest is %s/%s"),
+           roll->name, j->vault->lockers[latest.locker].alias, latest.name);
+    return SL_OK;
+}
+
 static sl_rc list_query(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
                         const char *query, struct sl_err *err)
 {
@@ -298,6 +313,8 @@ static sl_rc list_query(struct sl *sl, struct listing_state *listing, struct sl_
         sl_warn(sl, SL_TAG("roll-unreadable", .roll = path.roll->name),
                 _("a part of roll '%s' is missing, so not all its files are listed"),
                 path.roll->name);
+    if (strchr(query, '~') == NULL && !sl_roll_name_is_number_in_path(path.roll, query))
+        SL_TRY(mention_latest_version(sl, j, path.roll, err));
     listing->roll = path.roll;
     listing->path_in_roll = path.subpath;
     rc = list_roll_files(sl, listing, j, &cause);

@@ -14,6 +14,7 @@
 #include "home/scratch.h"
 #include "members/contact.h"
 #include "restore/restore.h"
+#include "select/awaited_rolls.h"
 #include "select/misread.h"
 #include "select/restore_warnings.h"
 #include "select/untrusted_rolls.h"
@@ -292,6 +293,7 @@ static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_o
         return SL_OK;
     const struct sl_production_state state = sl_production_state_of(&prod, selection.journal);
     SL_TRY(sl_recipient_check_not_revoked(sl, &state, contact.sign_key, err));
+    SL_TRY(sl_awaited_rolls_require_arrived(sl, &prod, &selection, report, err));
 
     /* The footage passes from the keepers through memory into the encrypted file. */
     rc = encrypt_selection(&output, &prod, &selection, err);

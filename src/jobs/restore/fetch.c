@@ -359,7 +359,7 @@ static bool is_pack_still_to_come(const struct pack_fetch *fetch)
     for (size_t i = 0; i < fetch->r->args->vault->keeper_count; i++)
         if (fetched->results[i].finished && fetched->results[i].state == SL_COPY_ALTERED)
             return false;
-    return sl_journal_is_only_from_parcels(fetch->r->args->journal);
+    return fetch->r->args->is_awaited || sl_journal_is_only_from_parcels(fetch->r->args->journal);
 }
 
 static sl_rc decrypt_fetched_shards(struct pack_fetch *fetch, struct sl_err *err)
@@ -370,8 +370,7 @@ static sl_rc decrypt_fetched_shards(struct pack_fetch *fetch, struct sl_err *err
         return sl_fail_as(err, SL_E_BROKEN, SL_TAG("data-refused"),
                           _("a server refuses to return this data for now"));
     if (count < fetch->plan->need && is_pack_still_to_come(fetch))
-        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("not-in-parcels"),
-                          _("the parcels have not brought all of it"));
+        return sl_restore_fail_awaited(fetch->r, err);
     if (count < fetch->plan->need)
         return sl_fail_as(
             err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),

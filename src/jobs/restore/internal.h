@@ -232,11 +232,12 @@ struct restore {
     uint64_t reported_failures;
     /* path of a file that continues in the next part and has already failed */
     struct sl_buf failed_split_path;
-    bool found;          /* something matched the requested path */
-    size_t found_files;  /* explicitly requested files that were found, including their ends */
-    unsigned renamed;    /* number of files and folders that got another name */
-    bool write_failed;   /* a failure came from the destination disk */
-    bool rebuild_failed; /* a failure came from the stored data */
+    bool has_cut_off_file; /* a file has failed whose end is in no part */
+    bool found;            /* something matched the requested path */
+    size_t found_files;    /* explicitly requested files that were found, including their ends */
+    unsigned renamed;      /* number of files and folders that got another name */
+    bool write_failed;     /* a failure came from the destination disk */
+    bool rebuild_failed;   /* a failure came from the stored data */
 };
 
 /* mhl_conflict.c: returns SL_E_SYSTEM if the destination has another roll's checksum history. */
@@ -342,8 +343,13 @@ bool sl_restore_has_too_many_packs_to_query(const struct restore *r);
 sl_rc sl_restore_count_unlisted_needed_packs(struct restore *r, size_t keeper_index,
                                              struct sl_err *err);
 
-/* same_name_rolls.c: reports other rolls of this name, as a warning if `files_missing`. */
-void sl_restore_report_same_name_rolls(const struct restore *r, bool files_missing);
+/* awaited_files.c */
+/* Returns SL_E_BROKEN, for data that has not come yet. */
+sl_rc sl_restore_fail_awaited(const struct restore *r, struct sl_err *err);
+bool sl_restore_is_awaited_failure(const struct sl_err *cause);
+/* For a dry run: fails like sl_restore_fail_awaited() if the keepers lack a pack of this line. */
+sl_rc sl_restore_require_packs_of_line(struct restore *r, const struct plan_line *l,
+                                       struct sl_err *err);
 
 /* memory.c: decides how many packs are in progress at once, for a roll of `packs` packs, and
  * returns the number of shard buffers. */
@@ -520,6 +526,7 @@ bool sl_restore_dest_has_file_of_size(struct restore *r, const char *path, uint6
  * incomplete). */
 sl_rc sl_restore_existing_file_matches(struct restore *r, const struct plan_line *l,
                                        const char *path, bool *ret, struct sl_err *err);
+bool sl_restore_continues_failed_file(const struct restore *r, const struct plan_line *l);
 void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
                                    const struct sl_err *cause);
 /* Reports and removes a file that was split at the end of a part, and that no later part

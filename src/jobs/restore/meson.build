@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'awaited_files.c',
   'case_collisions.c',
   'dest.c',
   'dest_case.c',

@@ -59,7 +59,7 @@ static void inspect_existing_mhl_file(struct restore *r, const struct plan_line 
             sl_restore_existing_file_matches(r, l, path, &matches, NULL) != SL_OK;
 }
 
-static sl_rc fail_mhl_conflict(const struct restore *r, struct sl_err *err)
+sl_rc sl_restore_fail_mhl_conflict(const char *dest, const char *roll, struct sl_err *err)
 {
     char shown[DISPLAY_PATH_TEXT];
 
@@ -67,7 +67,7 @@ static sl_rc fail_mhl_conflict(const struct restore *r, struct sl_err *err)
                       _("'%s' already has the checksum manifests (ascmhl) of other footage, and a "
                         "folder can have only one set; nothing was written\n"
                         "  restore roll '%s' to a separate folder"),
-                      sl_restore_display_path(r->args->dest, shown), r->args->roll->name);
+                      sl_restore_display_path(dest, shown), roll);
 }
 
 /* Generated files follow the card's own files, so the parts are read from the last one backwards
@@ -90,6 +90,7 @@ sl_rc sl_restore_check_mhl_conflict(struct restore *r, struct sl_err *err)
             inspect_existing_mhl_file(r, l, &existing);
         }
     }
-    return existing.has_other_chain && !existing.has_own_manifest ? fail_mhl_conflict(r, err)
-                                                                  : SL_OK;
+    return existing.has_other_chain && !existing.has_own_manifest
+               ? sl_restore_fail_mhl_conflict(r->args->dest, roll->name, err)
+               : SL_OK;
 }

@@ -29,6 +29,8 @@ static void mark_wanted_unless_at_dest(struct restore *r, struct plan_line *l)
         rc = sl_restore_existing_file_matches(r, l, path, &exists, &cause);
     if (rc == SL_OK && !exists && l->lacks_start)
         rc = fail_without_start(r, path, &cause);
+    if (rc == SL_OK && r->args->dry_run && r->args->is_awaited)
+        rc = sl_restore_require_packs_of_line(r, l, &cause);
     if (rc != SL_OK) {
         sl_restore_report_failed_file(r, l, &cause);
         return;

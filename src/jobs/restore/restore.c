@@ -84,20 +84,20 @@ sl_rc sl_restore_fail_incomplete_roll(const char *name, struct sl_err *err)
                       name);
 }
 
-static sl_rc decide_restore_result(const struct restore *r, struct sl_err *err)
+/* `failures` counts those of this roll. */
+static sl_rc decide_restore_result(const struct restore *r, uint64_t failures, struct sl_err *err)
 {
     const struct sl_roll *roll = r->args->roll;
 
     SL_TRY(sl_restore_path_index_io_status(r, err));
-    if (sl_restore_wants_whole_roll(r))
-        sl_restore_report_same_name_rolls(r, r->rebuild_failed || !roll->complete);
     if (!r->found && roll->complete && !sl_restore_wants_whole_roll(r) && !r->rebuild_failed)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
                           _("roll '%s' has no such file or folder"), roll->name);
     const bool may_lack_files =
         !roll->complete && r->found_files < (r->args->paths != NULL ? r->args->path_count : 1);
     /* The files of a missing part cannot be counted, so no count of failed files is right. */
-    if (may_lack_files && roll->lacks_parts && !r->write_failed)
+    if (may_lack_files && !r->write_failed &&
+        (roll->lacks_parts || (failures == 1 && r->has_cut_off_file)))
         return sl_restore_fail_incomplete_roll(roll->name, err);
     if (r->rebuild_failed)
         return sl_fail_as(
@@ -118,6 +118,7 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
                       struct sl_err *err)
 {
     AUTO_RESTORE *r = NULL;
+    const uint64_t earlier_failures = ret->failed_files;
 
     SL_TRY(sl_restore_new_state(args, !args->dry_run, ret, &r, err));
     if (!args->dry_run) {
@@ -145,5 +146,6 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
     /* Update the report, because fetching the parts may have shown that keepers altered entries. */
     sl_restore_fill_keeper_reports_from_journal(r);
     sl_restore_tally_absent_shards(r);
-    return sl_journal_final_status(args->journal, decide_restore_result(r, err), err);
+    const sl_rc rc = decide_restore_result(r, ret->failed_files - earlier_failures, err);
+    return sl_journal_final_status(args->journal, rc, err);
 }

@@ -38,7 +38,7 @@ struct sl_restore_totals {       /* for the progress of a restore, over all its 
     uint64_t all_bytes;          /* set by the caller */
     uint64_t skipped_bytes;      /* in files that were at the destination already */
     bool is_disk_full;           /* a file could not be written for lack of space */
-    bool awaits_parcels;         /* set by the caller: a file that has not come gets no warning */
+    bool sums_up_awaited;        /* set by the caller: a file that has not come gets no warning */
     uint64_t unwritten, damaged; /* count the failures that no later parcel will mend */
 };
 
@@ -62,11 +62,15 @@ struct sl_restore_args {
     bool dry_run, one_thread, low_memory;
     /* omit generated files, because the roll is restored beside another roll's files */
     bool card_only;
+    /* The roll is still on its way, so absent shards are no damage. A dry run looks for them. */
+    bool is_awaited;
     /* A verdict depends on the result, so no pack is pieced together (SHARD-12). */
     bool whole_shards_only;
     /* Optional: called for each file that was restored or found intact. One thread at a time calls
      * it, and never while another reads `paths`. */
     void (*file_done)(void *ctx, uint32_t path_group, struct sl_view path);
+    /* Likewise, for each file that has not come yet. */
+    void (*file_awaited)(void *ctx, uint32_t path_group, struct sl_view path);
     void *ctx;
     struct sl_restore_totals *totals; /* NULL: the total is unknown */
 };
@@ -84,6 +88,11 @@ sl_rc sl_restore_count_bytes_needed(const struct sl_restore_args *args, uint64_t
 sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *ret,
                       struct sl_err *err);
 
+/* Warns of another roll with this one's name, which may have the files that have failed. */
+void sl_restore_warn_of_same_name_roll(const struct sl_restore_args *args);
+
+/* Returns SL_E_SYSTEM, for a destination that has another roll's checksum history. */
+sl_rc sl_restore_fail_mhl_conflict(const char *dest, const char *roll, struct sl_err *err);
 /* Returns SL_E_BROKEN, for a restore that may lack files of this roll. */
 sl_rc sl_restore_fail_incomplete_roll(const char *name, struct sl_err *err);
 

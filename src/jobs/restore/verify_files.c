@@ -17,11 +17,29 @@ void sl_restore_report_failure(struct restore *r, const struct sl_err *cause)
         totals->is_disk_full |= sl_meaning_has_kind(&cause->meaning, "disk-full");
         totals->unwritten += cause->rc == SL_E_SYSTEM;
         totals->damaged += sl_meaning_has_kind(&cause->meaning, "cannot-rebuild");
-        if (totals->awaits_parcels && sl_meaning_has_kind(&cause->meaning, "not-in-parcels"))
+        if (totals->sums_up_awaited && sl_restore_is_awaited_failure(cause))
             return;
     }
     if (r->reported_failures++ < REPORTED_FAILURES_MAX)
         sl_reporter_warn(r->args->reporter, SL_CAUSE(cause), "%s", cause->text);
+}
+
+bool sl_restore_continues_failed_file(const struct restore *r, const struct plan_line *l)
+{
+    const struct sl_view path = sl_restore_line_path(r->plan, l);
+
+    return l->from > 0 && path.len == r->failed_split_path.len &&
+           memcmp(path.at, r->failed_split_path.at, path.len) == 0;
+}
+
+static void count_failed_file(struct restore *r, struct sl_view path, bool is_awaited)
+{
+    r->result->failed_files++;
+    if (!is_awaited || !r->args->is_awaited)
+        return;
+    r->result->awaited_files++;
+    if (r->args->file_awaited != NULL)
+        r->args->file_awaited(r->args->ctx, r->args->path_group, path);
 }
 
 /* Returns true if this file already failed in the previous part, and remembers its path for the
@@ -29,8 +47,7 @@ void sl_restore_report_failure(struct restore *r, const struct sl_err *cause)
 static bool track_repeated_failure(struct restore *r, const struct plan_line *l,
                                    struct sl_view path)
 {
-    bool is_repeat = l->from > 0 && path.len == r->failed_split_path.len &&
-                     memcmp(path.at, r->failed_split_path.at, path.len) == 0;
+    const bool is_repeat = sl_restore_continues_failed_file(r, l);
 
     r->failed_split_path.len = 0;
     /* If memory runs out here, the only harm is that the failure is counted twice. */
@@ -50,7 +67,8 @@ void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
         return;
     }
     if (!l->failed)
-        r->result->failed_files++;
+        count_failed_file(r, sl_restore_line_path(r->plan, l),
+                          sl_restore_is_awaited_failure(cause));
     l->failed = true;
     (void)sl_fail_as(
         &message, cause->rc,
@@ -67,6 +85,7 @@ void sl_restore_discard_unfinished_file(struct restore *r)
     struct sl_err cause = { 0 };
     char name[DISPLAY_PATH_TEXT];
 
+    r->has_cut_off_file = r->continued_file != NULL || r->failed_split_path.len > 0;
     if (r->continued_file == NULL)
         return;
     r->result->failed_files++;

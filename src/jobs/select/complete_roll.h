@@ -7,9 +7,14 @@
 #include "context/production.h"
 #include "restore/restore.h"
 
-/* If `roll` is incomplete or lacks something that could not be read from its card, look for a roll
- * with the same name that has all its files and lacks nothing. *ret is that roll, or otherwise
- * `roll`. Manifests are read only if there is a candidate. */
+/* If `roll` is incomplete, was given up, or lacks something that could not be read from its card,
+ * looks for a later roll with the same name that has all its files and lacks nothing. *ret is that
+ * roll, or otherwise `roll`. Manifests are read only if there is a candidate. */
 sl_rc sl_complete_roll_find_for_partial_roll(struct sl *sl, const struct sl_production *prod,
                                              struct sl_journal *j, const struct sl_roll *roll,
                                              struct sl_roll *ret, struct sl_err *err);
+/* Does the same only for a trusted roll that is unfinished or given up, and so would fail a restore
+ * of the whole film. */
+sl_rc sl_complete_roll_find_for_abandoned_roll(struct sl *sl, const struct sl_production *prod,
+                                               struct sl_journal *j, const struct sl_roll *roll,
+                                               struct sl_roll *ret, struct sl_err *err);

@@ -6,6 +6,7 @@
 
 #include "context/production.h"
 #include "restore/restore.h"
+#include "select/roll_versions.h"
 
 enum sl_find_scope { SL_FIND_IN_TRUSTED, SL_FIND_IN_UNTRUSTED, SL_FIND_IN_ALL };
 
@@ -16,7 +17,9 @@ struct sl_find_term {
     /* search only this roll, and `text` names no locker or roll; NULL: search all */
     const struct sl_roll *roll;
     bool is_path; /* `text` is a path from the top of that roll, unless it has wildcards */
-    enum sl_find_scope scope; /* used if `roll` is NULL */
+    /* If `roll` was given by its bare name: the rolls to search in its place. Otherwise NULL. */
+    const struct sl_roll_versions *versions;
+    enum sl_find_scope scope; /* not used if the term is limited to one roll */
 };
 /* How a search term matched, from worst to best. */
 enum sl_find_kind {

@@ -43,6 +43,22 @@ static const char *skip_matching_component(const char *query, const char *name)
     return query + len + strspn(query + len, "/");
 }
 
+/* Does the same for a roll. "A001" and "A00?" also match A001~2, and "A001~1" only the first. */
+static const char *skip_roll_component(const char *query, const struct sl_roll *roll)
+{
+    const size_t len = strcspn(roll->name, "~");
+    const char *rest = skip_matching_component(query, roll->name);
+    char other[SL_ROLL_NAME_TEXT + 2];
+
+    (void)snprintf(other, sizeof other, "%.*s%s", (int)len, roll->name,
+                   roll->name[len] == '~' ? "" : "~1");
+    /* A pattern such as "*1" must not match by a suffix that the roll does not show. */
+    if (rest != NULL || query == NULL ||
+        (roll->name[len] != '~' && memchr(query, '~', strcspn(query, "/")) == NULL))
+        return rest;
+    return skip_matching_component(query, other);
+}
+
 /* In a wildcard pattern, a locker's name such as "camera" also matches the lockers that replace
  * it. */
 static const char *skip_locker_component(const char *query, const struct sl_vault *v, int locker)
@@ -75,12 +91,12 @@ bool sl_find_pattern_matches_roll(const struct sl_vault *v, const struct sl_roll
                                   const char *query, bool without_locker)
 {
     const char *in_locker = skip_locker_component(query, v, roll->locker);
-    const char *rest = skip_matching_component(in_locker, roll->name);
+    const char *rest = skip_roll_component(in_locker, roll);
 
     if (in_locker != NULL && is_locker_pattern(v, query))
         return true;
     if (rest == NULL && without_locker)
-        rest = skip_matching_component(query, roll->name);
+        rest = skip_roll_component(query, roll);
     return sl_find_has_wildcards(query) && rest != NULL && *rest == '\0';
 }
 
@@ -119,9 +135,10 @@ struct name_search {
 
 static bool term_applies_to_roll(const struct sl_find_term *term, const struct sl_roll *roll)
 {
-    if (term->roll != NULL)
+    if (term->roll != NULL && term->versions == NULL)
         return term->roll->index == roll->index;
     return roll->locker >= 0 &&
+           (term->versions == NULL || sl_roll_versions_has(term->versions, roll->index)) &&
            term->scope != (roll->revoked ? SL_FIND_IN_TRUSTED : SL_FIND_IN_UNTRUSTED);
 }
 
@@ -133,8 +150,8 @@ static struct term_variants term_variants_for_roll(const struct sl_find_term *te
 {
     struct term_variants variants = { .has_wildcards = sl_find_has_wildcards(term->text) };
     const char *locker = skip_locker_component(term->text, v, roll->locker);
-    const char *all[] = { term->text, locker, skip_matching_component(locker, roll->name),
-                          skip_matching_component(term->text, roll->name) };
+    const char *all[] = { term->text, locker, skip_roll_component(locker, roll),
+                          skip_roll_component(term->text, roll) };
     size_t count = 0;
 
     for (size_t i = 0; i < (term->roll != NULL ? 1 : TERM_VARIANTS_MAX); i++)
@@ -148,10 +165,10 @@ static bool is_term_limited_to_roll(const char *text, const struct sl_vault *v,
                                     const struct sl_roll *roll)
 {
     const char *in_locker = skip_locker_component(text, v, roll->locker);
-    const char *in_roll = skip_matching_component(in_locker, roll->name);
+    const char *in_roll = skip_roll_component(in_locker, roll);
 
     if (in_roll == NULL)
-        in_roll = skip_matching_component(text, roll->name);
+        in_roll = skip_roll_component(text, roll);
     return (in_roll != NULL && in_roll[0] != '\0') ||
            (in_locker != NULL && in_locker[0] != '\0' && strchr(in_locker, '/') == NULL);
 }

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'awaited_rolls.c',
   'camera_names.c',
   'card_hints.c',
   'clip_choice.c',
@@ -26,10 +27,13 @@ sources = files(
   'restore_setup.c',
   'restore_warnings.c',
   'restored_rolls.c',
+  'roll_content.c',
+  'roll_versions.c',
   'saved_folders.c',
   'selection.c',
   'selection_gaps.c',
   'selection_misread.c',
+  'selection_store.c',
   'selection_totals.c',
   'sound_reels.c',
   'untrusted_rolls.c',

@@ -205,29 +205,54 @@ static sl_rc want_if_unsaved(void *listing, const struct sl_manifest_line *line,
     return SL_OK;
 }
 
+/* Reduces *args to the files that are still wanted, unless that is all of them. */
+static sl_rc narrow_to_unsaved(struct listing *l, struct sl_restore_args *args, bool *is_empty,
+                               struct sl_err *err)
+{
+    struct sl_proxy_copies *copies = l->copies;
+
+    sl_name_index_clear(&copies->wanted);
+    SL_TRY(sl_restore_list_files(args, want_if_unsaved, l, err));
+    SL_TRY(sl_name_index_build(&copies->wanted, err));
+    SL_TRY(sl_selection_io_status(copies->selection, err));
+    if (l->repeated + l->replaced == 0)
+        return SL_OK;
+    args->path = (struct sl_view){ 0 };
+    args->paths = &copies->wanted;
+    args->path_group = 0;
+    args->path_count = copies->wanted.count;
+    *is_empty = args->path_count == 0;
+    return SL_OK;
+}
+
 static sl_rc restore_unsaved(struct sl_proxy_copies *copies, const struct sl_restore_args *args,
                              struct sl_restored *ret, struct sl_err *err)
 {
     struct listing l = { .copies = copies, .roll = args->roll };
     struct sl_restore_args narrowed = *args;
+    bool is_empty = false;
 
-    sl_name_index_clear(&copies->wanted);
-    SL_TRY(sl_restore_list_files(args, want_if_unsaved, &l, err));
-    SL_TRY(sl_name_index_build(&copies->wanted, err));
-    SL_TRY(sl_selection_io_status(copies->selection, err));
-    if (l.repeated + l.replaced == 0)
-        return sl_restore_roll(args, ret, err);
+    SL_TRY(narrow_to_unsaved(&l, &narrowed, &is_empty, err));
     if (l.repeated > 0)
         sl_reporter_say(args->reporter, SL_SAY_INFO, NULL,
                         _("roll '%s': proxy clips that are saved with another roll: %ju"),
                         args->roll->name, (uintmax_t)l.repeated);
     if (args->totals != NULL && args->totals->all_bytes >= l.omitted_bytes)
         args->totals->all_bytes -= l.omitted_bytes;
-    narrowed.path = (struct sl_view){ 0 };
-    narrowed.paths = &copies->wanted;
-    narrowed.path_group = 0;
-    narrowed.path_count = copies->wanted.count;
-    return narrowed.path_count > 0 ? sl_restore_roll(&narrowed, ret, err) : SL_OK;
+    return is_empty ? SL_OK : sl_restore_roll(&narrowed, ret, err);
+}
+
+sl_rc sl_proxy_copies_count_bytes_needed(struct sl_proxy_copies *copies,
+                                         const struct sl_restore_args *args, uint64_t *ret,
+                                         struct sl_err *err)
+{
+    struct listing l = { .copies = copies, .roll = args->roll };
+    struct sl_restore_args narrowed = *args;
+    bool is_empty = false;
+
+    if (state_of(copies, args->roll->index) == LISTED)
+        SL_TRY(narrow_to_unsaved(&l, &narrowed, &is_empty, err));
+    return is_empty ? SL_OK : sl_restore_count_bytes_needed(&narrowed, ret, err);
 }
 
 sl_rc sl_proxy_copies_restore(struct sl_proxy_copies *copies, const struct sl_restore_args *args,

@@ -34,6 +34,10 @@ sl_rc sl_proxy_copies_add_selection(struct sl *sl, const struct sl_production *p
 
 /* Only a saved roll counts, so a late parcel never withholds a clip that another roll has. */
 void sl_proxy_copies_mark_saved(struct sl_proxy_copies *copies, size_t roll);
+/* Does sl_restore_count_bytes_needed() for the files that sl_proxy_copies_restore() wants. */
+sl_rc sl_proxy_copies_count_bytes_needed(struct sl_proxy_copies *copies,
+                                         const struct sl_restore_args *args, uint64_t *ret,
+                                         struct sl_err *err);
 /* Does sl_restore_roll(), without the files that a saved roll has, or a later version replaces. */
 sl_rc sl_proxy_copies_restore(struct sl_proxy_copies *copies, const struct sl_restore_args *args,
                               struct sl_restored *ret, struct sl_err *err);

@@ -15,6 +15,7 @@
 #include "card/clip_parts.h"
 #include "card/proxy_pairs.h"
 #include "journal/answered.h"
+#include "journal/missing_parts.h"
 #include "select/proxy_versions.h"
 
 enum file_group { ORIGINAL_FILES, FRAME_FOLDERS, PROXY_ROLL_FILES };
@@ -118,6 +119,13 @@ static sl_rc collect_roll_files(struct proxy_search *s, const struct sl_roll *ro
     return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail_from(err, rc, list_error) : SL_OK;
 }
 
+/* Abroad, the end of an original comes long after its proxy clips. */
+static bool is_left_unfinished(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    return sl_missing_parts_is_unfinished(roll) && !sl_journal_is_only_from_parcels(j) &&
+           !sl_missing_parts_are_given_up(j, roll) && !sl_missing_parts_has_whole_namesake(j, roll);
+}
+
 static sl_rc build_file_index(struct proxy_search *s, struct sl_err *err)
 {
     struct sl_err list_error = { 0 };
@@ -136,6 +144,9 @@ static sl_rc build_file_index(struct proxy_search *s, struct sl_err *err)
     SL_TRY(collect_roll_files(s, &s->roll, &list_error, err));
     if (s->is_awaited)
         list_error.rc = SL_OK;
+    else if (list_error.rc == SL_OK && !has_proxy_roll && s->selected.all_files &&
+             is_left_unfinished(s->from->journal, &s->roll))
+        memcpy(s->to->lacking_roll, s->roll.name, sizeof s->roll.name);
     s->found = has_proxy_roll || list_error.rc != SL_OK;
     /* An unreadable original is not reported if it has a proxy roll, because originals are often
      * uploaded much later. */

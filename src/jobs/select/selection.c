@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "home/later_lockers.h"
+#include "journal/missing_parts.h"
 #include "journal/roll_name.h"
 #include "members/revoked_rolls.h"
 #include "select/complete_roll.h"
@@ -39,114 +40,17 @@ struct resolver {
     const struct sl_journal *journal;
     /* The arguments that must be searched for in the rolls' manifests. Each array has `count`
      * elements. */
-    struct sl_find_term *terms; /* each owns its text */
-    struct sl_roll *term_rolls; /* the roll to which each term is limited, if any */
-    struct sl_err *path_errors; /* the error to report if the term matches nothing */
-    enum sl_find_kind *best;    /* the best kind of match for each term so far */
+    struct sl_find_term *terms;             /* each owns its text */
+    struct sl_roll *term_rolls;             /* the roll to which each term is limited, if any */
+    struct sl_roll_versions *term_versions; /* or the rolls that its bare name means */
+    struct sl_err *path_errors;             /* the error to report if the term matches nothing */
+    enum sl_find_kind *best;                /* the best kind of match for each term so far */
     bool *found;
     bool *unconfirmed; /* the term matches a file in an unconfirmed roll */
     size_t count;
     struct sl_paged hits;
     struct sl_left_out left_out;
 };
-
-/* ---- storing and reading the rolls and paths selected for a restore ---- */
-
-struct sl_selection sl_selection_empty(struct sl_pager *pager)
-{
-    return (struct sl_selection){ .pager = pager,
-                                  .proxy_rolls = sl_name_index_new(pager, sizeof(size_t)),
-                                  .paths =
-                                      sl_name_index_new(pager, sizeof(struct sl_selection_path)),
-                                  .rolls = sl_table_new(pager, sizeof(struct sl_selection_roll)),
-                                  .folders = sl_table_new(pager, SL_SELECTION_FOLDER_TEXT),
-                                  .positions = sl_table_new_numbers(pager) };
-}
-
-static void clear_contents(struct sl_selection *selection)
-{
-    sl_name_index_clear(&selection->paths);
-    sl_name_index_clear(&selection->proxy_rolls);
-    sl_name_index_clear(&selection->proxy_versions);
-    sl_table_clear(&selection->rolls);
-    sl_table_clear(&selection->folders);
-    sl_table_clear(&selection->positions);
-}
-
-void sl_selection_clear(struct sl_selection *selection)
-{
-    clear_contents(selection);
-    sl_journal_free(selection->journal);
-    *selection = (struct sl_selection){ 0 };
-}
-
-struct sl_selection_roll sl_selection_roll_at(const struct sl_selection *selection, size_t index)
-{
-    struct sl_selection_roll r;
-
-    sl_table_get(&selection->rolls, index, &r);
-    return r;
-}
-
-struct sl_roll sl_selection_journal_roll(const struct sl_selection *selection, size_t index)
-{
-    return sl_journal_roll_at(selection->journal, sl_selection_roll_at(selection, index).roll);
-}
-
-sl_rc sl_selection_io_status(const struct sl_selection *selection, struct sl_err *err)
-{
-    return sl_journal_final_status(selection->journal, sl_pager_status(selection->pager, err), err);
-}
-
-/* Sets *ret to the roll's position in the selection. */
-static sl_rc find_or_add_roll(struct sl_selection *selection, const struct sl_roll *roll,
-                              size_t *ret, struct sl_err *err)
-{
-    const struct sl_selection_roll added = { .roll = roll->index,
-                                             .group = (uint32_t)selection->rolls.count + 1 };
-
-    SL_TRY(sl_table_grow_to_row_count(&selection->positions, roll->index + 1, err));
-    const uint32_t position = sl_table_get_number(&selection->positions, roll->index);
-    *ret = position > 0 ? position - 1 : selection->rolls.count;
-    if (position > 0)
-        return SL_OK;
-    sl_table_set_number(&selection->positions, roll->index, added.group);
-    return sl_table_add(&selection->rolls, &added, err);
-}
-
-static sl_rc select_whole_roll(struct sl_selection *selection, const struct sl_roll *roll,
-                               bool named_by_user, struct sl_err *err)
-{
-    size_t at = 0;
-
-    SL_TRY(find_or_add_roll(selection, roll, &at, err));
-    struct sl_selection_roll r = sl_selection_roll_at(selection, at);
-    r.all_files = true;
-    r.named |= named_by_user;
-    sl_table_set(&selection->rolls, at, &r);
-    return SL_OK;
-}
-
-sl_rc sl_selection_add_roll(struct sl_selection *selection, const struct sl_roll *roll,
-                            struct sl_err *err)
-{
-    return select_whole_roll(selection, roll, false, err);
-}
-
-sl_rc sl_selection_add_path(struct sl_selection *selection, const struct sl_roll *roll,
-                            struct sl_view path, const struct sl_selection_path *info,
-                            struct sl_err *err)
-{
-    size_t at = 0;
-
-    SL_TRY(find_or_add_roll(selection, roll, &at, err));
-    struct sl_selection_roll r = sl_selection_roll_at(selection, at);
-    if (r.all_files)
-        return SL_OK;
-    r.count++;
-    sl_table_set(&selection->rolls, at, &r);
-    return sl_name_index_add(&selection->paths, r.group, path, info, err);
-}
 
 /* ---- resolving one argument of a restore to rolls or a search term ---- */
 
@@ -156,8 +60,34 @@ static sl_rc select_roll_if_allowed(struct resolver *resolver, const struct sl_r
 {
     if (roll->revoked && !resolver->job->revoked)
         return sl_left_out_add(&resolver->left_out, resolver->journal, roll, err);
+    struct sl_roll whole = *roll;
+    if (!resolver->selection->proxies)
+        SL_TRY(sl_complete_roll_find_for_abandoned_roll(
+            resolver->sl, resolver->prod, resolver->selection->journal, roll, &whole, err));
     *any = true;
-    return select_whole_roll(resolver->selection, roll, false, err);
+    return sl_selection_add_roll(resolver->selection, &whole, err);
+}
+
+static sl_rc select_named_roll(struct resolver *resolver, const struct sl_roll *roll,
+                               struct sl_err *err)
+{
+    SL_TRY(sl_selection_add_roll(resolver->selection, roll, err));
+    return sl_selection_mark_named(resolver->selection, roll, false, err);
+}
+
+/* A roll that was given up does not fail its name, if that name also has a complete roll. */
+static sl_rc select_versions(struct resolver *resolver, const struct sl_roll_versions *versions,
+                             struct sl_err *err)
+{
+    for (size_t i = 0; i < versions->count; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(resolver->journal, versions->rolls[i]);
+        const bool is_named =
+            roll.revoked ? resolver->job->revoked : roll.complete || !versions->has_whole_roll;
+        SL_TRY(is_named ? select_named_roll(resolver, &roll, err)
+                        : select_roll_if_allowed(resolver, &roll, &(bool){ false }, err));
+    }
+    resolver->selection->has_versions |= versions->trusted > 1;
+    return SL_OK;
 }
 
 /* With --used-in, a locker such as `camera` includes the lockers that replace it. */
@@ -229,8 +159,10 @@ static sl_rc add_search_term(struct resolver *resolver, struct sl_view arg,
 /* With --proxies, the proxy rolls have been given their original's name, so every roll of that name
  * is selected or searched. */
 static sl_rc select_roll_with_proxies(struct resolver *resolver,
-                                      const struct sl_production_path *path, struct sl_err *err)
+                                      const struct sl_production_path *path, bool is_bare,
+                                      struct sl_err *err)
 {
+    SL_AUTO_CLEAR(roll_versions) versions = { 0 };
     struct sl_err cause = { 0 };
 
     (void)sl_fail_as(&cause, SL_E_MISSING, SL_TAG("footage-not-found"),
@@ -239,17 +171,45 @@ static sl_rc select_roll_with_proxies(struct resolver *resolver,
         /* Rebuild the path from the roll's real locker and name, because the user may have given
          * its number, or a locker that was replaced. */
         char full_path[SL_PATH_MAX + 2 * SL_ALIAS_MAX + 32];
-        (void)snprintf(full_path, sizeof full_path, "%s/%s/%.*s",
+        (void)snprintf(full_path, sizeof full_path, "%s/%s%s/%.*s",
                        resolver->prod->vault->lockers[path->locker].alias, path->roll->name,
+                       is_bare || strchr(path->roll->name, '~') != NULL ? "" : "~1",
                        (int)path->subpath.len, (const char *)path->subpath.at);
         return add_search_term(resolver, sl_view_of(full_path), NULL, &cause, err);
     }
-    SL_TRY(select_whole_roll(resolver->selection, path->roll, true, err));
-    for (size_t i = 0; i < sl_journal_total_roll_count(resolver->journal); i++) {
-        const struct sl_roll roll = sl_journal_roll_at(resolver->journal, i);
-        if (roll.locker == path->locker && strcmp(roll.name, path->roll->name) == 0)
-            SL_TRY(roll.revoked ? select_roll_if_allowed(resolver, &roll, &(bool){ false }, err)
-                                : select_whole_roll(resolver->selection, &roll, true, err));
+    SL_TRY(select_named_roll(resolver, path->roll, err));
+    SL_TRY(sl_roll_versions_list(resolver->journal, path->roll, &versions, err));
+    for (size_t i = 0; i < versions.count; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(resolver->journal, versions.rolls[i]);
+        if (is_bare || (roll.locker == path->locker && strcmp(roll.name, path->roll->name) == 0))
+            SL_TRY(select_roll_if_allowed(resolver, &roll, &(bool){ false }, err));
+    }
+    return SL_OK;
+}
+
+/* Selects a roll, or a path in it. A bare name means every roll of that name (PART-30). */
+static sl_rc select_roll_or_path(struct resolver *resolver, const struct sl_production_path *path,
+                                 bool is_bare, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(roll_versions) versions = { 0 };
+    const size_t term = resolver->count;
+    struct sl_err cause = { 0 };
+
+    if (is_bare)
+        SL_TRY(sl_roll_versions_list(resolver->journal, path->roll, &versions, err));
+    const bool has_versions = versions.count > 1;
+    SL_TRY(sl_roll_versions_drop_replaced(resolver->sl, resolver->prod,
+                                          resolver->selection->journal, &versions, err));
+    if (path->subpath.len == 0)
+        return has_versions ? select_versions(resolver, &versions, err)
+                            : select_named_roll(resolver, path->roll, err);
+    (void)sl_fail_as(&cause, SL_E_MISSING, SL_TAG("footage-not-found"),
+                     _("roll '%s' has no such file or folder"), path->roll->name);
+    SL_TRY(add_search_term(resolver, path->subpath, path->roll, &cause, err));
+    if (has_versions) {
+        resolver->term_versions[term] = versions;
+        resolver->terms[term].versions = &resolver->term_versions[term];
+        versions = (struct sl_roll_versions){ 0 };
     }
     return SL_OK;
 }
@@ -272,7 +232,6 @@ static sl_rc refuse_misread_unless_explicit(struct resolver *resolver, const cha
                                             struct sl_err *err)
 {
     struct sl_misread misread;
-    size_t at = 0;
 
     SL_TRY(sl_misread_assess(resolver->sl, resolver->prod, resolver->selection->journal, path->roll,
                              &misread, err));
@@ -281,11 +240,7 @@ static sl_rc refuse_misread_unless_explicit(struct resolver *resolver, const cha
     if (!has_tilde_suffix(arg, path->subpath))
         return sl_misread_fail_with_advice(resolver->sl, resolver->prod,
                                            resolver->selection->journal, path->roll, err);
-    SL_TRY(find_or_add_roll(resolver->selection, path->roll, &at, err));
-    struct sl_selection_roll r = sl_selection_roll_at(resolver->selection, at);
-    r.numbered = true;
-    sl_table_set(&resolver->selection->rolls, at, &r);
-    return SL_OK;
+    return sl_selection_mark_named(resolver->selection, path->roll, true, err);
 }
 
 static sl_rc resolve_argument(struct resolver *resolver, const char *arg, struct sl_err *err)
@@ -313,15 +268,12 @@ static sl_rc resolve_argument(struct resolver *resolver, const char *arg, struct
     if (path.roll->revoked && !resolver->job->revoked)
         return sl_revoked_roll_refuse(resolver->journal, path.roll, err);
     SL_TRY(refuse_misread_unless_explicit(resolver, arg, &path, err));
-    if (!has_tilde_suffix(arg, path.subpath) && !sl_roll_name_is_number_in_path(path.roll, arg))
+    const bool is_bare =
+        !has_tilde_suffix(arg, path.subpath) && !sl_roll_name_is_number_in_path(path.roll, arg);
+    if (is_bare)
         SL_TRY(sl_revoked_roll_refuse_bare_name(resolver->journal, path.roll, err));
-    if (resolver->selection->proxies)
-        return select_roll_with_proxies(resolver, &path, err);
-    if (path.subpath.len == 0)
-        return select_whole_roll(resolver->selection, path.roll, true, err);
-    (void)sl_fail_as(&cause, SL_E_MISSING, SL_TAG("footage-not-found"),
-                     _("roll '%s' has no such file or folder"), path.roll->name);
-    return add_search_term(resolver, path.subpath, path.roll, &cause, err);
+    return resolver->selection->proxies ? select_roll_with_proxies(resolver, &path, is_bare, err)
+                                        : select_roll_or_path(resolver, &path, is_bare, err);
 }
 
 static sl_rc select_by_argument(struct resolver *resolver, const char *arg, struct sl_err *err)
@@ -360,7 +312,8 @@ static sl_rc record_search_hit(void *ctx, const struct sl_find_match *found, str
     h.info.is_file = l != NULL && l->type == SL_MANIFEST_FILE;
     h.is_certain = h.match_kind == SL_FIND_PATH && h.info.is_file && !sl_restore_is_fragment(l);
     h.info.bytes = h.info.is_file ? l->size : 0;
-    if (l != NULL && (found->match_kind == SL_FIND_NAME || found->match_kind == SL_FIND_PATTERN))
+    if (l != NULL && (found->match_kind == SL_FIND_NAME || found->match_kind == SL_FIND_PATTERN ||
+                      (h.info.is_file && resolver->terms[found->term_index].versions != NULL)))
         memcpy(&h.info.hash_prefix, l->sha256, sizeof h.info.hash_prefix);
     SL_TRY(sl_paged_append(&resolver->hits, &h, sizeof h, err));
     return sl_paged_append(&resolver->hits, path.at, path.len, err);
@@ -445,30 +398,58 @@ static void report_same_name_clips(const struct resolver *resolver, const struct
                sl_printable(resolver->terms[h->term_index].text).text);
 }
 
+/* An interruption may have come between two files of a clip, but does not harm a whole file that
+ * was asked for by its own name. */
+static bool may_lack_files_of_hit(const struct sl_find_term *term, const struct search_hit *h,
+                                  const struct sl_roll *roll)
+{
+    const char *dot = strrchr(term->text, '.');
+    const bool names_file = h->match_kind == SL_FIND_NAME && dot != NULL && !strchr(dot, '/');
+
+    return !h->is_certain && !roll->complete && (roll->lacks_parts || !names_file);
+}
+
+static sl_rc select_hit(struct resolver *resolver, const struct search_hit *h, struct sl_view path,
+                        struct same_name_state *seen, struct sl_err *err)
+{
+    const struct sl_find_term *term = &resolver->terms[h->term_index];
+    const struct sl_roll roll = roll_of_hit(resolver, h);
+
+    SL_TRY(sl_selection_add_path(resolver->selection, &roll, path, &h->info, err));
+    if (term->roll != NULL && term->versions == NULL)
+        SL_TRY(sl_selection_mark_named(resolver->selection, &roll, false, err));
+    if (may_lack_files_of_hit(term, h, &roll))
+        sl_selection_note_roll_with_gap(resolver->selection, &roll);
+    if (!h->is_certain && h->match_kind != SL_FIND_NAME && !seen->has_hit)
+        SL_TRY(sl_selection_note_missing_parts(resolver->sl, resolver->prod, resolver->selection,
+                                               term, err));
+    seen->has_hit = true;
+    if (!roll.misread)
+        report_same_name_clips(resolver, h, seen);
+    return SL_OK;
+}
+
 /* Selects the best matches of each term. */
 static sl_rc select_best_hits(struct resolver *resolver, struct same_name_state *seen,
                               struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) path = sl_buf_upto(SL_PATH_MAX + 1);
     struct search_hit h, last = { 0 };
-    bool is_redundant_proxy = false;
+    bool is_redundant = false;
 
     for (size_t at = 0; next_hit(resolver, &at, &h);) {
-        if (last.roll != h.roll || last.term_index != h.term_index)
-            is_redundant_proxy = is_proxy_of_another_hit(resolver, &h);
+        if (last.roll != h.roll || last.term_index != h.term_index) {
+            const struct sl_roll roll = roll_of_hit(resolver, &h);
+            SL_TRY(sl_selection_is_replaced_for_term(
+                resolver->sl, resolver->prod, resolver->selection, &resolver->terms[h.term_index],
+                &roll, &is_redundant, err));
+            is_redundant |= is_proxy_of_another_hit(resolver, &h);
+        }
         last = h;
-        if (h.match_kind != resolver->best[h.term_index] || is_redundant_proxy)
+        if (h.match_kind != resolver->best[h.term_index] || is_redundant)
             continue;
         SL_TRY(sl_paged_copy_to_buf(&resolver->hits, at - h.path_bytes, h.path_bytes, &path, err));
-        const struct sl_roll roll = roll_of_hit(resolver, &h);
-        SL_TRY(sl_selection_add_path(resolver->selection, &roll, sl_buf_view(&path), &h.info, err));
-        if (!h.is_certain && roll.lacks_parts)
-            sl_selection_note_roll_with_gap(resolver->selection, &roll);
-        else if (!h.is_certain && h.match_kind != SL_FIND_NAME && !seen[h.term_index].has_hit)
-            sl_selection_note_missing_parts(resolver->selection, &resolver->terms[h.term_index]);
-        seen[h.term_index].has_hit = true;
-        if (!roll.misread)
-            report_same_name_clips(resolver, &h, &seen[h.term_index]);
+        SL_TRY(select_hit(resolver, &h, sl_buf_view(&path), &seen[h.term_index], err));
     }
     return sl_pager_status(resolver->hits.pager, err);
 }
@@ -528,8 +509,11 @@ static sl_rc resolve_search_terms(struct resolver *resolver, struct sl_err *err)
 
 static void resolver_clear(struct resolver *resolver)
 {
-    for (size_t i = 0; i < resolver->count; i++)
+    for (size_t i = 0; i < resolver->count; i++) {
         free((void *)(uintptr_t)resolver->terms[i].text);
+        sl_roll_versions_clear(&resolver->term_versions[i]);
+    }
+    free(resolver->term_versions);
     free(resolver->terms);
     free(resolver->term_rolls);
     free(resolver->path_errors);
@@ -574,13 +558,15 @@ static sl_rc build_selection_from_arguments(struct sl *sl, struct sl_production 
     const size_t max_terms = (job->proxies ? 2 * count : count) + 1;
     resolver.terms = calloc(max_terms, sizeof *resolver.terms);
     resolver.term_rolls = calloc(max_terms, sizeof *resolver.term_rolls);
+    resolver.term_versions = calloc(max_terms, sizeof *resolver.term_versions);
     resolver.path_errors = calloc(max_terms, sizeof *resolver.path_errors);
     resolver.best = calloc(max_terms, sizeof *resolver.best);
     resolver.found = calloc(max_terms, sizeof *resolver.found);
     resolver.unconfirmed = calloc(max_terms, sizeof *resolver.unconfirmed);
     sl_rc rc = resolver.terms != NULL && resolver.term_rolls != NULL &&
-                       resolver.path_errors != NULL && resolver.best != NULL &&
-                       resolver.found != NULL && resolver.unconfirmed != NULL
+                       resolver.term_versions != NULL && resolver.path_errors != NULL &&
+                       resolver.best != NULL && resolver.found != NULL &&
+                       resolver.unconfirmed != NULL
                    ? SL_OK
                    : sl_fail_memory(err);
     if (rc == SL_OK && count == 0)
@@ -610,34 +596,23 @@ static sl_rc refetch_selected_entries(const struct sl_production *prod,
     return sl_selection_io_status(selection, err);
 }
 
-/* To a person, "A001" means the card, so a more complete roll of that card is offered. A script,
- * which cannot be asked, gets exactly the named roll and a warning. */
-static sl_rc offer_complete_roll(struct sl *sl, const struct sl_production *prod,
-                                 const struct sl_restore *job, struct sl_journal *j, size_t *index,
-                                 struct sl_err *err)
+/* For a roll that was named exactly, as A001~1 or by its number. */
+static sl_rc warn_of_complete_roll(struct sl *sl, const struct sl_production *prod,
+                                   struct sl_journal *j, size_t index, struct sl_err *err)
 {
-    const struct sl_roll roll = sl_journal_roll_at(j, *index);
-    const char *locker = prod->vault->lockers[roll.locker].alias;
-    struct sl_roll complete;
-    char name[2 * SL_ALIAS_MAX + 18];
-    bool accepted = false;
+    const struct sl_roll roll = sl_journal_roll_at(j, index);
+    struct sl_roll complete = roll;
+    char name[SL_ROLL_PATH_TEXT];
 
-    if (roll.revoked)
-        return SL_OK;
-    SL_TRY(sl_complete_roll_find_for_partial_roll(sl, prod, j, &roll, &complete, err));
+    if (!roll.revoked)
+        SL_TRY(sl_complete_roll_find_for_partial_roll(sl, prod, j, &roll, &complete, err));
     if (complete.index == roll.index)
         return SL_OK;
-    if (job->whole != NULL)
-        SL_TRY(job->whole(job->who, roll.name, complete.name, &accepted, err));
-    if (accepted) {
-        *index = complete.index;
-        return SL_OK;
-    }
-    (void)snprintf(name, sizeof name, "%s/%s", locker, complete.name);
-    sl_warn(
-        sl, SL_TAG("roll-incomplete", .roll = roll.name),
-        _("roll '%s' lacks files that could not be read from its card; the complete roll is: %s"),
-        roll.name, sl_shell_quoted(name).text);
+    (void)snprintf(name, sizeof name, "%s/%s", prod->vault->lockers[complete.locker].alias,
+                   complete.name);
+    sl_warn(sl, SL_TAG("roll-incomplete", .roll = roll.name),
+            _("roll '%s' lacks files of its card; the complete roll is: %s"), roll.name,
+            sl_shell_quoted(name).text);
     return SL_OK;
 }
 
@@ -670,18 +645,16 @@ sl_rc sl_selection_resolve(struct sl *sl, struct sl_production *prod, const stru
     /* A keeper's copy disagrees with the cache, so read the whole journal from the keepers and
      * resolve the arguments again. */
     if (!unchanged) {
-        clear_contents(ret);
+        sl_selection_clear_contents(ret);
         sl_journal_free(SL_TAKE(ret->journal));
         SL_TRY(load_journal_for_selection(sl, prod, job, true, ret, err));
         SL_TRY(build_selection_from_arguments(sl, prod, job, ret, err));
     }
     SL_TRY(sl_selection_resolve_misread(sl, prod, job->used_in_count > 0, ret, err));
     for (size_t i = 0; i < ret->rolls.count && !ret->proxies; i++) {
-        struct sl_selection_roll r = sl_selection_roll_at(ret, i);
-        if (!r.all_files || !r.named)
-            continue;
-        SL_TRY(offer_complete_roll(sl, prod, job, ret->journal, &r.roll, err));
-        sl_table_set(&ret->rolls, i, &r);
+        const struct sl_selection_roll r = sl_selection_roll_at(ret, i);
+        if (r.all_files && r.named && !ret->has_versions)
+            SL_TRY(warn_of_complete_roll(sl, prod, ret->journal, r.roll, err));
     }
     for (size_t i = 0; i < ret->rolls.count; i++) {
         const struct sl_roll roll = sl_selection_journal_roll(ret, i);

@@ -47,8 +47,9 @@ struct sl_selection {
     size_t unconfirmed;      /* matching rolls that are left out; set by sl_selection_resolve() */
     /* a roll whose missing part may list more of what the arguments mean; or "" */
     char lacking_roll[SL_ROLL_NAME_TEXT];
-    bool in_folders; /* each roll gets its own folder, even if there is only one */
-    bool proxies;    /* the journal has its proxy rolls under the names of their originals */
+    bool has_versions; /* a bare name means several rolls */
+    bool in_folders;   /* each roll gets its own folder, even if there is only one */
+    bool proxies;      /* the journal has its proxy rolls under the names of their originals */
     struct sl_name_index proxy_rolls;         /* see sl_proxies_rename_rolls_as_originals() */
     struct sl_name_index proxy_versions;      /* see proxy_versions.h */
     const struct sl_restore_renames *renames; /* borrowed; or NULL */
@@ -66,6 +67,8 @@ sl_rc sl_selection_resolve_in_journal(struct sl *sl, struct sl_production *prod,
 /* Return an empty selection. `pager` must outlive it. */
 struct sl_selection sl_selection_empty(struct sl_pager *pager);
 void sl_selection_clear(struct sl_selection *selection);
+/* Empties the selection, but keeps its journal. */
+void sl_selection_clear_contents(struct sl_selection *selection);
 
 /* Add a copy of `path` to the selection, and add its roll if that is new. */
 sl_rc sl_selection_add_path(struct sl_selection *selection, const struct sl_roll *roll,
@@ -74,6 +77,9 @@ sl_rc sl_selection_add_path(struct sl_selection *selection, const struct sl_roll
 /* Add a whole roll to the selection. */
 sl_rc sl_selection_add_roll(struct sl_selection *selection, const struct sl_roll *roll,
                             struct sl_err *err);
+/* Sets `named` of this roll, and adds it without any files if it is new. */
+sl_rc sl_selection_mark_named(struct sl_selection *selection, const struct sl_roll *roll,
+                              bool is_numbered, struct sl_err *err);
 /* Removes each misread roll whose files are also selected from its good roll, and sets `withheld`
  * in the others, unless they are `numbered` (selection_misread.c). */
 sl_rc sl_selection_resolve_misread(struct sl *sl, const struct sl_production *prod, bool for_cut,
@@ -87,15 +93,25 @@ struct sl_roll sl_selection_journal_roll(const struct sl_selection *selection, s
 /* Checks the selection's pager and the journal's for I/O errors. */
 sl_rc sl_selection_io_status(const struct sl_selection *selection, struct sl_err *err);
 
+/* selection_gaps.c */
+/* Returns whether the roll is unfinished, and only a restore that names it fails for that: it was
+ * given up, or it has proxy clips of a complete roll. */
+bool sl_selection_accepts_unfinished(const struct sl_journal *j, const struct sl_roll *roll);
 /* Sets `lacking_roll` to this roll, unless the user has given it up. */
 void sl_selection_note_roll_with_gap(struct sl_selection *selection, const struct sl_roll *roll);
-/* Sets `lacking_roll` if this pattern or folder may match in a roll that lacks parts
- * (selection_gaps.c). */
 struct sl_find_term;
-void sl_selection_note_missing_parts(struct sl_selection *selection,
-                                     const struct sl_find_term *term);
-/* Returns SL_E_BROKEN if a missing part may list a requested file (PART-28), or a whole roll is
- * unfinished. Call it after the available files were delivered. */
+/* Sets *ret if the roll is unfinished or given up, and the term is searched for in a later roll
+ * that has all its files. */
+sl_rc sl_selection_is_replaced_for_term(struct sl *sl, const struct sl_production *prod,
+                                        const struct sl_selection *selection,
+                                        const struct sl_find_term *term, const struct sl_roll *roll,
+                                        bool *ret, struct sl_err *err);
+/* Sets `lacking_roll` if this pattern or folder may match in an incomplete roll. */
+sl_rc sl_selection_note_missing_parts(struct sl *sl, const struct sl_production *prod,
+                                      struct sl_selection *selection,
+                                      const struct sl_find_term *term, struct sl_err *err);
+/* Returns SL_E_BROKEN if a missing part may list a requested file (PART-28). Call it after the
+ * available files were delivered. */
 sl_rc sl_selection_require_all_parts(const struct sl_selection *selection, struct sl_err *err);
 
 /* the selected part of one roll, as input for restore/; must not be moved */

@@ -61,11 +61,12 @@ sl_rc sl_left_out_add_matches(struct sl *sl, const struct sl_production *prod, s
     search.met = met;
     sl_rc rc = untrusted != NULL && search.term_of != NULL ? SL_OK : sl_fail_memory(err);
     for (size_t i = 0; rc == SL_OK && i < count && j->revoked_count > 0; i++) {
-        if (terms[i].roll != NULL || terms[i].scope != SL_FIND_IN_TRUSTED)
+        if ((terms[i].roll != NULL && terms[i].versions == NULL) ||
+            terms[i].scope != SL_FIND_IN_TRUSTED)
             continue;
         search.term_of[used] = i;
-        untrusted[used++] =
-            (struct sl_find_term){ .text = terms[i].text, .scope = SL_FIND_IN_UNTRUSTED };
+        untrusted[used] = terms[i];
+        untrusted[used++].scope = SL_FIND_IN_UNTRUSTED;
     }
     if (rc == SL_OK)
         rc = sl_find_files_by_name(sl, prod, j, untrusted, used, add_roll_of_match, &search, err);

@@ -42,6 +42,7 @@ struct selector {
     struct sl_clip_times times;
     struct sl_clip_match match;
     struct sl_cut_reference reference;
+    struct sl_roll incomplete_roll; /* one that a cut uses as a whole, if its name is not "" */
 };
 
 static sl_rc add_clip_to_report(struct selector *s, const struct sl_clip_index_entry *primary,
@@ -73,6 +74,8 @@ static sl_rc select_candidate_files(struct selector *s, struct sl_clip_candidate
     struct sl_clip_index_span files = c->file.files;
     char path[SL_PATH_MAX + 1];
 
+    if (s->match.reason == SL_USED_WHOLE_ROLL && !roll.complete)
+        s->incomplete_roll = roll;
     c->file.clip = clip;
     sl_name_index_set_value(&s->match.index->rows, c->row, &c->file);
     while (sl_clip_index_next_file(s->match.index, &files, path, &info.bytes)) {
@@ -295,9 +298,11 @@ sl_rc sl_used_in_keep_clips_of_cuts(struct sl *sl, const struct sl_production *p
         sl_cut_report_clear(report);
     sl_table_clear(&s->uses);
     sl_table_clear(&s->origins);
+    used.journal = SL_TAKE(selection->journal);
+    if (s->incomplete_roll.name[0] != '\0')
+        sl_selection_note_roll_with_gap(&used, &s->incomplete_roll);
     free(s->match.candidates);
     free(s);
-    used.journal = SL_TAKE(selection->journal);
     sl_selection_clear(selection);
     *selection = used;
     return rc;

@@ -21,15 +21,19 @@ bool sl_used_in_misses_media(const struct sl_cut_report *report);
 /* Returns whether video was not found, or any original is not uploaded yet. */
 bool sl_used_in_misses_video(const struct sl_cut_report *report);
 
-/* The `file_done` of a restore of that selection: counts a file in its clip. */
 struct sl_used_in_progress {
     const struct sl_selection *selection;
     struct sl_cut_report *report;
 };
-void sl_used_in_count_restored_file(void *progress, uint32_t path_group, struct sl_view path);
+/* Makes a restore of that selection count each restored or awaited file in its clip. */
+void sl_used_in_count_files_of(struct sl_restore_args *args, struct sl_used_in_progress *progress);
+/* Makes media missing if some of its files were not counted as restored. */
+void sl_used_in_mark_undelivered(struct sl_cut_report *report);
+/* Writes "A001 and 3 more" to `text`, and returns it. */
+const char *sl_used_in_format_names(const char *first, size_t count, char *text, size_t size);
 
 /* Returns the command's result, given the result `restore_rc` of delivering the files. If that is a
- * failure, it is returned unchanged, and media with uncounted files becomes missing. Otherwise:
+ * failure, it is returned, and media with uncounted files becomes missing. Otherwise:
  *   - SL_E_MISSING: video is or may be missing, or a cut yields nothing.
  *   - SL_E_BROKEN: the only missing video is not uploaded yet.
  *   - SL_OK: also for an empty report. */

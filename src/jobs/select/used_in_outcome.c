@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "base/message.h"
+#include "select/awaited_rolls.h"
 #include "select/used_in.h"
 
 void sl_cut_report_clear(struct sl_cut_report *report)
@@ -24,28 +25,52 @@ void sl_cut_report_clear(struct sl_cut_report *report)
     *report = (struct sl_cut_report){ 0 };
 }
 
-void sl_used_in_count_restored_file(void *progress, uint32_t path_group, struct sl_view path)
+static void count_file(const struct sl_used_in_progress *p, uint32_t path_group,
+                       struct sl_view path, bool is_awaited)
 {
-    const struct sl_used_in_progress *p = progress;
     const struct sl_name_index *paths = &p->selection->paths;
     struct sl_selection_path info;
 
     for (size_t row = sl_name_index_lower_bound(paths, path_group, path);
-         sl_name_index_row_matches(paths, row, path_group, path); row++)
-        if (sl_name_index_get_value(paths, row, &info) && info.clip > 0)
-            p->report->clips[info.clip - 1].restored_files++;
+         sl_name_index_row_matches(paths, row, path_group, path); row++) {
+        if (!sl_name_index_get_value(paths, row, &info) || info.clip == 0)
+            continue;
+        struct sl_used_clip *clip = &p->report->clips[info.clip - 1];
+        ++*(is_awaited ? &clip->awaited_files : &clip->restored_files);
+    }
 }
 
-static void mark_undelivered_as_missing(struct sl_cut_report *report)
+static void count_restored_file(void *progress, uint32_t path_group, struct sl_view path)
+{
+    count_file(progress, path_group, path, false);
+}
+
+static void count_awaited_file(void *progress, uint32_t path_group, struct sl_view path)
+{
+    count_file(progress, path_group, path, true);
+}
+
+void sl_used_in_count_files_of(struct sl_restore_args *args, struct sl_used_in_progress *progress)
+{
+    if (progress->report->clip_count == 0)
+        return;
+    args->file_done = count_restored_file;
+    args->file_awaited = count_awaited_file;
+    args->ctx = progress;
+}
+
+void sl_used_in_mark_undelivered(struct sl_cut_report *report)
 {
     for (size_t i = 0; i < report->media_count; i++) {
         struct sl_used_media *m = &report->media[i];
-        for (size_t k = 0; k < m->clip_count; k++) {
+        for (size_t k = 0; k < m->clip_count && m->reason != SL_USED_FAILED; k++) {
             const struct sl_used_clip *clip = &report->clips[m->clips[k]];
-            if (clip->restored_files < clip->files) {
-                m->result = SL_USED_MISSING;
-                m->reason = SL_USED_FAILED;
-            }
+            if (clip->restored_files >= clip->files)
+                continue;
+            m->result = SL_USED_MISSING;
+            m->reason = clip->restored_files + clip->awaited_files >= clip->files
+                            ? SL_USED_NOT_UPLOADED
+                            : SL_USED_FAILED;
         }
     }
 }
@@ -74,14 +99,25 @@ struct tally {
     const char *first;
 };
 
-/* The error message names only the first clip. The report lists all of them. */
-static const char *format_clip_summary(struct tally t, char *text, size_t size)
+const char *sl_used_in_format_names(const char *first, size_t count, char *text, size_t size)
 {
-    if (t.count > 1)
-        (void)snprintf(text, size, _("%s and %zu more"), sl_printable(t.first).text, t.count - 1);
+    if (count > 1)
+        (void)snprintf(text, size, _("%s and %zu more"), sl_printable(first).text, count - 1);
     else
-        (void)snprintf(text, size, "%s", sl_printable(t.first).text);
+        (void)snprintf(text, size, "%s", sl_printable(first).text);
     return text;
+}
+
+/* The restore has named rolls, but an editor knows her clips. */
+static sl_rc fail_with_awaited_clips(const struct sl_cut_report *report, sl_rc rc,
+                                     struct sl_err *err)
+{
+    struct tally waiting = { 0 };
+
+    for (size_t i = 0; i < report->media_count; i++)
+        if (report->media[i].reason == SL_USED_NOT_UPLOADED && waiting.count++ == 0)
+            waiting.first = report->media[i].name;
+    return waiting.count > 0 ? sl_awaited_rolls_fail(waiting.first, waiting.count, err) : rc;
 }
 
 sl_rc sl_used_in_fail_if_video_missing(struct sl_cut_report *report, sl_rc restore_rc,
@@ -91,8 +127,9 @@ sl_rc sl_used_in_fail_if_video_missing(struct sl_cut_report *report, sl_rc resto
     char text[sizeof err->text];
 
     if (restore_rc != SL_OK) {
-        mark_undelivered_as_missing(report);
-        return restore_rc;
+        sl_used_in_mark_undelivered(report);
+        return sl_awaited_rolls_is_failure(err) ? fail_with_awaited_clips(report, restore_rc, err)
+                                                : restore_rc;
     }
     for (size_t i = 0; i < report->media_count; i++) {
         const struct sl_used_media *m = &report->media[i];
@@ -107,14 +144,14 @@ sl_rc sl_used_in_fail_if_video_missing(struct sl_cut_report *report, sl_rc resto
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("clips-missing", .code = "clips-missing"),
                           _("video of the cut is missing: %s\n"
                             "  check for renamed clips, and send the list to the production team"),
-                          format_clip_summary(missing, text, sizeof text));
+                          sl_used_in_format_names(missing.first, missing.count, text, sizeof text));
     }
     if (doubtful.count > 0)
         return sl_fail_as(
             err, SL_E_MISSING, SL_TAG("clips-doubtful", .code = "clips-missing"),
             _("video of the cut may be from a card that is not stored: %s\n"
               "  a clip with the same name was found: check its picture when you relink"),
-            format_clip_summary(doubtful, text, sizeof text));
+            sl_used_in_format_names(doubtful.first, doubtful.count, text, sizeof text));
     for (size_t i = 0; i < report->file_count; i++)
         if (report->files[i].references == 0)
             return sl_fail_as(
@@ -122,11 +159,5 @@ sl_rc sl_used_in_fail_if_video_missing(struct sl_cut_report *report, sl_rc resto
                 _("'%s' does not name any clip in these rolls\n"
                   "  save the video edit as XML or EDL, and give that file to --used-in"),
                 sl_printable(report->files[i].path).text);
-    if (waiting.count == 0)
-        return SL_OK;
-    return sl_fail_as(
-        err, SL_E_BROKEN, SL_TAG("not-uploaded", .code = "not-uploaded"),
-        _("not uploaded yet: the originals of %s\n"
-          "  work with the proxy clips for now, and run the same command again later"),
-        format_clip_summary(waiting, text, sizeof text));
+    return waiting.count > 0 ? sl_awaited_rolls_fail(waiting.first, waiting.count, err) : SL_OK;
 }

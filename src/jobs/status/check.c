@@ -20,6 +20,7 @@
 #include "members/home_copies.h"
 #include "restore/holders.h"
 #include "restore/restore.h"
+#include "select/complete_roll.h"
 #include "select/misread.h"
 #include "status/roll_lookup.h"
 #include "status/same_card.h"
@@ -157,6 +158,21 @@ static void change_safe_verdict_to_unsafe(struct sl_checked *result, const char 
     result->unplugged = (struct sl_unplugged){ 0 };
 }
 
+/* An offload that began again leaves its first roll unfinished for ever. */
+static sl_rc defer_to_complete_roll(struct check_run *run, const struct sl_roll *roll,
+                                    struct sl_err *err)
+{
+    struct sl_journal *j = run->args->journal;
+    struct sl_roll whole;
+
+    SL_TRY(sl_complete_roll_find_for_partial_roll(run->sl, run->prod, j, roll, &whole, err));
+    if (whole.index != roll->index && whole.locker == roll->locker &&
+        is_roll_requested(run, &whole))
+        (void)snprintf(run->result->good_roll, sizeof run->result->good_roll, "%s/%s",
+                       j->vault->lockers[whole.locker].alias, whole.name);
+    return SL_OK;
+}
+
 /* Fills run->result. An unsafe or damaged roll is not a failure; being unable to reach a verdict
  * is. */
 static sl_rc assess_roll(struct check_run *run, const struct sl_roll *roll, struct sl_err *err)
@@ -197,7 +213,9 @@ static sl_rc assess_roll(struct check_run *run, const struct sl_roll *roll, stru
             (void)snprintf(run->result->good_roll, sizeof run->result->good_roll, "%s",
                            misread.good_path);
     }
-    return SL_OK;
+    return sl_missing_parts_is_unfinished(roll) && !roll->misread && !roll->revoked
+               ? defer_to_complete_roll(run, roll, err)
+               : SL_OK;
 }
 
 static bool makes_card_unsafe(const struct sl_checked *result)

@@ -169,6 +169,8 @@ static void write_roll_json(struct sl_json_writer *writer, const struct sl_check
     if (r->misread) {
         sl_json_put_bool(writer, "misread", true);
         sl_cli_json_name(writer, "good_roll", "good_roll64", r->good_roll);
+    } else if (r->good_roll[0] != '\0') {
+        sl_cli_json_name(writer, "replaced_by", "replaced_by64", r->good_roll);
     }
     sl_json_put_bool(writer, "said", r->said);
     sl_cli_verdict_json(writer, &r->verdict, &r->unplugged);
@@ -203,7 +205,9 @@ static sl_rc show_checked_roll(void *ctx, const struct sl_checked *roll, struct 
         sl_cli_erase_progress(output->out);
         warn_about_keepers(output->out, roll);
         sl_cli_print_wrapped(output->out,
-                             _("%s is misread: the verdict on its card is that of %s\n"),
+                             roll->misread
+                                 ? _("%s is misread: the verdict on its card is that of %s\n")
+                                 : _("%s is unfinished: the verdict on its card is that of %s\n"),
                              sl_cli_escape(name).text, sl_cli_escape(roll->good_roll).text);
         write_roll_json(output->writer, roll);
         return sl_cli_flush_if_full(output->out, err);

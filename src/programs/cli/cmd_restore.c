@@ -3,13 +3,9 @@
  * safelight restore: restores files from the keepers. The JSON output also lists the keepers that
  * lied or lacked data; for people, the library prints those warnings.
  */
-#include <string.h>
-
 #include "base/message.h"
-#include "base/user_paths.h"
 #include "cli/cmd.h"
 #include "cli/print_cut.h"
-#include "cli/question.h"
 #include "cli/restore_all.h"
 
 const char *sl_cmd_restore_help(void)
@@ -75,9 +71,9 @@ static void show_restore_result(struct sl_cli *c, const struct sl_restore *job,
                      _("  checksum manifests that Safelight generated, in addition to the card's "
                        "files: %llu\n"),
                      (unsigned long long)r->made_files);
-    if (r->failed_files > 0)
+    if (r->failed_files > r->awaited_files)
         sl_cli_print(&c->out, _("  files that could not be restored: %llu\n"),
-                     (unsigned long long)r->failed_files);
+                     (unsigned long long)(r->failed_files - r->awaited_files));
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "restore");
     sl_cli_json_name(writer, "dest", "dest64", job->dest);
     sl_json_put_bool(writer, "dry_run", job->dry_run);
@@ -91,39 +87,6 @@ static void show_restore_result(struct sl_cli *c, const struct sl_restore *job,
     sl_json_put_u64(writer, "free_bytes", r->free_bytes);
     sl_json_put_u64(writer, "elapsed_ms", r->elapsed_ms);
     sl_cli_keeper_report_array_json(writer, r->keepers, r->keeper_count);
-}
-
-struct roll_choice {
-    struct sl_cli *cli;
-    const char *requested, *complete;
-};
-
-static sl_rc validate_roll_choice(void *ctx, const char *typed, struct sl_err *err)
-{
-    const struct roll_choice *choice = ctx;
-
-    typed = sl_user_path_to_internal(typed);
-    if (strcmp(typed, choice->requested) == 0 || strcmp(typed, choice->complete) == 0)
-        return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type %s or %s to choose the roll to restore"),
-                   choice->complete, choice->requested);
-}
-
-static sl_rc ask_which_roll_to_restore(void *ctx, const char *requested, const char *complete,
-                                       bool *use_complete, struct sl_err *err)
-{
-    struct roll_choice choice = { ctx, requested, complete };
-    char typed[SL_CLI_ANSWER_BYTES];
-
-    sl_cli_print_wrapped_stderr(
-        &choice.cli->out,
-        _("Roll '%s' lacks files that could not be read from its card. The card was "
-          "offloaded again as '%s', which has the same files and the missing ones.\n"),
-        requested, complete);
-    SL_TRY(sl_cli_ask(choice.cli, _("roll to restore"), complete, validate_roll_choice, &choice,
-                      typed, err));
-    *use_complete = strcmp(sl_user_path_to_internal(typed), complete) == 0;
-    return SL_OK;
 }
 
 static void show_awaited_originals(struct sl_cli *c, const struct sl_cut_report *report)
@@ -177,8 +140,6 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
     job.words = operands;
     job.word_count = count - 1;
     job.dest = operands[count - 1];
-    job.whole = sl_cli_can_ask(&c->out) ? ask_which_roll_to_restore : NULL;
-    job.who = c;
     sl_rc rc = sl_restore_cut(c->sl, &job, &restored, &report, err);
     sl_cli_erase_progress(&c->out);
     if (report.file_count > 0 && rc != SL_E_CANCELLED)

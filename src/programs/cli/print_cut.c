@@ -26,10 +26,15 @@ static const char *const REASONS[] = {
     [SL_USED_PART_MISSING] = "part-missing",
 };
 
-enum section { FOUND, AMBIGUOUS, MISSING_OTHER, MISSING_VIDEO };
+/* Waiting is the normal state of a new cut, so a long list would only hide the rest. */
+#define AWAITED_NAMES_MAX 10u
+
+enum section { FOUND, AMBIGUOUS, AWAITED, MISSING_OTHER, MISSING_VIDEO };
 
 static enum section section_for_media(const struct sl_used_media *media)
 {
+    if (media->reason == SL_USED_NOT_UPLOADED)
+        return AWAITED;
     if (media->result == SL_USED_MISSING)
         return media->kind == SL_USED_VIDEO ? MISSING_VIDEO : MISSING_OTHER;
     return media->result == SL_USED_AMBIGUOUS ? AMBIGUOUS : FOUND;
@@ -51,9 +56,9 @@ static const char *describe_clip_match_problem(enum sl_used_reason reason)
     case SL_USED_OTHER_CARD: return _("only another card has a clip with this name");
     case SL_USED_NO_ORIGINAL:
         return _("only its proxy clip, sound, thumbnail or metadata is stored");
-    case SL_USED_NOT_UPLOADED: return _("its original is not uploaded yet");
     case SL_USED_FAILED: return _("it is stored, but could not be restored completely");
     case SL_USED_CERTAIN:
+    case SL_USED_NOT_UPLOADED:
     case SL_USED_NOT_STORED: break;
     }
     return NULL;
@@ -86,7 +91,7 @@ static void print_media_result(struct sl_cli_out *o, const struct sl_cut_report 
         print_escaped_name(o, " (", media->reel, ")");
     const char *reason = describe_clip_match_problem(media->reason);
     sl_cli_print(o, "%s%s\n", reason != NULL ? ": " : "", reason != NULL ? reason : "");
-    for (size_t i = 0; i < media->clip_count; i++)
+    for (size_t i = 0; i < media->clip_count && media->reason != SL_USED_NOT_UPLOADED; i++)
         print_escaped_name(o, "    ", report->clips[media->clips[i]].path, "\n");
 }
 
@@ -99,9 +104,12 @@ static void print_cut_report_section(struct sl_cli_out *o, const struct sl_cut_r
         count += section_for_media(&report->media[i]) == section ? 1 : 0;
     if (count > 0)
         sl_cli_print(o, "%s (%zu):\n", heading, count);
-    for (size_t i = 0; i < report->media_count; i++)
-        if (section_for_media(&report->media[i]) == section)
+    const size_t shown_max = section == AWAITED ? AWAITED_NAMES_MAX : count;
+    for (size_t i = 0, shown = 0; i < report->media_count; i++)
+        if (section_for_media(&report->media[i]) == section && shown++ < shown_max)
             print_media_result(o, report, &report->media[i]);
+    if (count > shown_max)
+        sl_cli_print(o, "  ...\n");
 }
 
 static void write_cut_json(struct sl_json_writer *writer, const struct sl_cut_report *report)
@@ -149,6 +157,7 @@ void sl_cli_show_clips_used_in_cut(struct sl_cli_out *o, struct sl_json_writer *
     write_cut_json(writer, report);
     print_cut_report_section(o, report, FOUND, restored ? _("restored clips") : _("clips found"));
     print_cut_report_section(o, report, AMBIGUOUS, _("ambiguous clips, to check when you relink"));
+    print_cut_report_section(o, report, AWAITED, _("originals that are not uploaded yet"));
     print_cut_report_section(o, report, MISSING_OTHER, _("missing sound and stills"));
     print_cut_report_section(o, report, MISSING_VIDEO, _("missing video"));
 }

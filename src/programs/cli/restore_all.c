@@ -55,6 +55,13 @@ static void show_roll_outcome(struct sl_cli_out *o, struct sl_json_writer *write
     for (unsigned i = 0; i < total->keeper_count; i++)
         if ((plug_in >> i & 1) != 0)
             sl_cli_print(o, " '%s'", total->keepers[i].alias);
+    if (roll->outcome == SL_ROLL_UNFINISHED && !roll->is_accepted) {
+        sl_cli_print(o, "\n  ");
+        sl_cli_print(o,
+                     _("finish its offload, or offload the card again; if the card is gone: "
+                       "safelight repair --lost %s"),
+                     roll->number);
+    }
     sl_cli_print(o, "\n");
     sl_json_begin_object(writer, NULL);
     sl_cli_json_name(writer, "locker", "locker64", roll->locker);
@@ -62,6 +69,7 @@ static void show_roll_outcome(struct sl_cli_out *o, struct sl_json_writer *write
     sl_json_put_string(writer, "number", roll->number);
     sl_json_put_string(writer, "version", roll->version);
     sl_json_put_string(writer, "outcome", names_of_outcome(roll->outcome).code);
+    sl_json_put_bool(writer, "accepted", roll->is_accepted);
     sl_json_put_u64(writer, "bytes", roll->bytes);
     sl_json_put_i64(writer, "claimed", roll->claimed);
     sl_json_put_bool(writer, "restored_earlier", roll->was_restored);
