@@ -18,6 +18,7 @@ import { sessionState } from "../ui/core/session";
 import { amount, say } from "../ui/core/text";
 import { type Restored } from "../ui/footage/answers";
 import { type ClipSource, type FootageHost } from "../ui/footage/host";
+import { exactPath } from "../ui/footage/namesakes";
 import { type StoredFile } from "../ui/footage/reader";
 import { notEncrypted, savedWith, type SaveRequest } from "../ui/footage/save";
 import { arrivals } from "../ui/parcels/arrivals";
@@ -67,7 +68,8 @@ function dropFetched() {
 /** Restores a clip into memory. */
 export async function fetchClip(file: StoredFile, key: Key,
     state: ClipFetch, fields = {}): Promise<FetchedClip> {
-    const begun = state.begun = await begin("fetch-clip", { what: file.path, ...fields }, key);
+    const begun = state.begun =
+        await begin("fetch-clip", { what: exactPath(file.path), ...fields }, key);
     const answer = await ending(begun);
     const bytes = Object.entries(hostRun(begun)?.kept ?? {}).find(([path, one]) =>
         path.startsWith("/tmp/clip/") && one.length === file.bytes)?.[1];

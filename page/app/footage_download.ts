@@ -15,6 +15,7 @@ import { big, heading, soft, wrong } from "../ui/core/parts";
 import { type Back, BACK, question, show, within } from "../ui/core/screen";
 import { amount, named, say } from "../ui/core/text";
 import { world } from "../ui/core/world";
+import { exactPath } from "../ui/footage/namesakes";
 import { type StoredFile } from "../ui/footage/reader";
 import { notEncrypted } from "../ui/footage/save";
 import { keeperReport } from "../ui/footage/save_results";
@@ -64,8 +65,8 @@ async function withProgress(name: string, work: (state: ClipFetch) => Promise<Fe
 function runOnClip(clip: StoredFile, job: "clip-piece" | "verify-pieces", fields: JobFields,
     key: Key, name = clip.name) {
     return withProgress(name, async (state) => {
-        const begun = state.begun = await begin(job, { what: clip.path, ...fields, ...DOWNLOAD },
-            key);
+        const begun = state.begun =
+            await begin(job, { what: exactPath(clip.path), ...fields, ...DOWNLOAD }, key);
         const answer = await ending(begun), made = await host.outputOf(begun);
         return { ...answer, blob: fields.upload instanceof Blob ? fields.upload : made };
     });

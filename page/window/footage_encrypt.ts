@@ -14,6 +14,7 @@ import { type Back, BACK, moment, question } from "../ui/core/screen";
 import { say } from "../ui/core/text";
 import { warningNotes } from "../ui/core/warnings";
 import { world } from "../ui/core/world";
+import { exactPath } from "../ui/footage/namesakes";
 import { type StoredFile } from "../ui/footage/reader";
 import { awaitStart } from "../ui/footage/save";
 import { plainDisks } from "./footage";
@@ -50,7 +51,8 @@ export async function encryptClip(clip: StoredFile, key: Key) {
         if (text === BACK)
             return;
         moment();
-        tried = await run("try-seal", { what: clip.path, text, place: some(), name }, key);
+        tried =
+            await run("try-seal", { what: exactPath(clip.path), text, place: some(), name }, key);
     } while (tried.exit === 2 || tried.exit === 4);
     const recipient = tried;
     if (recipient.exit !== 0)
@@ -71,5 +73,5 @@ export async function encryptClip(clip: StoredFile, key: Key) {
         shelfOf(plainDisks().map((one) => diskPicture(one, "", { onclick: () => done(one.path) }))),
         back(done)]);
     if (place !== BACK)
-        await awaitStart(begin("seal", { what: clip.path, text, place, name }, key));
+        await awaitStart(begin("seal", { what: exactPath(clip.path), text, place, name }, key));
 }

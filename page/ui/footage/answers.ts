@@ -81,6 +81,8 @@ export interface FilmRoll {
     bytes: number;
     claimed: number;
     restored_earlier: boolean;
+    /** It is unfinished, but does not fail the film. */
+    accepted: boolean;
     plug_in: string[];
     plug_in_need: number;
 }

@@ -22,6 +22,7 @@ import { arrivals, readArrivals, whyNotArrived } from "../parcels/arrivals";
 import { followScrolling, type GridLayout, gridView } from "./grid";
 import { dropKeptFiles, keptFiles, type RollFiles } from "./kept_files";
 import { askToUnlock } from "./locked_locker";
+import { noteNamesakes } from "./namesakes";
 import { drawSoon, pictureState, previewsOf, showsPictures } from "./pictures";
 import { chosenPanel, playClip, type Playing, retryButtons } from "./player";
 import { needsDisks, noteAbsentRolls } from "./plug_in";
@@ -232,6 +233,7 @@ export async function showFootage(key: Key, scope = "", resumed?: string) {
     await readArrivals(key);
     const list = await listFootage(key), { entries = [] } = list;
     noteAbsentRolls(entries);
+    noteNamesakes(entries);
     const locked = entries.filter((one) => one.type === "locker" && !one.readable)
         .map((one) => pathOf(one, "path"));
     const rolls = rollsOf(entries).filter((roll) => !locked.includes(folderOf(roll.path)));

@@ -15,10 +15,12 @@ import { bytesOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { type Back, BACK, moment, question, type View, within } from "../core/screen";
 import { session, sessionState } from "../core/session";
+import { say } from "../core/text";
 import { type Disk } from "../core/world";
 import { arrivals, isStillComing } from "../parcels/arrivals";
 import { askForOriginals } from "../parcels/ask_originals";
 import { type Restored } from "./answers";
+import { exactPath, laterNamesake } from "./namesakes";
 import { type StoredFile } from "./reader";
 import { type Clip, type Roll } from "./rolls";
 import { saveNewRolls } from "./save_all";
@@ -88,8 +90,9 @@ export async function awaitStart(starting: Promise<Begun>) {
 
 export function startSave(save: Save) {
     const { request, disk, key } = save, saves = startedSaves();
-    const starting = begin(request.job, { ...request.fields, disk: disk.path }, key);
     const { job, fields, bytes } = request;
+    const what = fields.what && exactPath(fields.what);
+    const starting = begin(job, { ...fields, what, disk: disk.path }, key);
     starting.then((begun) => begun.run && saves.set(begun.run, save) &&
         resumable.set(begun.run, { job, fields, bytes, disk, film: key.name }));
     return awaitStart(starting);
@@ -103,8 +106,11 @@ async function saveToChosenDisk(request: SaveRequest, key: Key) {
 
 export function saveRoll(roll: Roll, key: Key) {
     const revoked = roll.trust === "unconfirmed" ? "yes" : undefined;
+    const later = laterNamesake(roll.path);
     return saveToChosenDisk({ job: "restore",
         fields: { what: roll.path, name: bytesOf(roll.name), revoked },
+        note: () => later &&
+            warning(say(_("Roll %s has the same name, and may have more files of this card."), later)),
         title: () => roll.name, bytes: roll.bytes }, key);
 }
 
@@ -144,11 +150,11 @@ function whyNoCut(answer: Restored) {
         details([answer.error])];
 }
 
-/** A dry run does not show which clips of a roll have come. */
+/** A clip that is not found may be in a roll whose list of files has not come. */
 function mayBeAwaited({ media = [] }: Restored) {
     const film = arrivals();
     return film && media.some((one) => one.reason_kind === "not-uploaded" ||
-        film.rolls?.some((roll) => isStillComing(roll.number)));
+        (one.result === "missing" && film.rolls?.some((roll) => isStillComing(roll.number))));
 }
 
 function askWhatToDoWithCut(answer: Restored) {

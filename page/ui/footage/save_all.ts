@@ -17,11 +17,14 @@ import { type Back, BACK, draw, moment, question } from "../core/screen";
 import { sessionState } from "../core/session";
 import { say } from "../core/text";
 import { type Disk, type Run } from "../core/world";
+import { giveUpUnfinishedRoll } from "../keepers/give_up";
 import { noteArrivals } from "../parcels/arrivals";
 import { acknowledgeRun, runProgress } from "../parcels/parts";
 import { type FilmRoll, type SavedFilm } from "./answers";
 import { awaitStart } from "./save";
-import { areListedRollsSaved, filmResultView, type NextRound, rollsWith } from "./save_all_result";
+import {
+    areListedRollsSaved, filmResultView, type NextRound, rollsWith, unfinishedRolls,
+} from "./save_all_result";
 import { KEEPER_AWAY, moreKeepersButton, saveWarnings } from "./save_results";
 
 const VERSIONS_PER_FIELD = 200; // A job's field is short.
@@ -126,7 +129,7 @@ function hasDiskFailed(one: Run, film: SavedFilm) {
 
 function safelySaved(one: Run, film: SavedFilm) {
     return hasDiskFailed(one, film) ? rollsWith(film, "skipped")
-        : rollsWith(film, "skipped", "restored");
+        : [...rollsWith(film, "skipped", "restored"), ...unfinishedRolls(film, true)];
 }
 
 /** Another disk may have come back under the same name. */
@@ -138,6 +141,14 @@ function sameDestination(one: Run) {
 function followSave(started: Run) {
     return question<Run | undefined>("saving-film", (done) => runProgress(started,
         _("The film is being saved"), done, (one) => saveWarnings(one, ...KEEPER_AWAY)));
+}
+
+/** Returns whether the user has given any up. */
+async function giveUpUnfinishedRolls(key: Key, film: SavedFilm) {
+    let hasChanged = false;
+    for (const roll of unfinishedRolls(film, false))
+        hasChanged = await giveUpUnfinishedRoll(key, roll.roll, roll.number) || hasChanged;
+    return hasChanged;
 }
 
 async function saveRolls(key: Key, onlyNew: boolean) {
@@ -165,6 +176,8 @@ async function saveRolls(key: Key, onlyNew: boolean) {
         }
         if (next === "unconfirmed")
             Object.assign(wish, { revoked: "yes" });
+        if (next === "give-up" && !await giveUpUnfinishedRolls(key, film))
+            continue;
         if (next === "keepers" && await host.chooseKeepers(true) === BACK)
             continue;
         if (!film.rolls && saved.length === 0) { // Only the key folder knows the earlier rounds.

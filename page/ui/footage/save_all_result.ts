@@ -24,10 +24,14 @@ import { type FilmRoll, type Outcome, type SavedFilm } from "./answers";
 import { askToUnlock } from "./locked_locker";
 import { KEEPER_AWAY, MORE_ROLLS, moreRollsNote, saveWarnings, UNCONFIRMED } from "./save_results";
 
-export type NextRound = "same-disk" | "other-disk" | "keepers" | "unconfirmed" | Back;
+export type NextRound = "same-disk" | "other-disk" | "keepers" | "unconfirmed" | "give-up" | Back;
 
 export function rollsWith(film: SavedFilm, ...outcomes: Outcome[]) {
     return (film.rolls ?? []).filter((roll) => outcomes.includes(roll.outcome));
+}
+
+export function unfinishedRolls(film: SavedFilm, accepted: boolean) {
+    return rollsWith(film, "unfinished").filter((roll) => roll.accepted === accepted);
 }
 
 /** A locked roll has only a number, and two rolls of one name need theirs. */
@@ -56,7 +60,9 @@ function whyLeftOut(film: SavedFilm, roll: FilmRoll): Content {
             _("Ask the crew to back up the card again, with another card reader.")],
         "not-arrived": _("Its parcels have not come yet."),
         "partly-arrived": _("Only some of its parcels have come."),
-        "unfinished": _("The backup was not finished, so clips may be missing. If you have the card, back it up again."),
+        "unfinished": roll.accepted
+            ? _("The backup was not finished. Its complete clips are saved.")
+            : _("The backup was not finished, so clips may be missing. If you have the card, back it up again."),
         "damaged": film.from_parcels
             ? _("Some data is missing. Receive the parcels again, to see which ones are needed.")
             : _("Some data is missing or damaged. All readable clips are saved. If you have the card, back it up again."),
@@ -84,7 +90,7 @@ function cureButtons(key: Key, outcome: Outcome): Content {
 export function leftOutRows(key: Key, film: SavedFilm, rolls: FilmRoll[]) {
     const groups = new Map<string, FilmRoll[]>();
     for (const roll of rolls) {
-        const obstacle = [roll.outcome, roll.plug_in_need, ...roll.plug_in].join();
+        const obstacle = [roll.outcome, roll.accepted, roll.plug_in_need, ...roll.plug_in].join();
         groups.set(obstacle, [...groups.get(obstacle) ?? [], roll]);
     }
     return [...groups.values()].map((group) => {
@@ -132,6 +138,8 @@ function roundButtons(film: SavedFilm, done: (next: NextRound) => void) {
     return actions(
         has("untrusted") &&
             offer("save-unconfirmed", _("Save the unconfirmed rolls too"), "unconfirmed"),
+        unfinishedRolls(film, false).length > 0 &&
+            offer("give-up-roll", _("Give up this roll"), "give-up"),
         !film.dry_run && (!film.rolls || has("no-space", "pending", "not-written")) &&
             offer("other-disk", _("Continue on another disk"), "other-disk"),
         mayHaveMore && choosesKeepers && !has("no-space") &&
@@ -152,7 +160,8 @@ function resultTitle(film: SavedFilm) {
         return _("Not everything is saved yet");
     return film.from_parcels ? _("Every roll that has arrived is saved")
         : film.exit !== 0 || film.unread_keepers?.length ? _("Every roll on these disks is saved")
-            : _("The whole film is saved");
+            : unfinishedRolls(film, true).length > 0 ? _("Every finished backup is saved")
+                : _("The whole film is saved");
 }
 
 function savedPanel(film: SavedFilm) {

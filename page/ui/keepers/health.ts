@@ -27,10 +27,15 @@ export function healthTitle(health: Health) {
             : _("The film is in good health"),
         unknown: _("The film needs to be verified"),
         weak: health.next === "reconnect" ? _("Too few keepers are connected")
-            : _("The film has too few copies"),
+            : health.next === "give-up" ? _("A backup was not finished")
+                : _("The film has too few copies"),
         damaged: _("Part of the film is damaged"),
         disputed: _("The keepers disagree"),
     }[health.level];
+}
+
+export function unfinishedReason(roll: string) {
+    return say(_("Clips of the roll %s may be missing."), roll);
 }
 
 export function healthReason(health: Health): Content {
@@ -50,6 +55,8 @@ export function healthReason(health: Health): Content {
         return say(_("Somebody has altered a copy of the roll %s."), health.roll);
     if (health.level === "damaged")
         return say(_("Part of the roll %s cannot be rebuilt."), health.roll);
+    if (health.next === "give-up" && health.restorable)
+        return unfinishedReason(health.roll);
     return say(!health.restorable ? _("The connected keepers have too little of the roll %s.")
         : _("One more loss could destroy the roll %s."), health.roll);
 }

@@ -6,50 +6,28 @@ import { type Content } from "../../common/dom";
 import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { button, stateCard } from "../core/controls";
-import { type Key } from "../core/keys";
 import { goTo } from "../core/navigation";
-import { big, heading, soft, type Tone, warning } from "../core/parts";
+import { big, soft, type Tone } from "../core/parts";
 import { pathOf } from "../core/paths";
-import { question } from "../core/screen";
 import { type Health, type HealthLevel, type Status } from "../core/status";
 import { listed, say } from "../core/text";
 import { world } from "../core/world";
 import { showFootage } from "../footage/footage";
 import { openQuestionsText, showOpenQuestions } from "../people/open_questions";
+import { decide, type Decision, decisionLabel } from "./give_up";
 import {
     absentDisksText, healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks, laterSetsText,
 } from "./health";
-import {
-    confirmOrCancel, connectButton, otherKeyButton, runKeeperChange, taskButton,
-} from "./parts";
+import { connectButton, otherKeyButton, taskButton } from "./parts";
 import { addKeeper, replaceKeeper } from "./replace_disk";
 import { activeKeepers } from "./rows";
 import { verifyFilm } from "./runs";
 import { fillKeeper, updateDisk } from "./update_disk";
 
-type Decision = "give-up-roll" | "give-up-entries";
-
 const LEVEL_SIGNS: Record<HealthLevel, [Icon, Tone]> = {
     good: ["shield", ""], unknown: ["clock", "act"], weak: ["alert", "warn"],
     damaged: ["alert", "bad"], disputed: ["alert", "bad"],
 };
-
-function decisionLabel(job: Decision) {
-    return {
-        "give-up-roll": _("Give up this roll"), "give-up-entries": _("Give up the lost entries"),
-    }[job];
-}
-
-/** No decision deletes anything, but each hides a warning, so the user confirms it. */
-async function decide(key: Key, job: Decision, health: Health) {
-    const view = () => [heading(decisionLabel(job)), big(healthReason(health)),
-        warning(job === "give-up-entries"
-            ? _("Nothing is deleted, but the film's health will no longer count these entries.")
-            : _("Nothing is deleted, but the film's health will no longer count this roll."))];
-    if (await question<boolean>("settle-roll",
-        (done) => [view(), confirmOrCancel(decisionLabel(job), done)]))
-        await runKeeperChange(job, { id: health.number }, key);
-}
 
 function questionsButton(kind = "") {
     return taskButton("open-questions", _("See the questions"), showOpenQuestions, kind);
@@ -59,7 +37,8 @@ function questionsButton(kind = "") {
 function nextStepButtons(status: Status, health: Health, kind: string): Content {
     const keeper = status.keepers.find((one) => one.name === health.keeper);
     const decision = (job: Decision) =>
-        taskButton(job, decisionLabel(job), (key) => decide(key, job, health));
+        taskButton(job, decisionLabel(job),
+            (key) => decide(key, job, health.number, () => healthReason(health)));
     const verify = button("next-step", _("Verify and repair"),
         () => goTo("keepers", verifyFilm), kind);
     const replace = (look = "") => taskButton("replace-named",
