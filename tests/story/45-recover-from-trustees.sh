@@ -99,7 +99,7 @@ that "granted__nothing_else_is" test "$(ls back-ed)" = A001
 that "granted__no_keys_lie_about" test ! -e page/keys
 exits 1 "granted__who_was_granted_nothing_gets_nothing" granted_to dd back-dd
 that "granted__nothing_at_all" test -z "$(ls back-dd)"
-rm -f page/keys # the story stops at the first failure, a person's shell goes on
+that "granted__a_failure_leaves_no_keys" test ! -e page/keys
 
 # ---- the second half
 
@@ -139,8 +139,8 @@ from_later() {
 that "trustees__open_a_later_locker" from_later
 
 alone() {
-    from cy camera back-3
-    [ -z "$(ls back-3)" ] && grep -q 'camera stays shut: it takes 2' .said
+    ! from cy camera back-3 && [ ! -e page/share1 ] &&
+        [ -z "$(ls back-3)" ] && grep -q 'camera stays shut: it takes 2' .said
 }
 that "trustees__one_alone_opens_nothing" alone
 

@@ -25,7 +25,7 @@ standard() { # SCRIPT [MODULE]: it imports the standard library, and that module
 }
 
 # in_a_bare_place COMMANDS: they, in the folder page/, where there is no safelight. With $typed set,
-# at a terminal at which that passphrase is typed.
+# at a terminal at which that passphrase is typed. As in a person's shell, a failure stops nothing.
 in_a_bare_place() {
     cat >typist.py <<'END'
 import os, pty, sys
@@ -47,7 +47,7 @@ while True:
         os.write(terminal, sys.argv[1].encode() + b"\n")
 sys.exit(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
 END
-    printf 'set -eu\ncd "%s/page"\n%s\n' "$work" "$1" >page/all
+    printf 'set -u\ncd "%s/page"\n%s\n' "$work" "$1" >page/all
     set -- env -i PATH=/usr/bin:/bin sh "$work/page/all"
     [ -z "${typed:-}" ] || set -- /usr/bin/python3 "$work/typist.py" "$typed" "$@"
     hidden=$(dirname "$SAFELIGHT")
