@@ -30,6 +30,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (sl_take_decode_box(in, &take, NULL) == SL_OK && (take.channels == 0 || take.bits > 32))
         abort();
+    SL_AUTO_CLEAR(take) labelled = { .bext = sl_buf_upto(size), .ixml = sl_buf_upto(size) };
+    if (sl_buf_put(&labelled.bext, in, NULL) != SL_OK ||
+        sl_buf_put(&labelled.ixml, in, NULL) != SL_OK ||
+        sl_take_label_as_proxy(&labelled, NULL) != SL_OK)
+        abort();
     sl_wave_format_start(&(struct sl_wave_chunks){ in, in, in }, start);
     if (sl_take_is_our_wav(in) && size < SL_TAKE_WAV_MARK_END)
         abort();

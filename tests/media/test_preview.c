@@ -81,6 +81,45 @@ static void a_wav_file__is_rf64_from_4_gib(void)
     CHECK(sl_cur_u64(&c) == take.samples);
 }
 
+#define LABEL "Safelight proxy of lower quality - not the original recording."
+#define NOTE  "<NOTE>" LABEL "</NOTE>"
+
+static void the_label__joins_the_recorders_note(void)
+{
+    static const char *const pairs[][2] = {
+        { "<BWFXML><NOTE>wind</NOTE></BWFXML>", "<BWFXML><NOTE>" LABEL " wind</NOTE></BWFXML>" },
+        { "<BWFXML><A/><NOTE /></BWFXML>", "<BWFXML><A/>" NOTE "</BWFXML>" },
+        { "<?xml?><BWFXML a='b'><!-- > <NOTE> --><NOTES/><U><NOTE>x</NOTE></U><CUT",
+          "<?xml?><BWFXML a='b'>" NOTE "<!-- > <NOTE> --><NOTES/><U><NOTE>x</NOTE></U><CUT" },
+        { "   ", "<?xml version=\"1.0\" encoding=\"UTF-8\"?><BWFXML>" NOTE "</BWFXML>" },
+        { "<other/>", "<other/>" },
+    };
+
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+        SL_AUTO_CLEAR(take) take = { .ixml = sl_buf_upto(200) };
+        const size_t len = strlen(pairs[i][1]);
+        CHECK_EQ(sl_buf_put(&take.ixml, sl_view_of(pairs[i][0]), NULL), SL_OK);
+        CHECK_EQ(sl_take_label_as_proxy(&take, NULL), SL_OK);
+        CHECK(take.ixml.len == len + len % 2 && memcmp(take.ixml.at, pairs[i][1], len) == 0);
+    }
+}
+
+static void the_label__keeps_the_time_and_the_coding_history(void)
+{
+    static const char history[] = "A=PCM\r\nA=PCM,F=48000,W=24,M=mono,T=" LABEL "\r\n";
+    SL_AUTO_CLEAR(take) take = { 48000, 1, 24, 0, sl_buf_upto(1000), sl_buf_upto(100) };
+
+    CHECK_EQ(sl_buf_put(&take.ixml, sl_view_of("<TIMESTAMP_SAMPLES_SINCE_MIDNIGHT_LO>77<"), NULL),
+             SL_OK);
+    CHECK_EQ(sl_take_label_as_proxy(&take, NULL), SL_OK);
+    CHECK(take.bext.len > 610 && take.bext.at[338] == 77);
+    take.bext.at[607] = '\0'; /* The history is now "A=PCM", with padding but no line end. */
+    take.bext.at[338] = 78;
+    CHECK_EQ(sl_take_label_as_proxy(&take, NULL), SL_OK);
+    CHECK(take.bext.len >= 602 + strlen(history) && take.bext.at[338] == 78);
+    CHECK(memcmp(take.bext.at + 602, history, strlen(history)) == 0);
+}
+
 /* A raw format in a container that ffmpeg knows is no "sound only". */
 static void film__that_nothing_knows_is_told(void)
 {
@@ -96,8 +135,12 @@ static void film__that_nothing_knows_is_told(void)
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(still__keeps_the_picture_and_no_notes),   CASE(still__refuses_all_else),
-        CASE(sound__begins_at_the_recorders_timecode), CASE(a_wav_file__is_rf64_from_4_gib),
+        CASE(still__keeps_the_picture_and_no_notes),
+        CASE(still__refuses_all_else),
+        CASE(sound__begins_at_the_recorders_timecode),
+        CASE(a_wav_file__is_rf64_from_4_gib),
+        CASE(the_label__joins_the_recorders_note),
+        CASE(the_label__keeps_the_time_and_the_coding_history),
         CASE(film__that_nothing_knows_is_told),
     };
 

@@ -7,6 +7,7 @@ import struct
 import subprocess
 from pathlib import Path
 from typing import NamedTuple
+from xml.etree import ElementTree
 
 
 class Take(NamedTuple):
@@ -41,6 +42,13 @@ def probe(file):
 
 def chunk(name, body, size=None):
     return name + struct.pack("<I", size or len(body)) + body + bytes(len(body) % 2)
+
+
+def chunks(data):
+    while data:
+        name, size = struct.unpack_from("<4sI", data)
+        yield name, data[8:8 + size]
+        data = data[8 + size + size % 2:]
 
 
 def metadata(take):
@@ -115,8 +123,13 @@ def check(take, card, out):
              if one["codec_tag_string"] == "tmcd"]
     assert found == [take.timecode] * bool(take.timecode), (take, found)
     for name, body in metadata(take).items():
-        assert body in proxy.read_bytes() and chunk(name, body) in wav.read_bytes(), take
-    facts, distance = probe(wav), 0
+        assert body in proxy.read_bytes(), take
+    facts, distance, made = probe(wav), 0, dict(chunks(wav.read_bytes()[12:]))
+    assert made[b"bext"][:602] == metadata(take).get(b"bext", bytes(602))[:602], take
+    assert "proxy" in facts["format"]["tags"]["coding_history"], facts
+    ixml = ElementTree.fromstring(made[b"iXML"])
+    assert "proxy" in ixml.findtext("NOTE"), take
+    assert ixml.findtext("SPEED/TIMECODE_RATE", "") == take.speed.rstrip("DF"), take
     assert [facts["streams"][0][key] for key in ("codec_name", "channels", "sample_rate")] == \
         ["pcm_" + take.codec, take.channels, str(take.rate)], (take, facts)
     assert int(facts["format"].get("tags", {}).get("time_reference", 0)) == take.start, facts

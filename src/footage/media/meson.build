@@ -24,6 +24,7 @@ sources = files(
   'scrub_verify.c',
   'shown_frames.c',
   'take.c',
+  'take_label.c',
   'take_wav.c',
   'time_span.c',
   'wave.c',

@@ -30,6 +30,11 @@ sl_rc sl_take_decode_box(struct sl_view body, struct sl_take *ret, struct sl_err
 sl_rc sl_take_read_proxy(const struct sl_os *os, int proxy, struct sl_take *ret,
                          struct sl_err *err);
 
+/* ---- take_label.c ---- */
+
+/* Adds to the take's bext and iXML that the sound is a proxy. A missing chunk is created. */
+sl_rc sl_take_label_as_proxy(struct sl_take *take, struct sl_err *err);
+
 /* ---- take_wav.c ---- */
 
 /* Appends all that precedes the samples of the take's WAV file, and gives that file's size. */

@@ -131,18 +131,27 @@ static struct sl_media_timecode make_track_timecode(uint64_t samples, uint64_t s
                                        .drops = drops };
 }
 
+uint64_t sl_wave_read_time_reference(const struct sl_wave_chunks *chunks)
+{
+    struct sl_cur bext = sl_cur_over(chunks->bext);
+
+    (void)sl_cur_take(&bext, DESCRIPTION_BYTES + ORIGIN_BYTES);
+    const uint64_t samples = sl_cur_u64(&bext);
+    if (samples != 0)
+        return samples;
+    return number_after(chunks->ixml, "<TIMESTAMP_SAMPLES_SINCE_MIDNIGHT_HI>") << 32 |
+           number_after(chunks->ixml, "<TIMESTAMP_SAMPLES_SINCE_MIDNIGHT_LO>");
+}
+
 static uint64_t find_start(const struct sl_wave_chunks *chunks, char ret[SL_MEDIA_NAME_BYTES],
                            struct sl_media_timecode *timecode)
 {
     struct sl_cur format = sl_cur_over(chunks->format), bext = sl_cur_over(chunks->bext);
     const struct timecode_rate rate =
         find_rate(chunks->ixml, sl_cur_take(&bext, DESCRIPTION_BYTES));
+    const uint64_t samples = sl_wave_read_time_reference(chunks);
 
-    (void)sl_cur_take(&bext, ORIGIN_BYTES);
-    uint64_t samples = sl_cur_u64(&bext);
-    if (samples == 0)
-        samples = number_after(chunks->ixml, "<TIMESTAMP_SAMPLES_SINCE_MIDNIGHT_HI>") << 32 |
-                  number_after(chunks->ixml, "<TIMESTAMP_SAMPLES_SINCE_MIDNIGHT_LO>");
+    (void)sl_cur_take(&bext, ORIGIN_BYTES + sizeof samples);
     /* A pulled recording may count at 48048 Hz, and play at 48000 Hz. */
     uint64_t sample_rate = number_after(chunks->ixml, "<TIMESTAMP_SAMPLE_RATE>");
     (void)sl_cur_take(&format, 4);

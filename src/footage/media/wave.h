@@ -24,6 +24,8 @@ struct sl_wave_chunks { /* their bodies; each may be empty */
     struct sl_view format, bext, ixml;
 };
 
+/* Returns the recorder's count of samples since midnight, or 0. */
+uint64_t sl_wave_read_time_reference(const struct sl_wave_chunks *chunks);
 /* Gives "hh:mm:ss", or "" for a file that has no timecode. Returns its `time_reference`. */
 uint64_t sl_wave_format_start(const struct sl_wave_chunks *chunks, char ret[SL_MEDIA_NAME_BYTES]);
 /* Sets `audio_start`, `time_reference` and `take_start`. They are empty unless it is a WAV file. */
