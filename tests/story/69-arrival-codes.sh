@@ -96,6 +96,39 @@ in_every_language() { # The terminal's lines, and those of the screens
 }
 numbers=$(advised)
 that "  in_every_language" in_every_language
+
+# --- saved mails
+part() { # TYPE ENCODING: of standard input
+    printf '%s\r\n' --b "Content-Type: $1" "Content-Transfer-Encoding: $2" ''
+    if [ "$2" = base64 ]; then base64 | sed 's/$/\r/'; else cat; fi
+}
+multipart() { printf '%s\r\n' "Content-Type: multipart/$1; boundary=b" '' && cat && echo --b--; }
+lines=$(printf '%s\n' "$other code $other_code" "$first code $code" "$request")
+mailed() { # FILE or TEXT: each code and the request count once
+    yields 0 "[r.number for r in j.rolls] == ['$other'] and j.other_codes == ['$code'] and
+        j.again == '$numbers'" two send --arrived "$1"
+}
+echo "$lines" | part text/plain base64 | tail -n +2 >base64.eml
+that "a_mail__may_be_in_base64" mailed base64.eml
+that "  also_if_it_is_pasted" mailed "$(cat base64.eml)"
+echo "$lines" | sed 's/code .../&=\r\n/; s/ /=20/' | part text/plain quoted-printable >soft.eml
+that "  or_have_soft_line_breaks" mailed soft.eml
+html() { echo "$lines" | sed 's|code \(...\)|code\&nbsp;<b>\1</b>|; s/$/<br>/' | tr -d '\n'; }
+html | part text/html base64 >html.eml
+that "  or_be_html" mailed html.eml
+{ cat base64.eml html.eml && printf '\377\330\0\0' | part image/jpeg base64; } |
+    sed '1i--b' | multipart alternative >both.eml
+that "  or_have_both_and_a_picture" mailed both.eml
+{ echo Hello | part text/plain 7bit && echo "$lines" | iconv -t UTF-16 |
+    part application/octet-stream base64; } | multipart mixed >attached.eml
+that "  or_have_the_message_attached" mailed attached.eml
+sed '5s/./*/' base64.eml >damaged.eml
+that "a_damaged_mail__is_not_read_in_part" \
+    yields 2 "said('arrival-code-missing')" two send --arrived damaged.eml
+printf '\377\330\0\0\0\0\0\0' | part image/jpeg base64 | tail -n +2 >picture.eml
+that "a_mail_without_text__is_refused" \
+    yields 2 "said('arrival-code-missing')" two send --arrived picture.eml
+
 two send --parcels gap --again "$numbers" >.log 2>&1
 that "  and_the_roll_arrives" confirms "$third" two "$(message gap)"
 that "  which_ends_the_advice" is "$(advised)" ""

@@ -46,6 +46,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         found > size)
         abort();
     (void)sl_text_find_keeper_invitation((struct sl_view){ data, size }, &invitation, NULL);
+    SL_AUTO_CLEAR(buf) message = sl_buf_upto(8 * size + 8);
+    (void)sl_text_read_message((struct sl_view){ data, size }, &message, NULL);
     (void)sl_container_find((struct sl_view){ data, size });
     return 0;
 }

@@ -6,10 +6,12 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/base64.h"
 #include "base/fields.h"
 #include "base/own.h"
+#include "text/internal.h"
 
 #define TAG_BYTES_MAX 2000u
 #define ENTITY_MAX    10u
@@ -88,6 +90,44 @@ size_t text_unescape_html(struct sl_view in, uint32_t *ret)
     const size_t len = decode_html_entity(in, ret);
     *ret = *ret < 0x80 ? *ret : TEXT_NO_BYTE;
     return len;
+}
+
+static bool is_line_breaking_tag(struct sl_view tag)
+{
+    static const char *const NAMES[] = { "br", "p",  "div", "pre", "li", "td", "th",        "hr",
+                                         "h1", "h2", "h3",  "h4",  "h5", "h6", "blockquote" };
+    const char *name = (const char *)tag.at + (tag.at[1] == '/' ? 2 : 1);
+    size_t len = 0;
+
+    while (isalnum((uint8_t)name[len])) /* The tag's '>' ends this loop. */
+        len++;
+    for (size_t i = 0; i < sizeof NAMES / sizeof *NAMES; i++)
+        if (len == strlen(NAMES[i]) && strncasecmp(name, NAMES[i], len) == 0)
+            return true;
+    return false;
+}
+
+sl_rc text_convert_html(struct sl_buf *html, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) source = *html;
+
+    *html = sl_buf_upto(source.len);
+    for (size_t offset = 0, len; offset < source.len; offset += len) {
+        const struct sl_view in = text_view_from(sl_buf_view(&source), offset);
+        uint32_t point = TEXT_NO_BYTE;
+        len = in.at[0] == '<'   ? html_tag_length(in)
+              : in.at[0] == '&' ? decode_html_entity(in, &point)
+                                : 1;
+        if (len == 1)
+            SL_TRY(sl_buf_put(html, (struct sl_view){ in.at, 1 }, err));
+        else if (in.at[0] == '<' && is_line_breaking_tag(in))
+            SL_TRY(text_append_utf8('\n', html, err));
+        else if (sl_field_has_prefix(in, "&nbsp;"))
+            SL_TRY(text_append_utf8(' ', html, err));
+        else if (point != TEXT_NO_BYTE && point > 0 && point < 0xd800)
+            SL_TRY(text_append_utf8(point, html, err));
+    }
+    return SL_OK;
 }
 
 size_t text_unescape_chat(struct sl_view in, uint32_t *ret)

@@ -30,6 +30,8 @@ text_unescape_fn text_unescape_quoted_printable;
 text_unescape_fn text_unescape_html; /* Drops tags, and entities that are not ASCII. */
 text_unescape_fn text_unescape_chat; /* Undoes the escapes of JSON too. */
 void text_unescape_in_place(struct sl_buf *text, text_unescape_fn *unescape);
+/* Replaces HTML by its text in UTF-8, with a line break where a browser begins a line or cell. */
+sl_rc text_convert_html(struct sl_buf *html, struct sl_err *err);
 
 /* Decodes unpadded Base64 into the empty buffer *ret, which stays empty if it is not Base64.
  * Text that was cut off is decoded up to the cut, so that callers see a damaged file. */

@@ -10,14 +10,21 @@
 #include "text/mail_escapes.h"
 #include "text/text.h"
 
-#define BOUNDARIES_MAX 16u /* Only this many of the newest MIME boundaries are remembered. */
-#define DEPTH_MAX      3u  /* levels of mails that are attached to other mails in Base64 */
+#define BOUNDARIES_MAX  16u /* Only this many of the newest MIME boundaries are remembered. */
+#define DEPTH_MAX       3u  /* levels of mails that are attached to other mails in Base64 */
+#define BASE64_LINE_MIN 60u /* Mail programs write lines of 60 to 76 characters. */
+
+enum purpose {
+    FOR_ARMOR,   /* Markup is dropped, and so are repeated texts. */
+    FOR_READING, /* Lines stay apart, and no part is visited in pieces. */
+    RAW,
+};
 
 struct mime_parser {
     sl_text_part_fn *visit;
     void *ctx;
     unsigned depth;
-    bool raw;
+    enum purpose purpose;
     struct sl_view boundaries[BOUNDARIES_MAX];
     size_t boundary_count;
     bool is_alternative;     /* multipart/alternative: the parts are versions of one text */
@@ -133,30 +140,50 @@ static bool is_page_with_script(struct sl_view part)
            text_contains(consume_part_body(NULL, &part), "<script");
 }
 
+/* Decoding stops at the first line that is not Base64, which should be the end of the part. */
+static bool is_end_of_base64(struct sl_view rest)
+{
+    const struct sl_view line = sl_view_until(&rest, '\n');
+    const struct sl_view next = sl_view_until(&rest, '\n');
+    size_t more = 0;
+
+    while (more < next.len && text_is_base64_char(next.at[more]))
+        more++;
+    return line.len == 0 ? more < next.len || more < BASE64_LINE_MIN
+                         : sl_field_has_prefix(line, "--") || sl_field_has_prefix(line, "From ");
+}
+
 /* NOLINTBEGIN(misc-no-recursion): DEPTH_MAX limits it */
 static sl_rc split_mime_parts(struct mime_parser *parser, struct sl_view file, struct sl_err *err);
 
 static sl_rc visit_part(struct mime_parser *parser, struct sl_view *rest, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) part = sl_buf_upto(rest->len);
-    struct mime_parser inner = {
-        .visit = parser->visit, .ctx = parser->ctx, .depth = parser->depth + 1, .raw = parser->raw
-    };
+    struct mime_parser inner = { .visit = parser->visit,
+                                 .ctx = parser->ctx,
+                                 .depth = parser->depth + 1,
+                                 .purpose = parser->purpose };
     const struct mime_headers headers = parse_mime_headers(parser, rest);
 
     if (headers.base64)
         SL_TRY(text_decode_base64_lines(rest, &part, err));
     else if (!headers.container)
         SL_TRY(sl_buf_put(&part, consume_part_body(parser, rest), err));
+    if (headers.base64 && parser->purpose == FOR_READING && !is_end_of_base64(*rest))
+        return SL_OK;
     if (headers.quoted_printable)
         text_unescape_in_place(&part, text_unescape_quoted_printable);
     /* Skip parts that contain a script: a reply may include one of Safelight's HTML pages, whose
      * script mentions every BEGIN marker. Also skip the HTML version of an armored text that was
      * already found. */
-    const bool is_repeated = headers.html && parser->is_alternative && parser->previous_had_armor;
-    if (part.len == 0 || (!parser->raw && (is_repeated || is_page_with_script(sl_buf_view(&part)))))
+    const bool is_repeated = parser->purpose == FOR_ARMOR && headers.html &&
+                             parser->is_alternative && parser->previous_had_armor;
+    if (part.len == 0 || is_repeated ||
+        (parser->purpose != RAW && is_page_with_script(sl_buf_view(&part))))
         return SL_OK;
-    if (headers.html && !parser->raw)
+    if (headers.html && parser->purpose == FOR_READING)
+        SL_TRY(text_convert_html(&part, err));
+    if (headers.html && parser->purpose == FOR_ARMOR)
         text_unescape_in_place(&part, text_unescape_html);
     parser->previous_had_armor = text_contains(sl_buf_view(&part), "BEGIN ");
     return inner.depth < DEPTH_MAX ? split_mime_parts(&inner, sl_buf_view(&part), err)
@@ -187,9 +214,30 @@ sl_rc sl_text_for_each_mail_part(struct sl_view file, sl_text_part_fn *visit, vo
 sl_rc text_for_each_raw_mail_part(struct sl_view file, sl_text_part_fn *visit, void *ctx,
                                   struct sl_err *err)
 {
-    struct mime_parser parser = { .visit = visit, .ctx = ctx, .raw = true };
+    struct mime_parser parser = { .visit = visit, .ctx = ctx, .purpose = RAW };
 
     return split_mime_parts(&parser, file, err);
+}
+
+static sl_rc append_if_text(void *ctx, struct sl_view part, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(part.len));
+    struct sl_err cause = { 0 };
+    const sl_rc rc = sl_text_normalise(part, &text, &cause);
+
+    if (rc != SL_OK) /* SL_E_USAGE means a picture or another binary attachment. */
+        return rc == SL_E_USAGE ? SL_OK : sl_fail_from(err, rc, &cause);
+    SL_TRY(sl_buf_put(ctx, sl_buf_view(&text), err));
+    return sl_buf_put(ctx, sl_view_of("\n"), err);
+}
+
+sl_rc sl_text_read_message(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
+    struct mime_parser parser = { .visit = append_if_text, .ctx = ret, .purpose = FOR_READING };
+
+    SL_TRY(sl_text_normalise(file, &text, err));
+    return split_mime_parts(&parser, sl_buf_view(&text), err);
 }
 
 bool sl_text_is_binary_age_file(struct sl_view file)

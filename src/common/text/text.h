@@ -50,6 +50,10 @@ typedef sl_rc sl_text_part_fn(void *ctx, struct sl_view bytes, struct sl_err *er
  * them. Any other file is one part. */
 sl_rc sl_text_for_each_mail_part(struct sl_view file, sl_text_part_fn *visit, void *ctx,
                                  struct sl_err *err);
+/* Appends what a person reads in a saved mail, as sl_text_normalise() does: each part that is text,
+ * decoded, without HTML markup, and with a final LF. A part with damaged Base64 is left out whole.
+ * Any other file is one part. */
+sl_rc sl_text_read_message(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 /* Returns whether these bytes begin like an age file without armor. */
 bool sl_text_is_binary_age_file(struct sl_view file);
 

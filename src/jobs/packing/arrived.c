@@ -84,8 +84,7 @@ static sl_rc add_file(struct sl_packing *run, struct sl_arrival_report *report, 
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(REPORT_BYTES_MAX / 2);
 
     SL_TRY(sl_file_read(run->sl, path, _("message"), &file, err));
-    SL_TRY(sl_text_normalise(sl_buf_view(&file), &report->text, err));
-    return sl_buf_put(&report->text, sl_view_of("\n"), err);
+    return sl_text_read_message(sl_buf_view(&file), &report->text, err);
 }
 
 static sl_rc add_argument(struct sl_packing *run, struct sl_arrival_report *report,
@@ -94,11 +93,12 @@ static sl_rc add_argument(struct sl_packing *run, struct sl_arrival_report *repo
     char number[SL_ROLL_NUMBER_TEXT];
     struct sl_err cause = { 0 };
     size_t roll = 0;
-    const bool is_pasted = strchr(typed, '\n') != NULL;
 
-    if (!is_pasted && sl_source_find_roll(run->source, typed, &roll, &cause) == SL_OK)
+    if (strchr(typed, '\n') != NULL)
+        return sl_text_read_message(sl_view_of(typed), &report->text, err);
+    if (sl_source_find_roll(run->source, typed, &roll, &cause) == SL_OK)
         return sl_number_list_add(&report->told, (uint32_t)roll, err);
-    if (!is_pasted && is_file(run, typed))
+    if (is_file(run, typed))
         return add_file(run, report, typed, err);
     if (!report->has_unknown_number) {
         report->no_roll = cause;
@@ -153,6 +153,9 @@ static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *repor
     }
     if (code->is_mistyped)
         return refuse_if_meant_as_code(run, report, code, err);
+    for (size_t i = 0; i < result->other_code_count; i++)
+        if (strcmp(result->other_codes[i], code->text) == 0)
+            return SL_OK;
     SL_TRY(sl_array_grow((void **)&result->other_codes, result->other_code_count,
                          &report->other_capacity, sizeof *result->other_codes, err));
     memcpy(result->other_codes[result->other_code_count++], code->text,
@@ -235,7 +238,7 @@ sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const 
     sl_packing_map_packs_to_parcels(&run);
     for (size_t i = 0; i < count; i++)
         SL_TRY(add_argument(&run, &report, rolls[i], err));
-    if (report.text.len > 0) {
+    if (report.told.count < count) {
         SL_TRY(find_request(&run, &report, err));
         SL_TRY(accept_codes(&run, &report, err));
     }

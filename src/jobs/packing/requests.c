@@ -133,10 +133,22 @@ static void explain_last_parcel(const struct sl_packing *run, const struct reque
                (unsigned)last, (unsigned)last + 1);
 }
 
+/* A mail may have the message twice, as text and as HTML. */
+static sl_rc note_line(struct sl_buf *seen, const struct request *r, bool is_last, bool *is_new,
+                       struct sl_err *err)
+{
+    char key[sizeof *r + 8];
+
+    (void)snprintf(key, sizeof key, "(%d %s %s)", is_last, r->series, r->numbers);
+    *is_new = seen->len == 0 || memmem(seen->at, seen->len, key, strlen(key)) == NULL;
+    return *is_new ? sl_buf_put(seen, sl_view_of(key), err) : SL_OK;
+}
+
 sl_rc sl_requests_explain(const struct sl_packing *run, const char *message, bool *has_any,
                           struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) simple = sl_buf_upto(strlen(message) + 1);
+    SL_AUTO_CLEAR(buf) seen = sl_buf_upto(SIZE_MAX / 2);
     struct request r;
 
     SL_TRY(simplify(message, &simple, err));
@@ -146,9 +158,12 @@ sl_rc sl_requests_explain(const struct sl_packing *run, const char *message, boo
         if (numbers == NULL)
             continue;
         *has_any = true;
-        if (tells_last_parcel(text, numbers))
+        const bool is_last = tells_last_parcel(text, numbers);
+        bool is_new = false;
+        SL_TRY(note_line(&seen, &r, is_last, &is_new, err));
+        if (is_new && is_last)
             explain_last_parcel(run, &r);
-        else
+        else if (is_new)
             SL_TRY(explain_missing_parcels(run, &r, err));
     }
     return SL_OK;
