@@ -108,6 +108,8 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
                                          struct sl_production *prod, struct sl_offload_args *ret,
                                          struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
+
     *ret = (struct sl_offload_args){ .os = sl_context_os(sl),
                                      .mhl = job->mhl,
                                      .report = job->report,

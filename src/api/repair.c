@@ -199,6 +199,7 @@ static sl_rc fail_if_unhealthy_after_repair(const struct sl_journal *j,
 sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repaired *ret,
                     struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(seen_folder) lock = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;

@@ -76,6 +76,7 @@ static sl_rc fail_unless_entries_are_lost(const struct sl_survey *survey, struct
 sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_given_up *ret,
                         struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(survey) survey = { 0 };

@@ -348,6 +348,7 @@ static sl_rc restore_and_judge(struct film_restore *run, struct sl_hidden_rolls 
 sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
                            struct sl_restored_all *ret, struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(production) prod = { 0 };
     struct sl_scratch_spill scratch;
 

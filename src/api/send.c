@@ -225,6 +225,7 @@ static sl_rc update_disks(struct sl *sl, const struct sl_send *job, struct sl_pr
  * beginning of a roll whose end needs an update. */
 sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_err failure = { 0 }, unread = { 0 };
@@ -255,10 +256,7 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
             updated = cause.rc;
         }
     }
-    /* A dry run must not load the journal, which would send entries. */
-    if (job->rotation != NULL && job->dry_run)
-        SL_TRY(sl_status_report_own_rotation(sl, &prod, job->rotation, err));
-    else if (job->rotation != NULL && (sent == SL_OK || sent == SL_E_RETRY))
+    if (job->rotation != NULL && (sent == SL_OK || sent == SL_E_RETRY))
         SL_TRY(sl_status_report_rotation(sl, &prod, job->rotation, err));
     if (updated == SL_OK)
         return sent;

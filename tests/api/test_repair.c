@@ -134,6 +134,32 @@ static void repair__first_rebuilds_what_check_found_and_a_dry_run_changes_nothin
     site_end(&s);
 }
 
+/* AWAY-9, for a program that sets only the job's `dry_run`. */
+static void a_dry_run__copies_no_entry_and_ends_with_its_job(void)
+{
+    struct sl_filled filled = { 0 };
+    struct sl_kit_made made = { 0 };
+
+    site_new(&s, 3, 1, 1);
+    const struct sl_kit_make kit = { .at = world_at(&s.w, "abroad"),
+                                     .lockers = (const char *const[]){ "camera" },
+                                     .locker_count = 1,
+                                     .out = world_path(&s.w, "cam.kit"),
+                                     .new_no_passphrase = true };
+    CHECK_EQ(rename(world_keeper(&s.w, 3), world_path(&s.w, "away")), 0);
+    struct sl *sl = world_start(&s.w, NULL);
+    CHECK_EQ(sl_kit_make_one(sl, &kit, &made, &s.w.err), SL_OK);
+    CHECK_EQ(rename(world_path(&s.w, "away"), world_keeper(&s.w, 3)), 0);
+    const size_t before = objects();
+    const struct sl_home_at at = world_at(&s.w, "abroad");
+    CHECK_EQ(sl_keeper_fill_one(sl, &at, "k2", true, &filled, &s.w.err), SL_OK);
+    CHECK_EQ(objects(), before);
+    CHECK_EQ(world_finish(&s.w, sl, sl_keeper_fill_one(sl, &at, "k2", false, &filled, &s.w.err)),
+             SL_OK);
+    CHECK(objects() > before);
+    site_end(&s);
+}
+
 static void note_first_pack(struct world_os *os, const char *path, const struct iovec *to,
                             ssize_t got, off_t at)
 {
@@ -552,6 +578,7 @@ int main(void)
         CASE(repair__puts_back_every_rotten_entry_and_shard),
         CASE(repair__gives_up_on_a_keeper_after_the_fourth_rot_of_one_shard),
         CASE(repair__first_rebuilds_what_check_found_and_a_dry_run_changes_nothing),
+        CASE(a_dry_run__copies_no_entry_and_ends_with_its_job),
         CASE(repair__begins_with_the_pack_that_has_the_smallest_margin),
         CASE(forgery__blames_nobody_and_is_not_copied_until_the_liar_is_lost),
         CASE(forgery__stays_disputed_when_the_witness_rots),

@@ -112,6 +112,8 @@ cp -a keepers/1 before
 that "new_trustees__are_replaced_in_turn" replace_trustees reza mina nils pia quin rosa
 third() { opens reza camera pia rosa && restores reza R1; }
 that "the_third_trustees__open_the_film" third
+kept() { as mina check-in --dry-run; ls homes/mina/productions/film/share-*; } # AWAY-9
+that "a_dry_run__wipes_no_share" kept
 wiped() { as mina status >.status 2>&1; ! ls homes/mina/productions/film/share-*; }
 that "the_replaced_share__is_wiped" wiped
 # The program adds up no share for a replaced trustee, but stock age still opens the dealings.

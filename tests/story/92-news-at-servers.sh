@@ -29,7 +29,7 @@ add_server() { # SERVER [OPTION...]
             --address "127.0.0.1:$(cat "$server.port")" >"$server.access") &&
         with_json 0 as maker keeper add "$server=@$server.access,device=$server"
 }
-reads() { for person; do as "$person" check-in --dry-run >/dev/null 2>&1; done; true; }
+reads() { for person; do as "$person" entry list >/dev/null 2>&1; done; true; }
 
 allow() { # TEXT: submits it, and saves its id
     echo "They came $1." >text.txt

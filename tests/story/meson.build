@@ -150,6 +150,7 @@ foreach story, suites : {
   '92-stored-verdict': ['long'],
   '92-lost-news': ['long'],
   '92-news-at-servers': ['long'],
+  '92-dry-runs': ['long'],
   '92-keeper-lost': ['long'],
   '92-keeper-moved': ['long'],
   '92-keeper-worn-out': ['long'],

@@ -184,7 +184,7 @@ void sl_append_rights_publish_missing(struct sl *sl, struct sl_production *prod,
     struct sl_err cause = { 0 };
     uint32_t keeper_mask = 0;
 
-    if (prod->vault->role != SL_ROLE_ADMIN)
+    if (prod->vault->role != SL_ROLE_ADMIN || sl_context_is_dry_run(sl))
         return;
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
     for (size_t i = 0; i < prod->vault->keeper_count; i++)

@@ -21,6 +21,7 @@ sl_rc sl_append_rights_adopt_tokens(struct sl *sl, struct sl_production *prod, s
                                     bool *changed, struct sl_err *err);
 
 /* In the administrator's home, asks the reachable keepers for the rights that are not known yet,
- * and writes RIGHT entries. Failures are reported, and the next command tries again. */
+ * and writes RIGHT entries. Failures are reported, and the next command tries again. A dry run
+ * does nothing. */
 void sl_append_rights_publish_missing(struct sl *sl, struct sl_production *prod,
                                       struct sl_journal *j);

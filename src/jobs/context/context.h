@@ -17,6 +17,20 @@ const struct sl_os *sl_context_os(const struct sl *sl);
 /* Returns SL_E_CANCELLED once sl_stop() has been called, and SL_OK before that. */
 sl_rc sl_check_cancelled(const struct sl *sl, struct sl_err *err);
 
+/* Returns whether a reading of the journal must neither send nor erase anything (AWAY-9). */
+bool sl_context_is_dry_run(const struct sl *sl);
+
+/* Every job with a dry run that reads the journal begins with this. It lasts until the end of the
+ * block, and so covers the jobs that this one calls. */
+#define SL_DRY_RUN_IF(sl, condition)                                                               \
+    __attribute__((cleanup(sl_context_end_dry_run))) __attribute__((unused))                       \
+    const struct sl_dry_run_scope dry_run_scope = sl_context_begin_dry_run(sl, condition)
+struct sl_dry_run_scope {
+    struct sl *started; /* NULL: this block began no dry run */
+};
+struct sl_dry_run_scope sl_context_begin_dry_run(struct sl *sl, bool condition);
+void sl_context_end_dry_run(const struct sl_dry_run_scope *scope);
+
 /* Passes one message to the calling program. The format must be translated with _(), and names in
  * the message must already be escaped. */
 void sl_log_as(const struct sl *sl, enum sl_level level, const struct sl_tag *tag, const char *fmt,

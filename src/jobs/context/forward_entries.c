@@ -176,6 +176,8 @@ bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struc
     struct sl_err cause = { 0 };
     unsigned unfinished = 0;
 
+    if (sl_context_is_dry_run(sl))
+        return false;
     if (sl_spool_open(prod->home, prod->vault, &spool, NULL) != SL_OK) {
         if (sl_spool_open_for_reading(prod->home, prod->vault, &spool, &cause) != SL_OK)
             warn_of_unsent_entries(sl, &cause);
@@ -296,6 +298,8 @@ bool sl_forward_to_keepers(struct sl *sl, struct sl_journal *j, uint32_t keepers
 {
     struct copier c = { .sl = sl, .journal = j };
 
+    if (sl_context_is_dry_run(sl))
+        return false;
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
     for (size_t i = 0; i < j->keeper_count; i++)
         c.targets[i] = (keepers >> i & 1) != 0 ? prepare_target(&c, i)

@@ -2,7 +2,7 @@
  *
  * Forwards control entries. A command that reads the journal first sends this home's earlier
  * entries that no keeper accepted. It then copies other people's entries that reached only some
- * keepers to the rest.
+ * keepers to the rest. A dry run does neither (AWAY-9).
  */
 #pragma once
 

@@ -3,6 +3,7 @@
  * Creates and destroys the library context, passes messages and progress to the calling program,
  * and records its request to stop.
  */
+#include <safelight/dry_run.h>
 #include <safelight/plugged.h>
 
 #include <assert.h>
@@ -63,6 +64,30 @@ struct sl_talk sl_callbacks_replace(struct sl *sl, const struct sl_talk *callbac
 
     sl->callbacks = *callbacks;
     return previous;
+}
+
+void sl_set_dry_run(struct sl *sl, bool dry_run)
+{
+    sl->dry_run = dry_run;
+}
+
+bool sl_context_is_dry_run(const struct sl *sl)
+{
+    return sl->dry_run;
+}
+
+struct sl_dry_run_scope sl_context_begin_dry_run(struct sl *sl, bool condition)
+{
+    if (!condition || sl->dry_run)
+        return (struct sl_dry_run_scope){ NULL };
+    sl->dry_run = true;
+    return (struct sl_dry_run_scope){ sl };
+}
+
+void sl_context_end_dry_run(const struct sl_dry_run_scope *scope)
+{
+    if (scope->started != NULL)
+        scope->started->dry_run = false;
 }
 
 void sl_keep_passphrase(struct sl *sl)

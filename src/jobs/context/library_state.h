@@ -34,6 +34,7 @@ struct sl {
     bool warned_of_share; /* set by sl_recovery_phrase_warn_trustee() */
     /* held from an offload until sl_offload_done(); may be NULL */
     struct sl_offload_cleanup *offload_cleanup;
+    bool dry_run;                 /* set by sl_set_dry_run() and SL_DRY_RUN_IF() */
     bool caches_passphrase;       /* set by sl_keep_passphrase() */
     struct sl_secret *passphrase; /* the last passphrase that unlocked a home, or NULL */
     struct sl_deferred_removal held_files;

@@ -36,12 +36,13 @@ static sl_rc update_readiness(struct sl_production *prod, struct sl_journal *j, 
                               bool replicate, struct sl_later_locker_copies *ret,
                               struct sl_err *err)
 {
+    const struct sl *sl = prod->reporter.ctx;
     struct sl_later_locker *l = &prod->vault->later[locker];
     char id[SL_ID_TEXT], name[SL_SECRET_FILE_NAME_MAX + 1];
     uint32_t copies = 0;
 
     SL_TRY(sl_journal_keepers_with_locker_entries(j, &l->announced.id, !l->ready, &copies, err));
-    if (!l->ready && replicate)
+    if (!l->ready && replicate && !sl_context_is_dry_run(sl))
         SL_TRY(sl_journal_replicate_locker_entries(j, &l->announced.id, &copies, err));
     sl_id_text(&l->announced.id, id);
     (void)snprintf(name, sizeof name, "e-%s", id);

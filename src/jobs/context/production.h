@@ -67,8 +67,8 @@ sl_rc sl_production_accept_grants(struct sl *sl, struct sl_production *prod, str
 
 /* Loads the journal of an open production, and writes what follows from it, even for a command
  * that only reads. The home gets new keepers (which may append to the vault's), grants, roles and
- * the entries that were seen. The keepers get entries that they lack, and append rights. It may
- * load the journal several times. The caller owns *ret. */
+ * the entries that were seen. Unless this is a dry run, the keepers get entries that they lack, and
+ * append rights. It may load the journal several times. The caller owns *ret. */
 sl_rc sl_production_sync_journal(struct sl *sl, struct sl_production *prod, bool thorough,
                                  struct sl_journal **ret, struct sl_err *err);
 /* Waits for keepers only as long as `policy` allows, and does not end by forwarding entries or

@@ -302,7 +302,8 @@ void sl_role_changes_apply(struct sl *sl, struct sl_production *prod, const stru
     if (prod->vault->person == NULL || prod->is_kit)
         return;
     adopt_newer_trustees(sl, prod, j);
-    wipe_former_trustee_secrets(sl, prod, j);
+    if (!sl_context_is_dry_run(sl))
+        wipe_former_trustee_secrets(sl, prod, j);
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
     bool is_admin = sl_journal_role_of(j, own_key, alias) == SL_ROLE_ADMIN;
     if (is_admin && sl_journal_is_key_revoked(j, own_key))

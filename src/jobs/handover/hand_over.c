@@ -306,6 +306,7 @@ static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_o
 sl_rc sl_hand_over_cut(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,
                        struct sl_cut_report *report, struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     size_t unconfirmed = 0;
 
     *report = (struct sl_cut_report){ 0 };

@@ -287,6 +287,7 @@ static sl_rc reuse_cancelled_name(struct sl_production *prod, const struct sl_jo
 sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
                         struct sl_absent_disks *absent, struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_keeper_info spec = { 0 };

@@ -337,6 +337,7 @@ static sl_rc bring_set_into_use(struct sl_set_run *run, bool in_advance,
 sl_rc sl_set_add(struct sl *sl, const struct sl_set_add *job, struct sl_set_report *ret,
                  struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(set_run) run = { .sl = sl, .report = ret };
     struct sl_kit_make kit = job->kit;
     char default_path[sizeof ret->kit_path];

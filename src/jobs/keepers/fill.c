@@ -158,6 +158,7 @@ static sl_rc fill_keeper_by_alias(struct sl *sl, const struct sl_home_at *at, co
                                   struct fill_options options, struct sl_filled *ret,
                                   struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, options.dry_run);
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_filled copied = { 0 };

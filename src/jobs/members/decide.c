@@ -288,6 +288,7 @@ static sl_rc answer_items(struct decision_run *run, struct sl_err *err)
 static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, sl_kind_set kinds,
                     bool is_reply, struct sl_work_decided *ret, struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     AUTO_DECISION_RUN run = { .sl = sl,
                               .job = job,
                               .kinds = kinds,

@@ -69,6 +69,7 @@ static sl_rc list_accessible_lockers(struct sl *sl, const struct sl_journal *j,
 sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
                         struct sl_member_revoked *ret, struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     uint8_t key[SL_SIGN_PUBLIC_BYTES];

@@ -247,6 +247,7 @@ static sl_rc fail_if_replacement_pending(struct seizure *s, struct sl_err *err)
 sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_seized_done *ret,
                         struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_FD lock = { sl_context_os(sl), -1 };
     AUTO_SEIZURE s = { .sl = sl, .job = job, .result = ret };
     SL_AUTO_CLEAR(production_state) state = { 0 };

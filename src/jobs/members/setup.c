@@ -415,6 +415,7 @@ void sl_init_done_clear(struct sl_init_done *d)
 sl_rc sl_init_production(struct sl *sl, const struct sl_init *job, struct sl_init_done *result,
                          struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_FREE(vault) *v = NULL;
     SL_AUTO_CLEAR(init_done) unused_result = { 0 };
     struct setup_run run = { .sl = sl, .job = job, .resume = { .sl = sl } };

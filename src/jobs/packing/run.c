@@ -22,6 +22,7 @@ void sl_number_list_clear(struct sl_number_list *list)
 sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
                       struct sl_parcels_sent *result, struct sl_packing *run, struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     const struct sl_os *os = sl_context_os(sl);
 
     *run = (struct sl_packing){

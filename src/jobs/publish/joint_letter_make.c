@@ -246,6 +246,7 @@ static void warn_if_too_few_trustees_accepted(struct sl *sl,
 sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
                            struct sl_joint_made *ret, struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(letter_builder) builder = { .job = job,
                                               .collector.sl = sl,
                                               .letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE),

@@ -639,6 +639,7 @@ sl_rc sl_make_release_with(struct sl *sl, const struct sl_release_make *job,
                            const struct sl_sign_options *options, struct sl_release_made *ret,
                            struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     struct sl_release_make completed_job = *job;
     struct sl_release_details details;
     struct release_builder builder = { .job = &completed_job,

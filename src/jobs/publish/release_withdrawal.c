@@ -294,6 +294,7 @@ static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_agains
                                                    struct sl_said_letter *ret, struct sl_err *err),
                                    struct sl_said_letter *ret, struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     struct sl_release_against completed_job = *job;
     char reason[SL_RELEASE_VALUE_MAX + 1];
     struct withdrawal_run run = { .job = &completed_job,

@@ -121,6 +121,8 @@ sl_rc sl_say_letter_with(struct sl *sl, const struct sl_say *job,
                          const struct sl_sign_options *options, struct sl_said_letter *ret,
                          struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
+
     *ret = (struct sl_said_letter){ 0 };
     return job->mine ? sign_with_personal_key(sl, job, options, ret, err)
                      : sl_sign_letter_as_filmmakers(sl, job, options, ret, err);
@@ -206,6 +208,7 @@ static sl_rc require_handover_signatures(struct sl_sign_collector *collector,
 sl_rc sl_voice_fetch(struct sl *sl, const struct sl_voice_get *job, struct sl_voice_got *ret,
                      struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
     SL_AUTO_CLEAR(sign_collector) collector = { .sl = sl };

@@ -8,10 +8,7 @@
 
 #include "context/production.h"
 
-/* Reports on this key's own rolls, and never reads the journal. */
-sl_rc sl_status_report_own_rotation(struct sl *sl, struct sl_production *prod,
-                                    struct sl_rotation *ret, struct sl_err *err);
-/* The same. But while a disk is elsewhere, a member also reads the journal, so that no swap brings
- * all copies of another key's roll to the set (SHOOT-6). */
+/* Reports on this key's own rolls. While a disk is elsewhere, a member also reads the journal, so
+ * that no swap brings all copies of another key's roll to the set (SHOOT-6). */
 sl_rc sl_status_report_rotation(struct sl *sl, struct sl_production *prod, struct sl_rotation *ret,
                                 struct sl_err *err);

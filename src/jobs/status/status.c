@@ -531,12 +531,6 @@ static sl_rc report_rotation(struct sl *sl, struct sl_production *prod, bool rea
     return rc;
 }
 
-sl_rc sl_status_report_own_rotation(struct sl *sl, struct sl_production *prod,
-                                    struct sl_rotation *ret, struct sl_err *err)
-{
-    return report_rotation(sl, prod, false, ret, err);
-}
-
 sl_rc sl_status_report_rotation(struct sl *sl, struct sl_production *prod, struct sl_rotation *ret,
                                 struct sl_err *err)
 {

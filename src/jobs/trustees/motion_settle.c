@@ -141,6 +141,7 @@ static void read_own_revocation(struct sl *sl, struct takeover *takeover)
 sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
                       struct sl_order_settled *ret, struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     AUTO_TAKEOVER takeover = { .job = job, .revoke.dry_run = job->dry_run };
     const struct sl_work_question changes_only = { ask_about_changes, &takeover };
     struct sl_revoke_result done;

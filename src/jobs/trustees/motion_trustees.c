@@ -222,6 +222,7 @@ static sl_rc propose_new_trustees(struct sl *sl, struct trustee_proposal *propos
 sl_rc sl_order_trustees(struct sl *sl, const struct sl_order_trustees *job,
                         struct sl_order_shown *ret, struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     struct trustee_proposal proposal = { .job = job };
 
     *ret = (struct sl_order_shown){ 0 };

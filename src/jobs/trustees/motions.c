@@ -273,6 +273,7 @@ static sl_rc find_admin_appointment(const struct sl_journal *j,
 sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_order_shown *ret,
                      struct sl_err *err)
 {
+    SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_FREE(journal_motion) *motion = NULL;

@@ -3,6 +3,7 @@
  * Command-line parsing with getopt_long(3). Merges a command's own options with those that all
  * commands accept, and reports usage errors in a uniform way.
  */
+#include <safelight/dry_run.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -279,6 +280,9 @@ static sl_rc apply_command_option(struct sl_cli *c, const struct sl_cli_option *
     (void)snprintf(option_name, sizeof option_name, "--%s", option->name);
     if (option->flag != NULL)
         *option->flag = true;
+    /* Some dry runs call jobs that have no `dry_run` of their own. */
+    if (strcmp(option->name, "dry-run") == 0)
+        sl_set_dry_run(c->sl, true);
     if (option->text != NULL)
         *option->text = get_optarg_converting_paths(option->name);
     if (option->list != NULL)
