@@ -37,13 +37,14 @@ fault_tests += ['counterfeit', 'send_parcels', 'update']
 unfilled += ['counterfeit', 'offload_absent', 'offload_evening', 'offload_update', 'send_parcels',
   'update']
 
-fault_tests += ['offload_interrupted']
-unfilled += ['offload_interrupted']
+fault_tests += ['offload_interrupted', 'offload_resumed']
+unfilled += ['offload_interrupted', 'offload_resumed']
 # For fake/key_watch.h and simulator_open_part.h.
 key_watch = '-Wl,--wrap=sl_aead_seal,--wrap=sl_hkdf_sha256,--wrap=sl_part_read'
 key_watch += ',--wrap=sl_age_range_decrypt_unverified'
 link_args_of = {'in_hunt': key_watch, 'offload_guided_simulator': key_watch,
-  'offload_interrupted': key_watch}
+  'offload_interrupted': key_watch,
+  'offload_resumed': ['-Wl,--wrap=sl_unplug_mark_session_checksummed']}
 
 paged_table_faults = executable('test_api_paged_table_faults', 'test_paged_table_faults.c',
   include_directories: '..', dependencies: module_dep[module], c_args: unoptimised,

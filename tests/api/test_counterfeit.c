@@ -152,7 +152,6 @@ static void offload_killed_before_its_samples__is_not_safe_when_it_resumes(void)
     desk.m.reads = die_at_first_sample;
     CHECK(offload("A001", 3) != SL_OK && desk.m.dead);
     desk.m.reads = NULL;
-    CHECK(offload("A001", 3) == SL_E_UNSAFE && desk_has_reason("keeper-lacks"));
     CHECK(offload("A001", 3) == SL_E_UNSAFE && desk_has_reason(REASON));
 }
 

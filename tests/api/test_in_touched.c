@@ -313,6 +313,19 @@ static void age_state(struct world *w)
     sl_end(sl);
 }
 
+/* SAFE-35: the roll has no checksums, so a run that would count its disks copies the card again. */
+static void goes_on_until_disks_must_be_read(struct world *w)
+{
+    struct sl_os without_proof = *sl_os_real();
+    struct sl_verdict v;
+
+    without_proof.cannot_bypass_cache = true;
+    CHECK(world_offload(w, &without_proof, "A001", &v) == SL_E_UNSAFE && v.resumed_bytes > 0);
+    CHECK_EQ(rolls(w), 1);
+    CHECK(world_offload(w, NULL, "A001", &v) == SL_OK && v.resumed_bytes == 0);
+    again_comes_back(w, "camera/A001", "was");
+}
+
 static void offload__of_release_0_1_goes_on(void)
 {
     for (size_t i = 0; i < VISIT_COUNT; i++) {
@@ -331,7 +344,7 @@ static void offload__of_release_0_1_goes_on(void)
             VISITS[i](&w);
             set_time(&w, "card", i == 0 ? NOON : NOON - 12600);
         }
-        goes_on(&w, i >= 2);
+        goes_on_until_disks_must_be_read(&w);
         world_end(&w);
     }
 }

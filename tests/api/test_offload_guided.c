@@ -680,11 +680,11 @@ static void resumed_offload__also_reads_back_what_the_killed_run_sent(void)
 }
 
 /* PAGE-3 */
-static void run_without_checksums__is_not_resumed(void)
+static void run_without_unplugging__is_resumed_and_read_back(void)
 {
     desk_reset();
     CHECK_EQ(world_offload(&desk.w, &desk.m.os, "A001", NULL), SL_E_UNSAFE);
-    CHECK(desk_offload("A001") == SL_OK && desk.v.resumed_bytes == 0);
+    CHECK(desk_offload("A001") == SL_OK && desk.v.resumed_bytes > 0);
 }
 
 static void missing_keeper__is_asked_for_before_anything_is_written(void)
@@ -757,7 +757,7 @@ int main(void)
         CASE(kill_at_each_step__proves_nothing_and_the_next_run_reads_everything_again),
         CASE(giving_up_at_any_step__ends_in_do_not_format),
         CASE(resumed_offload__also_reads_back_what_the_killed_run_sent),
-        CASE(run_without_checksums__is_not_resumed),
+        CASE(run_without_unplugging__is_resumed_and_read_back),
         CASE(missing_keeper__is_asked_for_before_anything_is_written),
         CASE(full_disk__stops_the_offload_which_resumes_when_there_is_space),
         CASE(second_card__needs_all_steps_again),

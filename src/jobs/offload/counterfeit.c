@@ -31,19 +31,6 @@ void sl_counterfeit_suggest_samples(const struct offload *o)
         sl_listed_samples_suggest(&index);
 }
 
-sl_rc sl_counterfeit_sample_earlier_runs(struct offload *o, struct sl_err *err)
-{
-    uint32_t damaged = 0;
-
-    /* A guided offload reads the whole roll. */
-    if (o->parts_before == 0 || o->packing.lists == NULL || sl_unplug_applies(o))
-        return SL_OK;
-    SL_TRY(sl_listed_samples_find_damage(o->os, o->args->vault, o->packing.lists, &o->state.roll,
-                                         o->choice.used & o->state.held_or_spooled, &damaged, err));
-    o->state.held_or_spooled &= ~damaged;
-    return SL_OK;
-}
-
 uint32_t sl_counterfeit_reread_samples(const struct offload *o, uint32_t keepers,
                                        enum sl_samples_extent extent)
 {

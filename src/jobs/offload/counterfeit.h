@@ -13,8 +13,6 @@ struct offload;
 sl_rc sl_counterfeit_leave_out_disks(struct sl_offload_args *args, struct sl_err *err);
 /* Call this before the first shard is written. */
 void sl_counterfeit_suggest_samples(const struct offload *o);
-/* If a disk has damaged what earlier runs sent, the roll's state records that it lacks the roll. */
-sl_rc sl_counterfeit_sample_earlier_runs(struct offload *o, struct sl_err *err);
 /* Like sl_samples_reread(). */
 uint32_t sl_counterfeit_reread_samples(const struct offload *o, uint32_t keepers,
                                        enum sl_samples_extent extent);

@@ -40,8 +40,8 @@ sl_rc sl_offload_recompute_shard(void *ctx, const struct sl_upload_request *uplo
     const struct sl_shard_output shard = shard_output_for_slot(ctx, buffer, slot);
 
     SL_TRY(sl_shard_recompute(buffer->pack->need, buffer->pack->payload, &shard, to, err));
-    return sl_offload_record_shard_checksum_if_needed(
-        ctx, upload, slot, &(struct sl_view){ to, SL_SHARD_BYTES }, 1, err);
+    return sl_offload_record_shard_checksum(ctx, upload, slot,
+                                            &(struct sl_view){ to, SL_SHARD_BYTES }, 1, err);
 }
 
 sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,

@@ -207,7 +207,6 @@ struct offload {
     struct unplug *unplug;          /* NULL unless this is a guided offload */
     struct sl_misread_mark misread; /* valid if `misread_pending`: its entry is not written yet */
     bool misread_pending;
-    bool resumes_unverified; /* an ordinary offload that continues a guided one */
     struct sl_session_writer *session;
     struct sl_state_slot *state_file;
     struct sl_roll_state state;
@@ -417,12 +416,11 @@ sl_rc sl_offload_verify_pack_stage(void *ctx, void *item, struct sl_pipeline *pi
                                    struct sl_err *err);
 sl_rc sl_offload_queue_upload_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
                                     struct sl_err *err);
-/* Hashes a shard once, for both the packing list and the read-back of a guided offload. Call this
- * before its upload has a result, without `mutex`. */
-sl_rc sl_offload_record_shard_checksum_if_needed(struct offload *o,
-                                                 const struct sl_upload_request *upload,
-                                                 size_t slot, const struct sl_view *pieces,
-                                                 size_t count, struct sl_err *err);
+/* Hashes a shard once, for both the packing list and a later read-back. Call this before its
+ * upload has a result, without `mutex`. */
+sl_rc sl_offload_record_shard_checksum(struct offload *o, const struct sl_upload_request *upload,
+                                       size_t slot, const struct sl_view *pieces, size_t count,
+                                       struct sl_err *err);
 
 /* packing_list.c */
 void sl_offload_measure_sound(struct offload *o, const struct sl_card_item *item);
@@ -536,8 +534,8 @@ sl_rc sl_offload_write_session_start(struct offload *o, bool resuming, struct sl
 void sl_offload_write_session_end(struct offload *o);
 
 /* resume_keepers.c: checks whether the keepers still hold what earlier runs sent. Asks every
- * reachable keeper that has not answered yet. If a keeper lacks anything, the roll's state records
- * that. */
+ * reachable keeper that has not answered yet. If a keeper lacks anything, or a disk has damaged it,
+ * the roll's state records that. */
 sl_rc sl_offload_check_earlier_uploads(struct offload *o, struct sl_err *err);
 /* Returns whether it is still unknown if this keeper has the data of earlier runs. */
 bool sl_offload_is_recheck_pending(const struct offload *o, size_t slot);

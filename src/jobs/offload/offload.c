@@ -278,7 +278,6 @@ static sl_rc finish_copying(struct offload *o, struct sl_err *err)
         SL_TRY(finish_uploads(o, true, err));
         SL_TRY(sl_offload_check_earlier_uploads(o, err));
         SL_TRY(sl_offload_reverify_reused(o, err));
-        SL_TRY(sl_counterfeit_sample_earlier_runs(o, err));
         if (o->unplug == NULL)
             o->unsampled = sl_counterfeit_reread_samples(o, o->choice.used, SL_SAMPLES_ALL);
         /* Check again, because the uploads may have taken hours. */

@@ -214,7 +214,7 @@ static void classify_copies(const struct offload *o, struct sl_update_note *note
 
 static void remove_kept_entries(const struct offload *o, uint32_t keepers)
 {
-    if (o->packing.lists == NULL || !sl_unplug_records_checksums(o))
+    if (o->packing.lists == NULL)
         return;
     for (size_t i = 0; i < o->args->vault->keeper_count; i++)
         if ((keepers >> i & 1) != 0)

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reads a roll back from disks that were unplugged, and compares it with what was sent (PAGE-3,
- * PAGE-6). A kit can decrypt nothing, so each object's name and XXH128 are recorded when it is
- * sent. They go into the ledger, where they outlive a crash, and can be looked up but not listed.
- * A successful read-back is never saved: each run reads everything again (PAGE-11).
+ * Reads a roll back from the disks, and compares it with what was sent: after a guided offload's
+ * unplugging (PAGE-3, PAGE-6), and when any other offload resumes (SAFE-35). A kit can decrypt
+ * nothing, so each object's name and XXH128 are recorded when it is sent. They go into the ledger,
+ * where they outlive a crash, and can be looked up but not listed. A successful read-back is never
+ * saved: each run reads everything again (PAGE-11).
  */
 #include <stdlib.h>
 #include <string.h>
@@ -14,8 +15,9 @@
 #include "offload/counterfeit.h"
 #include "offload/internal.h"
 
-#define READERS     4u /* number of reader threads, each with a buffer for one shard */
-#define READERS_LOW 2u
+#define READERS       4u /* number of reader threads, each with a buffer for one shard */
+#define READERS_LOW   2u
+#define SCRATCH_BYTES (64u << 10)
 
 struct checksum {
     struct sl_id keeper, id;
@@ -78,13 +80,6 @@ static struct checksum make_damage_mark(const struct offload *o, size_t slot)
 
 /* ---- recording the checksums of uploaded objects for the read-back ---- */
 
-/* An ordinary offload records them while a keeper has unverified copies. It may be away now, and
- * the next run then reads the whole roll from it. */
-bool sl_unplug_records_checksums(const struct offload *o)
-{
-    return sl_unplug_applies(o) || o->args->needs_unplugging || o->resumes_unverified;
-}
-
 static sl_rc queue_checksum_for_ledger(struct offload *o, const struct checksum *c,
                                        struct sl_err *err)
 {
@@ -100,8 +95,6 @@ sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t column, enum sl_
                                       const uint8_t xxh128[SL_CONTENT_XXH128_BYTES],
                                       struct sl_err *err)
 {
-    if (!sl_unplug_records_checksums(o))
-        return SL_OK;
     const struct sl_keeper_info *keeper =
         column < o->slot_count ? o->slots[column].info : o->absent.disks[column - o->slot_count];
     const struct object_ref object = { &o->session->name_key, keeper, kind, number };
@@ -111,18 +104,15 @@ sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t column, enum sl_
 
 sl_rc sl_unplug_mark_session_checksummed(struct offload *o, struct sl_err *err)
 {
-    if (!sl_unplug_records_checksums(o))
-        return SL_OK;
     const struct checksum checksums = make_session_mark(&o->session->name_key, HAS_CHECKSUMS),
                           unread = make_session_mark(&o->session->name_key, HAS_UNREAD_SHARDS);
+
     SL_TRY(queue_checksum_for_ledger(o, &checksums, err));
     return o->unplug != NULL ? queue_checksum_for_ledger(o, &unread, err) : SL_OK;
 }
 
 sl_rc sl_unplug_save_checksums_to_ledger(struct offload *o, struct sl_err *err)
 {
-    if (!sl_unplug_records_checksums(o))
-        return SL_OK;
     sl_mutex_lock(o->mutex);
     SL_AUTO_CLEAR(buf) unsaved = o->checksums;
     o->checksums = sl_buf_upto(SIZE_MAX / 2);
@@ -169,9 +159,23 @@ static bool has_session_where(const struct offload *o, enum session_mark fact, b
     return found;
 }
 
+/* A roll of proxy clips has no verdict, and its state does not list the sessions of all its
+ * parts. Where no read is a proof (SAFE-25), it reads only what a guided run left unread. */
+bool sl_unplug_is_read_on_resume(const struct offload *o, size_t slot)
+{
+    return o->unplug == NULL && o->args->proxy_run == NULL &&
+           !sl_keeper_is_server_url(o->slots[slot].info->url) &&
+           (!o->os->cannot_bypass_cache || has_session_where(o, HAS_UNREAD_SHARDS, true));
+}
+
 bool sl_unplug_are_checksums_missing(const struct offload *o)
 {
-    return o->state.reused_bytes > 0 || has_session_where(o, HAS_CHECKSUMS, false);
+    if (o->unplug != NULL)
+        return o->state.reused_bytes > 0 || has_session_where(o, HAS_CHECKSUMS, false);
+    for (size_t i = 0; i < o->slot_count; i++)
+        if (sl_unplug_is_read_on_resume(o, i))
+            return has_session_where(o, HAS_CHECKSUMS, false);
+    return false;
 }
 
 bool sl_unplug_was_copy_damaged(const struct offload *o, size_t slot)
@@ -204,7 +208,7 @@ struct keeper_reader {
     struct offload *o;
     size_t slot;
     struct sl_keeper *keeper;
-    uint8_t *buffer;
+    uint8_t *buffer;      /* for one shard, and SCRATCH_BYTES after it */
     bool only_entries;    /* it reads no shard, and reports no progress */
     bool read_from_cache; /* at least one read did not bypass the cache */
 };
@@ -219,6 +223,24 @@ static bool reopen_keeper(struct keeper_reader *r)
            r->keeper->duplicate_path[0] == '\0';
 }
 
+/* Without unplugging, only a read past the cache counts. This run's writes may still overwrite the
+ * object, so it is sampled as if this run had written it (SAFE-34). */
+static enum sl_copy_state
+prove_without_unplugging(struct keeper_reader *r, const struct sl_object *name, enum sl_proof proof)
+{
+    const struct sl_view bytes = { r->buffer, sl_object_bytes(name->kind) };
+    const struct sl_aligned_memory scratch = { r->buffer + SL_SHARD_BYTES, SCRATCH_BYTES };
+
+    /* Where direct reads are impossible, a verification drops the cache. */
+    if (!sl_proof_is_sufficient(proof) &&
+        sl_keeper_verify(r->keeper, name, &bytes, 1, scratch, &proof, NULL) != SL_OK)
+        return SL_COPY_MISSING;
+    r->read_from_cache |= !sl_proof_is_sufficient(proof);
+    sl_samples_add_written(r->o->args->vault, r->o->slots[r->slot].queue.keeper_index, name, &bytes,
+                           1);
+    return SL_COPY_VERIFIED;
+}
+
 static enum sl_copy_state read_back_object(struct keeper_reader *r, const struct object_ref *object)
 {
     const struct sl_view bytes = { r->buffer, sl_object_bytes(object->kind) };
@@ -230,12 +252,12 @@ static enum sl_copy_state read_back_object(struct keeper_reader *r, const struct
         uint8_t xxh128[SL_CONTENT_XXH128_BYTES];
         if (sl_keeper_get_uncached_if_possible(r->keeper, &name, r->buffer, &proof, NULL) != SL_OK)
             continue;
-        r->read_from_cache |= !sl_proof_is_sufficient(proof);
         if (sl_digest_xxh128_of_pieces(&bytes, 1, xxh128, NULL) != SL_OK)
             return SL_COPY_UNREACHABLE;
         const struct checksum c = make_object_checksum(object, xxh128);
         if (is_checksum_recorded(r->o, &c))
-            return SL_COPY_VERIFIED;
+            return r->o->unplug != NULL ? SL_COPY_VERIFIED
+                                        : prove_without_unplugging(r, &name, proof);
         state = SL_COPY_ALTERED;
     }
     return state;
@@ -262,12 +284,13 @@ static enum sl_copy_state verify_object_retry_if_missing(struct keeper_reader *r
 {
     if (sl_reporter_check_cancelled(r->o->args->reporter, NULL) != SL_OK)
         return SL_COPY_UNREACHABLE;
-    enum sl_copy_state state = read_back_object(r, object);
+    /* An ordinary offload verifies a spooled object when it sends it. The spool is asked first,
+     * because the object may be leaving it. */
+    enum sl_copy_state state = r->o->unplug == NULL && is_object_in_spool(r->o, object)
+                                   ? SL_COPY_VERIFIED
+                                   : read_back_object(r, object);
     if (state == SL_COPY_MISSING)
         state = reopen_keeper(r) ? read_back_object(r, object) : SL_COPY_UNREACHABLE;
-    /* An ordinary offload verifies a spooled object when it sends it. */
-    if (state == SL_COPY_MISSING && r->o->unplug == NULL && is_object_in_spool(r->o, object))
-        state = SL_COPY_VERIFIED;
     if (!r->only_entries)
         sl_unplug_report_progress(r->o, sl_object_bytes(object->kind));
     return state;
@@ -300,7 +323,7 @@ static enum sl_copy_state verify_roll_at_keeper(struct offload *o, size_t slot, 
 {
     struct keeper_reader r = { .o = o,
                                .slot = slot,
-                               .buffer = sl_aligned_alloc(SL_SHARD_BYTES),
+                               .buffer = sl_aligned_alloc(SL_SHARD_BYTES + SCRATCH_BYTES),
                                .only_entries = only_entries };
     enum sl_copy_state state =
         r.buffer != NULL && reopen_keeper(&r) ? SL_COPY_VERIFIED : SL_COPY_UNREACHABLE;
@@ -380,26 +403,24 @@ void sl_unplug_read_back(struct offload *o, uint32_t slots)
     }
 }
 
-/* A roll of proxy clips is excluded, because its state does not list the sessions of all its
- * parts. */
-void sl_unplug_verify_copies_of_guided_runs(struct offload *o)
+void sl_unplug_verify_earlier_runs(struct offload *o, uint32_t slots)
 {
-    struct read_back_job job = { .o = o };
-    const uint32_t unverified = o->state.read_from_cache & o->state.held_or_spooled;
+    struct read_back_job job = { .o = o, .slots = slots };
+    /* PAGE-12. What an ordinary run could read only from a cache may never have been synced. */
+    const bool was_guided = has_session_where(o, HAS_UNREAD_SHARDS, true);
 
-    if (unverified == 0 || o->unplug != NULL || o->args->proxy_run != NULL ||
-        !has_session_where(o, HAS_UNREAD_SHARDS, true) ||
-        has_session_where(o, HAS_CHECKSUMS, false))
-        return;
-    o->resumes_unverified = true;
-    for (size_t i = 0; i < o->slot_count; i++)
-        job.slots |= (unverified >> o->slots[i].queue.keeper_index & 1) << i;
-    job.slots &= o->answered_slots;
     read_back_in_parallel(&job);
+    o->stopped |=
+        o->uploader != NULL && sl_reporter_check_cancelled(o->args->reporter, NULL) != SL_OK;
     for (size_t i = 0; i < o->slot_count; i++) {
         const uint32_t keeper_bit = 1u << o->slots[i].queue.keeper_index;
-        if (job.results[i] == SL_COPY_VERIFIED)
+        if ((slots >> i & 1) == 0 || job.results[i] == SL_COPY_UNREACHABLE)
+            continue;
+        o->answered_slots |= 1u << i;
+        if (job.results[i] == SL_COPY_VERIFIED && was_guided)
             o->state.read_from_cache &= ~keeper_bit;
+        else if (job.results[i] == SL_COPY_CACHED)
+            o->state.read_from_cache |= keeper_bit;
         else if (sl_copy_is_lost(job.results[i]))
             o->state.held_or_spooled &= ~keeper_bit;
     }

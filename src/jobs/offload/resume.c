@@ -282,12 +282,11 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
             _("this offload was interrupted too often to track what the keepers "
               "received: it starts again from the beginning"),
             err);
-    if (o->unplug != NULL && sl_unplug_are_checksums_missing(o))
-        return restart_card_reader(
-            o,
-            _("an earlier run without --unplug sent data that cannot be read back "
-              "now: the offload starts again from the beginning"),
-            err);
+    if (sl_unplug_are_checksums_missing(o))
+        return restart_card_reader(o,
+                                   _("an earlier run sent data that cannot be read back "
+                                     "now: the offload starts again from the beginning"),
+                                   err);
     SL_TRY(sl_offload_list_card_as_in_saved_run(o, saved, &can_resume, err));
     if (!can_resume)
         return restart_card_reader(
@@ -297,7 +296,6 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
             err);
     SL_TRY(sl_updated_disks_add_to_roll(o, err));
     SL_TRY(sl_offload_check_earlier_uploads(o, err));
-    sl_unplug_verify_copies_of_guided_runs(o);
     if (reachable_keeper_lacks_data(o))
         return restart_card_reader(
             o,

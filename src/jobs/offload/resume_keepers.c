@@ -4,7 +4,8 @@
  * lost data or been rolled back. Earlier results are not trusted. Each keeper is asked for every
  * shard of the finished parts, and for the entries needed to decrypt them. A write-only keeper
  * cannot list, so it gets one request per 4 MiB shard. Checking only the newest objects would
- * detect a rollback, but not a disk that lost one of its 256 folders.
+ * detect a rollback, but not a disk that lost one of its 256 folders. Where the verdict
+ * needs it, a disk's objects are also read and compared (SAFE-35, read_back.c).
  */
 #include <stdatomic.h>
 #include <stdlib.h>
@@ -342,11 +343,19 @@ sl_rc sl_offload_check_earlier_uploads(struct offload *o, struct sl_err *err)
     *recheck = (struct recheck){ .o = o, .vault = vault };
     sl_threads_parallel_for(o->slot_count, must_query_serially(o) ? 1 : KEEPERS_AT_ONCE,
                             check_earlier_data_if_needed, recheck);
-    for (size_t i = 0; i < o->slot_count; i++)
-        record_recheck_result(o, i, recheck->rc[i], &recheck->cause[i]);
+    uint32_t unread = 0;
+    for (size_t i = 0; i < o->slot_count; i++) {
+        if (recheck->rc[i] == SL_OK && keeper_needs_recheck(o, i) &&
+            sl_unplug_is_read_on_resume(o, i))
+            unread |= 1u << i;
+        else
+            record_recheck_result(o, i, recheck->rc[i], &recheck->cause[i]);
+    }
     free(recheck);
     sl_wipe(vault, sizeof *vault);
     free(vault);
+    if (unread != 0)
+        sl_unplug_verify_earlier_runs(o, unread);
     return SL_OK;
 }
 

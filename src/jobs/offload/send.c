@@ -25,16 +25,13 @@ static void register_pack_with_part(struct offload *o, struct pack_buffer *buffe
     sl_mutex_unlock(o->mutex);
 }
 
-sl_rc sl_offload_record_shard_checksum_if_needed(struct offload *o,
-                                                 const struct sl_upload_request *upload,
-                                                 size_t slot, const struct sl_view *pieces,
-                                                 size_t count, struct sl_err *err)
+sl_rc sl_offload_record_shard_checksum(struct offload *o, const struct sl_upload_request *upload,
+                                       size_t slot, const struct sl_view *pieces, size_t count,
+                                       struct sl_err *err)
 {
     struct sl_listed_shard *listed =
         sl_offload_shard_in_packing_list(o, upload->user_data, upload->number, slot);
 
-    if (o->packing.lists == NULL && !sl_unplug_records_checksums(o))
-        return SL_OK;
     SL_TRY(sl_digest_xxh128_of_pieces(pieces, count, listed->xxh128, err));
     return sl_unplug_queue_object_checksum(o, slot, SL_OBJECT_SHARD, upload->number, listed->xxh128,
                                            err);
@@ -57,8 +54,7 @@ static sl_rc queue_pack_shards(struct offload *o, struct pack_buffer *buffer,
             (struct sl_view){ buffer->shard_headers + i * SL_SHARD_HEADER_BYTES,
                               SL_SHARD_HEADER_BYTES };
         upload.objects[i].pieces[1] = (struct sl_view){ buffer->slices[i], SL_SLICE_BYTES };
-        SL_TRY(sl_offload_record_shard_checksum_if_needed(o, &upload, i, upload.objects[i].pieces,
-                                                          2, err));
+        SL_TRY(sl_offload_record_shard_checksum(o, &upload, i, upload.objects[i].pieces, 2, err));
     }
     return sl_uploader_submit(o->uploader, &upload, err);
 }

@@ -134,8 +134,6 @@ bool sl_unplug_guide_ejection(const struct sl_evening *e, const struct offload *
 
 /* ---- read_back.c ---- */
 
-/* If this is false, the next three do nothing. */
-bool sl_unplug_records_checksums(const struct offload *o);
 /* Records the checksum of an object. `column` is a slot, or an absent disk. Thread-safe; the mutex
  * must not be held. */
 sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t column, enum sl_object_kind kind,
@@ -146,7 +144,10 @@ sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t column, enum sl_
 sl_rc sl_unplug_mark_session_checksummed(struct offload *o, struct sl_err *err);
 /* Makes the recorded checksums durable. Call this before saving a state that relies on them. */
 sl_rc sl_unplug_save_checksums_to_ledger(struct offload *o, struct sl_err *err);
-/* Returns true if an earlier run of this roll sent data without recording checksums. */
+/* Returns whether a resumed offload reads what earlier runs stored at this keeper (SAFE-35). A
+ * guided one does not, because it reads the whole roll after the unplugging. */
+bool sl_unplug_is_read_on_resume(const struct offload *o, size_t slot);
+/* Returns true if this run must read back data whose checksums no earlier run has recorded. */
 bool sl_unplug_are_checksums_missing(const struct offload *o);
 /* Returns true if an earlier run read this keeper's copy back, and found it damaged. */
 bool sl_unplug_was_copy_damaged(const struct offload *o, size_t slot);
@@ -155,9 +156,9 @@ enum sl_copy_state sl_unplug_compare_entries(struct offload *o, size_t slot);
 void sl_unplug_set_read_back_result(struct offload *o, size_t slot, enum sl_copy_state result);
 /* Reads the card if it is CARD_PULLED, and the whole roll at each of `slots`, in parallel. */
 void sl_unplug_read_back(struct offload *o, uint32_t slots);
-/* Call this when an ordinary offload resumes a guided one, which did not verify its shards. Reads
- * them now, and updates the state. Does nothing in any other case. */
-void sl_unplug_verify_copies_of_guided_runs(struct offload *o);
+/* Reads the finished parts at each of `slots`, and records the results in the roll's state. A disk
+ * that could be read is added to o->answered_slots. */
+void sl_unplug_verify_earlier_runs(struct offload *o, uint32_t slots);
 void sl_unplug_report_progress(struct offload *o, uint64_t added_bytes);
 
 /* ---- read_back_card.c ---- */
