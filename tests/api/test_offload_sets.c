@@ -16,6 +16,7 @@ static struct world_os os;
 static struct sl_verdict verdict;
 static const char *connected = "123456", *full = "";
 static uint64_t bytes_left = DISK_BYTES / 100;
+static uint64_t laptop_free_bytes; /* 0: as it really is */
 
 /* A full disk has only its reserve left, which would be enough for the card. */
 static int report_space(void *self, int fd, struct sl_os_space *ret)
@@ -26,6 +27,10 @@ static int report_space(void *self, int fd, struct sl_os_space *ret)
     if (keeper != NULL && strchr(full, keeper[strlen("/keepers/")]) != NULL) {
         ret->total_bytes = DISK_BYTES;
         ret->free_bytes = bytes_left;
+    }
+    if (laptop_free_bytes != 0 && strstr(world_os_path(fd), "/on-set") != NULL) {
+        ret->total_bytes = DISK_BYTES;
+        ret->free_bytes = laptop_free_bytes;
     }
     return rc;
 }
@@ -46,6 +51,7 @@ static void begin(const char *disks, const char *full_disks)
     world_thaw(&w);
     connect_only(disks);
     full = full_disks;
+    laptop_free_bytes = 0;
     w.home = NULL;
     (void)world_os_start(&os);
     os.fault.os.space = report_space;
@@ -208,6 +214,40 @@ static void reserve__lends_half_to_an_update(void)
     CHECK(world_send(&w, &os.fault.os, NULL) == SL_OK && shards_at(3) == shards_at(1));
 }
 
+/* The card's share is less than 5 MB, and the spool's reserve is a tenth of the disk. */
+static void absent_disk__is_left_out_if_it_would_take_the_spools_reserve(void)
+{
+    begin("12", "");
+    laptop_free_bytes = DISK_BYTES / 10 + 5000000;
+    CHECK(offload("A001", false) == SL_OK && verdict.keepers == 3);
+    laptop_free_bytes -= 1000000;
+    CHECK(offload("A002", false) == SL_OK && verdict.keepers == 2);
+    connect_only("23");
+    CHECK_EQ(world_send(&w, NULL, NULL), SL_OK);
+    CHECK(restores_from("3", "camera/A002"));
+}
+
+static void absent_disk__stays_left_out_when_the_roll_resumes(void)
+{
+    begin("12", "");
+    laptop_free_bytes = DISK_BYTES / 10;
+    os.in_memory = "/card";
+    CHECK_EQ(offload("A001", false), SL_E_UNSAFE);
+    os.in_memory = NULL;
+    laptop_free_bytes = 0;
+    CHECK(offload("A001", false) == SL_OK && verdict.keepers == 2);
+}
+
+static void absent_disk_that_the_card_needs__is_spooled_only_if_it_fits(void)
+{
+    begin("1", "");
+    laptop_free_bytes = 4000000;
+    CHECK(offload("A001", true) == SL_E_SYSTEM && strcmp(w.err.kind, "too-few") == 0);
+    CHECK(shards_at(1) == 0 && world_count(&w, "on-set", "f") == 0);
+    laptop_free_bytes = 5000000;
+    CHECK(offload("A001", true) == SL_E_UNSAFE && verdict.keepers == 2 && shards_at(1) == 1);
+}
+
 /* PLIST-3 */
 static void full_key_folder__warns_and_leaves_the_verdict_alone(void)
 {
@@ -230,6 +270,9 @@ int main(void)
         CASE(spool__is_for_the_set_in_use_if_no_disk_is_connected),
         CASE(reserve__takes_entries_but_no_shard_from_the_spool),
         CASE(reserve__lends_half_to_an_update),
+        CASE(absent_disk__is_left_out_if_it_would_take_the_spools_reserve),
+        CASE(absent_disk__stays_left_out_when_the_roll_resumes),
+        CASE(absent_disk_that_the_card_needs__is_spooled_only_if_it_fits),
         CASE(full_key_folder__warns_and_leaves_the_verdict_alone),
     };
     const int status = check_run(cases, sizeof cases / sizeof *cases);

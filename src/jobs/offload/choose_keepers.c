@@ -13,7 +13,12 @@
 #include "keeper/room.h"
 #include "keeper/sets.h"
 #include "offload/internal.h"
+#include "offload/proxies.h"
 #include "update/update.h"
+
+/* The spool leaves a tenth of its disk free, or this much, for the packing lists of further cards
+ * and for the computer itself. */
+#define SPOOL_RESERVE_MAX_BYTES (UINT64_C(1) << 30)
 
 /* From worst to best. */
 enum set_rank {
@@ -190,6 +195,77 @@ static uint32_t find_disks_to_skip(const struct sl_offload_args *args,
                : 0;
 }
 
+static uint64_t measure_spool_room(const struct sl_offload_args *args)
+{
+    struct sl_os_space space = { 0 };
+
+    if (!sl_home_describe_disk(args->home, args->vault, "spool", &space))
+        return SL_ROOM_UNKNOWN;
+    const uint64_t tenth = space.total_bytes / 10;
+    const uint64_t reserve = tenth < SPOOL_RESERVE_MAX_BYTES ? tenth : SPOOL_RESERVE_MAX_BYTES;
+    return space.free_bytes > reserve ? space.free_bytes - reserve : 0;
+}
+
+/* What each keeper has yet to get of the card and its proxy clips, and which keepers have all that
+ * came before. */
+struct remaining_data {
+    uint64_t bytes_each;
+    uint32_t holders;
+};
+
+static struct remaining_data estimate_remaining_data(const struct offload *o)
+{
+    const struct sl_offload_args *args = o->args;
+    const struct sl_offload_proxy_run *run = args->proxy_run;
+    const uint64_t other_roll = run != NULL             ? run->card_bytes
+                                : args->proxies != NULL ? sl_proxy_roll_unsent_bytes(args->proxies)
+                                                        : 0;
+    struct remaining_data rest = { sl_offload_bytes_per_keeper(o), UINT32_MAX };
+    struct sl_roll_state saved = { 0 };
+
+    if (!args->dry_run && !o->choice.leaves_set && sl_offload_peek_resume_state(o, &saved))
+        rest = (struct remaining_data){ sl_offload_bytes_left_per_keeper(o, &saved),
+                                        saved.held_or_spooled };
+    else if (run != NULL && run->chain->next_part > 0)
+        rest.holders = run->chain->held_or_spooled;
+    sl_wipe(&saved, sizeof saved);
+    rest.bytes_each += other_roll / args->vault->need;
+    return rest;
+}
+
+/* SHOOT-4. A server or a full disk may need the spool too, and has the first claim to it. The spool
+ * is of no use to a disk that an earlier run left out, because that disk needs an update anyway. */
+static void leave_out_disks_that_spool_cannot_serve(struct offload *o,
+                                                    const struct disk_survey *disks)
+{
+    const struct sl_offload_args *args = o->args;
+    const uint32_t away = o->choice.used & ~disks->connected & ~disks->servers;
+
+    if (away == 0)
+        return;
+    const struct remaining_data rest = estimate_remaining_data(o);
+    const uint64_t room = measure_spool_room(args);
+    uint32_t spooled = 0;
+    for (size_t i = 0; i < args->vault->keeper_count; i++)
+        spooled |= disks->free_bytes[i] < rest.bytes_each ? 1u << i : 0;
+    for (uint32_t left = away; left != 0;) {
+        const uint32_t behind = left & ~rest.holders;
+        const int disk = __builtin_ctz(behind != 0 ? behind : left);
+        const uint32_t others = o->choice.used & ~(1u << disk);
+        const unsigned shares = (unsigned)__builtin_popcount(spooled & o->choice.used);
+        if (!sl_offload_are_enough_keepers(args, others) ||
+            (behind == 0 && shares * rest.bytes_each <= room))
+            return;
+        if (behind == 0)
+            sl_reporter_say(args->reporter, SL_SAY_INFO, NULL,
+                            _("keeper '%s' is not plugged in, and the spool has no room for its "
+                              "data: it is left out until it is updated"),
+                            args->vault->keepers[disk].alias);
+        o->choice.used = others;
+        left &= others;
+    }
+}
+
 static void assign_keeper_slots(struct offload *o)
 {
     const struct sl_vault *v = o->args->vault;
@@ -228,10 +304,8 @@ sl_rc sl_offload_choose_keepers(struct offload *o, struct sl_err *err)
     const struct sl_vault *v = args->vault;
     const bool has_sets = sl_sets_newest(v->keepers, v->keeper_count) > 1;
     struct keeper_choice *choice = &o->choice;
-    struct disk_survey disks = { 0 };
+    const struct disk_survey disks = sl_offload_survey_disks(args);
 
-    if (has_sets || args->connected_only || args->unplug != NULL)
-        disks = sl_offload_survey_disks(args);
     choice->set = has_sets ? select_set(o, &disks) : 1;
     /* A kit's mark ends when the disk returns, and the kit must then be able to update it. */
     choice->members = sl_sets_members(v->keepers, v->keeper_count, choice->set) &
@@ -245,6 +319,7 @@ sl_rc sl_offload_choose_keepers(struct offload *o, struct sl_err *err)
         (args->unplug != NULL || (choice->entries_only != 0 && !args->date_only)))
         return sl_offload_fail_too_few_disks(args, disks.connected, choice->set, err);
     choice->used = keepers & ~find_disks_to_skip(args, &disks, keepers);
+    leave_out_disks_that_spool_cannot_serve(o, &disks);
     assign_keeper_slots(o);
     choice->spare_seat = find_spare_seat(o);
     if (!sl_offload_can_take_card(args, choice->used) ||

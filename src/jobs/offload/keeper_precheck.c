@@ -196,14 +196,11 @@ static bool enough_others_have_space(const struct offload *o, uint32_t full)
 /* A guided offload spools nothing, because it could not read that back. */
 static bool can_spool_for_full_keepers(const struct offload *o, uint32_t full, uint64_t bytes_each)
 {
-    struct sl_os_space spool_space = { 0 };
-    SL_AUTO_FD spool = { o->os, -1 };
+    struct sl_os_space space = { 0 };
 
     return o->unplug == NULL &&
-           sl_home_open_or_create_subfolder(o->args->home, o->args->vault, "spool", &spool.fd,
-                                            NULL) == SL_OK &&
-           o->os->space(o->os->self, spool.fd, &spool_space) == 0 &&
-           spool_space.free_bytes / (unsigned)__builtin_popcount(full) >= bytes_each;
+           sl_home_describe_disk(o->args->home, o->args->vault, "spool", &space) &&
+           space.free_bytes / (unsigned)__builtin_popcount(full) >= bytes_each;
 }
 
 bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes)
@@ -225,6 +222,32 @@ bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes)
            can_spool_for_full_keepers(o, precheck.away, bytes_each);
 }
 
+/* SHOOT-4. These absent disks were not left out, because the card needs them. The spool may use its
+ * reserve for them: a copy is worth more. */
+static sl_rc refuse_if_absent_disks_overflow_spool(const struct precheck *precheck,
+                                                   uint64_t bytes_each, struct sl_err *err)
+{
+    const struct offload *o = precheck->o;
+    const uint32_t answered = sl_session_slot_mask(o->slot_count) & ~precheck->away;
+    struct sl_os_space space = { 0 };
+    uint64_t needed = 0;
+
+    for (size_t i = 0; i < o->slot_count; i++)
+        if ((precheck->away >> i & 1) != 0 && !sl_keeper_is_server_url(o->slots[i].info->url))
+            needed += bytes_each;
+    if (needed == 0 || o->unplug != NULL || o->args->date_only ||
+        sl_offload_are_enough_keepers(o->args, answered) ||
+        !sl_home_describe_disk(o->args->home, o->args->vault, "spool", &space) ||
+        space.free_bytes >= needed)
+        return SL_OK;
+    return sl_fail_as(
+        err, SL_E_SYSTEM, SL_TAG("too-few-connected", .code = "too-few"),
+        _("nothing was copied: too few disks are plugged in, and the data for the others needs %s "
+          "on this computer, which has %s free\n"
+          "  do not format the card; plug in more disks, and run the same offload again"),
+        sl_amount_format_bytes(needed).text, sl_amount_format_bytes(space.free_bytes).text);
+}
+
 sl_rc sl_offload_precheck_keepers(struct offload *o, struct sl_err *err)
 {
     struct precheck precheck = { .o = o };
@@ -235,6 +258,7 @@ sl_rc sl_offload_precheck_keepers(struct offload *o, struct sl_err *err)
     uint32_t same_disk[SL_KEEPERS_MAX], full = 0;
 
     probe_all_keepers(&precheck);
+    SL_TRY(refuse_if_absent_disks_overflow_spool(&precheck, bytes_each, err));
     find_keepers_sharing_disks(o, same_disk);
     for (size_t i = 0; i < o->slot_count; i++) {
         needed[i] = bytes_needed_on_disk(o, &precheck, i, same_disk[i], bytes_each);

@@ -499,13 +499,18 @@ sl_rc sl_home_open_or_create_subfolder(struct sl_home *h, const struct sl_vault 
     return sl_home_open_subfolder(h, v, name, ret, err);
 }
 
-bool sl_home_is_on_ram_disk(struct sl_home *h, const struct sl_vault *v, const char *name)
+bool sl_home_describe_disk(struct sl_home *h, const struct sl_vault *v, const char *name,
+                           struct sl_os_space *ret)
 {
     SL_AUTO_FD folder = { h->os, -1 };
-    struct sl_os_space space = { 0 };
     const bool exists = sl_home_open_subfolder(h, v, name, &folder.fd, NULL) == SL_OK;
 
-    return h->os->space(h->os->self, exists ? folder.fd : sl_filestore_dir_fd(h->store), &space) ==
-               0 &&
-           (space.in_memory || space.seems_in_memory);
+    return h->os->space(h->os->self, exists ? folder.fd : sl_filestore_dir_fd(h->store), ret) == 0;
+}
+
+bool sl_home_is_on_ram_disk(struct sl_home *h, const struct sl_vault *v, const char *name)
+{
+    struct sl_os_space space = { 0 };
+
+    return sl_home_describe_disk(h, v, name, &space) && (space.in_memory || space.seems_in_memory);
 }

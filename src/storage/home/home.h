@@ -210,8 +210,11 @@ sl_rc sl_home_open_or_create_subfolder(struct sl_home *h, const struct sl_vault 
 sl_rc sl_home_open_subfolder(struct sl_home *h, const struct sl_vault *v, const char *name,
                              int *ret, struct sl_err *err);
 const struct sl_os *sl_home_os(const struct sl_home *h);
-/* Whether a folder of the production ("." for the one with its keys) is lost when the computer is
- * switched off. For a folder that does not exist yet, the home itself is examined. */
+/* Describes the disk of a folder of the production ("." for the one with its keys). For a folder
+ * that does not exist yet, the home itself is examined. Returns false if the system cannot say. */
+bool sl_home_describe_disk(struct sl_home *h, const struct sl_vault *v, const char *name,
+                           struct sl_os_space *ret);
+/* Returns whether such a folder is lost when the computer is switched off. */
 bool sl_home_is_on_ram_disk(struct sl_home *h, const struct sl_vault *v, const char *name);
 
 /* ---- a production's keepers ---- */
