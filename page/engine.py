@@ -27,8 +27,8 @@ TESTS = ["tests/page/engine_cases.c", "tests/page/simd_loops.c"]
 # Calls of these library functions go to the engine's __wrap_NAME().
 WRAPPED = ["crypto_stream_chacha20_ietf_xor_ic", "crypto_pwhash_scryptsalsa208sha256_ll"]
 # All that the module may import; worker.ts has each of them.
-IMPORTS = {"page.call", "page.crash", "page.now", "page.random", "page.spawn", "page.wake",
-           "page.zone_offset"}
+IMPORTS = {"page.call", "page.crash", "page.now", "page.random", "page.slept", "page.spawn",
+           "page.wake", "page.zone_offset"}
 LIST_IMPORTS = """const bytes = require("fs").readFileSync(process.argv[1]);
 for (const one of WebAssembly.Module.imports(new WebAssembly.Module(bytes)))
     console.log(one.module + "." + one.name);"""

@@ -401,6 +401,23 @@ static void retries__and_a_restored_key_folder_end_in_a_true_verdict(void)
         retry_in_every_way(i % 2 == 0 ? ORDINARY : GUIDED, i >= 2);
 }
 
+static uint64_t sleep_after_second_pack(void *)
+{
+    return open_part.packs >= 2 ? UINT64_C(20000000000) : 0;
+}
+
+/* PART-23. Each part has new keys, so the saved memory decrypts none of the later packs. */
+static void sleep__ends_the_open_part_once(void)
+{
+    begin(ORDINARY, false, 1);
+    insert_clip(5);
+    desk.m.os.suspended_ns = sleep_after_second_pack;
+    CHECK_EQ(offload("A001", (struct open_part){ 0 }), SL_OK);
+    desk.m.os.suspended_ns = sl_os_real()->suspended_ns;
+    CHECK_EQ(desk.v.parts, 2);
+    CHECK(comes_back());
+}
+
 static void encrypt_head(const struct sl_age_key *key, uint8_t nonce, uint64_t number)
 {
     static uint8_t chunk[SL_AGE_ENCRYPTED_CHUNK_BYTES];
@@ -437,6 +454,7 @@ int main(void)
         CASE(kill__at_each_write_of_the_closing_costs_only_the_open_part),
         CASE(next_run__sends_only_the_rest_of_random_cards),
         LONG_CASE(next_run__sends_only_the_rest_of_a_long_part),
+        CASE(sleep__ends_the_open_part_once),
         CASE(packs__never_share_a_number_and_a_file_key),
         CASE(key_watch__notices_a_repeated_key_stream_or_number),
     };

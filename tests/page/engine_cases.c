@@ -243,6 +243,14 @@ static void threads(void)
     sl_threads_parallel_for(8, 8, sort_and_count, mutex);
 }
 
+static void sleeps(void)
+{
+    const uint64_t before = os->suspended_ns(os->self);
+
+    await_test("sleep\n");
+    CHECK(os->suspended_ns(os->self) - before >= UINT64_C(60000000000));
+}
+
 static void simd(void)
 {
     CHECK(chacha20_differences(0) == 0 && chacha20_differences(1) > 4000);
@@ -255,10 +263,12 @@ int main(int argc, char **argv)
         const char *name;
         void (*run)(void);
     } cases[] = {
-        { "names", names },         { "contents", contents },           { "claims", claims },
-        { "hold_lock", hold_lock }, { "try_lock", try_lock },           { "pulled", pulled },
-        { "dates", dates },         { "large_offsets", large_offsets }, { "threads", threads },
-        { "simd", simd },
+        { "names", names },       { "contents", contents },
+        { "claims", claims },     { "hold_lock", hold_lock },
+        { "try_lock", try_lock }, { "pulled", pulled },
+        { "dates", dates },       { "large_offsets", large_offsets },
+        { "threads", threads },   { "simd", simd },
+        { "sleeps", sleeps },
     };
 
     os = sl_os_real();

@@ -97,6 +97,19 @@ def threads_keep_their_own_state(page, _disk):
     assert passes(page.start("threads", "/tmp")).stdout == "thread\n" * 8
 
 
+def notices_that_the_computer_has_slept(page, _disk):
+    """The worker's wall clock jumps by a minute when the input arrives."""
+    script = "document.getElementById('engine-worker').firstChild"
+    jump = ("addEventListener('message', ({data}) => { const {now} = Date; "
+            "if (data.text === 's') Date.now = () => now() + 60000; });")
+    page.run(f"{script}.insertData(0, {json.dumps(jump)}); engine.loaded = null")
+    running = page.start("sleeps", "/tmp", interactive=True)
+    running.wait_line("sleep")
+    running.write("s")
+    passes(running)
+    page.run(f"{script}.deleteData(0, {len(jump)}); engine.loaded = null")
+
+
 def simd_loops_agree_with_libsodium_and_isal(page, _disk):
     passes(page.start("simd", "/tmp"))
 
@@ -355,6 +368,7 @@ INSIDE = [files_behave_alike_on_a_disk_and_in_memory, claims_nothing_that_a_brow
           a_lock_holds_against_other_commands_until_its_holder_ends,
           notices_a_disk_that_goes_and_comes_back, reads_beyond_4_gib_and_after_2038,
           threads_keep_their_own_state, simd_loops_agree_with_libsodium_and_isal,
+          notices_that_the_computer_has_slept,
           a_read_sees_what_another_thread_has_written,
           a_large_file_pauses_when_the_computer_goes_online,
           a_write_that_fails_at_4_gib_is_too_large]

@@ -48,6 +48,8 @@ double page_call(enum page_call call, intptr_t a, intptr_t b, intptr_t c, intptr
 /* Returns the milliseconds since 1970 if `wall_clock` is set, and otherwise those of the monotonic
  * clock. */
 IMPORT(now) double host_now(int wall_clock);
+/* Returns how long the computer has slept since the first call (sleep_clock.ts). */
+IMPORT(slept) double host_slept_ms(void);
 /* Returns how many seconds local time is ahead of UTC at this time. */
 IMPORT(zone_offset) int host_zone_offset(double seconds);
 IMPORT(random) void host_random(void *to, size_t count);

@@ -216,7 +216,6 @@ static ssize_t unsupported_list_volumes(void *, int, struct sl_os_volume *, size
 static int unsupported_get_medium_type(void *, int, struct sl_os_medium *)
     { return fail_with_errno(ENOSYS); }
 static size_t list_no_removable_disks(void *, struct sl_os_removable *, size_t) { return 0; }
-static uint64_t zero_suspended_ns(void *) { return 0; }
 
 /* A browser page has no other programs, no terminal and no core dumps. */
 static int unsupported_run_program(void *, const char *const *, struct sl_buf *)
@@ -248,6 +247,11 @@ static int page_wall_clock(void *, struct timespec *ret)
 static uint64_t page_monotonic_ns(void *)
 {
     return (uint64_t)(host_now(0) * 1e6);
+}
+
+static uint64_t page_suspended_ns(void *)
+{
+    return (uint64_t)(host_slept_ms() * 1e6);
 }
 
 static void page_sleep_ms(void *, unsigned ms)
@@ -302,7 +306,7 @@ const struct sl_os *sl_os_real(void)
         .removable = list_no_removable_disks,
         .clock = page_wall_clock,
         .monotonic_ns = page_monotonic_ns,
-        .suspended_ns = zero_suspended_ns,
+        .suspended_ns = page_suspended_ns,
         .sleep_ms = page_sleep_ms,
         .random = page_random,
         .run = unsupported_run_program,

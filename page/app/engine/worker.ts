@@ -15,6 +15,7 @@ import { fileInPage, mounts } from "./mounts";
 import { askPage, takeAnswer, tellPage } from "./page_link";
 import { doHasherJob, hashCalls } from "./remote_hash";
 import { doWriterJob } from "./remote_stream";
+import { sleptMs } from "./sleep_clock";
 import { findWriteObstacle, writeSmallFile } from "./small_file";
 import { standardInput } from "./standard_streams";
 import { type EngineExports, Threads } from "./threads";
@@ -57,6 +58,7 @@ function importsOf(module: WebAssembly.Module) {
                     threads.run(stack, threads.module.page_thread, thread).catch(crash)),
             wake: (address: number) => threads.wake(address),
             now: (wall: number) => wall ? Date.now() : performance.now(),
+            slept: sleptMs,
             zone_offset: (seconds: number) =>
                 -60 * new Date(seconds * 1000).getTimezoneOffset(),
             random(address: number, count: number) {

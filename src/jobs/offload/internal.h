@@ -160,7 +160,8 @@ struct reader { /* state of the first stage: its position on the card */
     uint64_t items, files, folders, bytes;
     struct pending_part *part;
     struct pack_buffer *buffer;
-    uint64_t part_start_ns, next_pack, next_part;
+    uint64_t part_start_ns, suspended_ns; /* both clocks, before the part's keys were made */
+    uint64_t next_pack, next_part;
     /* card_done: the card has been read; all_done: the generated files too */
     bool in_file, card_done, all_done;
     bool compare_only; /* the roll is already complete: only compare the card with it */

@@ -28,6 +28,7 @@ sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err)
     r->part = p;
     r->last_reused = (struct sl_extent){ 0 };
     r->part_start_ns = o->os->monotonic_ns(o->os->self);
+    r->suspended_ns = o->os->suspended_ns(o->os->self);
     return sl_part_keys_new(&o->args->vault->lockers[o->args->locker].recipient, p->first_pack,
                             sl_offload_max_packs(p) + 1, &p->keys, err);
 }

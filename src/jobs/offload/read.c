@@ -13,6 +13,8 @@
 
 /* This is a generous upper bound on the uncompressed size of one manifest line. */
 #define MANIFEST_LINE_MAX 49152u
+/* A shorter sleep may be only the jitter of reading two clocks. */
+#define SLEEP_MIN_NS      UINT64_C(500000000)
 
 /* ---- counting the card's items, and those that are left out ---- */
 
@@ -275,6 +277,12 @@ static sl_rc check_file_unchanged(struct offload *o, struct sl_err *err)
 
 /* ---- deciding when a part ends ---- */
 
+/* PART-23: hibernation writes the keys of the part's remaining packs to the computer's disk. */
+static bool has_slept_during_part(const struct offload *o)
+{
+    return o->os->suspended_ns(o->os->self) > o->reader.suspended_ns + SLEEP_MIN_NS;
+}
+
 static bool is_part_at_limit(const struct offload *o)
 {
     const struct reader *r = &o->reader;
@@ -282,7 +290,7 @@ static bool is_part_at_limit(const struct offload *o)
     const size_t max_packs = sl_offload_max_packs(r->part);
 
     return ms >= SL_PART_MS_MAX || r->part->pack_count >= max_packs ||
-           r->part->reused_pack_count >= max_packs;
+           r->part->reused_pack_count >= max_packs || has_slept_during_part(o);
 }
 
 static bool is_manifest_full(const struct reader *r)
