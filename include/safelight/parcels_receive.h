@@ -7,14 +7,21 @@
 #define SAFELIGHT_PARCELS_RECEIVE_H
 
 #include <safelight.h>
+#include <safelight/abroad.h>
+#include <safelight/unplug.h>
 
 struct sl_parcels_receive {
     struct sl_home_at at; /* a key folder that reads the journal; it needs no locker */
     const char *from; /* a folder with parcels, or one; never changed. NULL: only report on `to` */
-    const char *to;   /* the same folder for every batch; it is created if necessary */
-    bool dry_run;     /* store nothing; the rolls are reported as they are in `to` now */
-    bool read_all;    /* also read the files in `to` that seem unchanged since the last run */
+    /* The same folder for every batch; it is created if necessary. NULL, with `from`: read every
+     * roll at the keepers that answer, and report on those. */
+    const char *to;
+    bool dry_run;          /* store nothing; the rolls are reported as they are in `to` now */
+    bool read_all;         /* also read the files in `to` that seem unchanged since the last run */
     bool from_may_be_gone; /* if `from` does not exist, warn, and report what is in `to` */
+    /* Without `to`: guides the user through unplugging each disk before it is read. May be NULL. */
+    sl_unplug_ask *unplug;
+    void *unplug_who;
 };
 
 enum sl_arrival {
@@ -41,7 +48,7 @@ enum sl_opened_by {                       /* the best key that is known to decry
                     SL_OPENED_BY_NOBODY,
 };
 
-struct sl_arrival_report { /* all zeros for a roll that has not arrived */
+struct sl_arrival_report { /* all zeros for a roll that has no code */
     char code[12];         /* "48210-93758", which the sender's side verifies */
     bool is_new;           /* no earlier run has found the roll as it is now */
     bool in_message;       /* it is new, or the sender may not have had its code yet */
@@ -82,6 +89,9 @@ struct sl_parcels_received {
     bool has_unread_files;   /* a needed parcel must still be downloaded or extracted */
     struct sl_arrival_report *reports; /* one for each of `rolls` */
     struct sl_awaited_originals cut;
+    /* With every code before it, this line makes a message whole. It is "" after a dry run. */
+    char closing[240];
+    struct sl_wrap_reading keepers; /* only without `to` */
 };
 
 /* Stores what verifies, and makes the key folder read from `to`. Returns SL_E_RETRY if an announced

@@ -7,6 +7,7 @@
 #define SAFELIGHT_PARCELS_SEND_H
 
 #include <safelight.h>
+#include <safelight/abroad.h>
 #include <safelight/cut.h>
 
 #define SL_PARCELS_BUDGET_DEFAULT UINT64_C(5000000000)
@@ -61,6 +62,9 @@ struct sl_parcels_sent {
     struct sl_cut_report cut;          /* with `used_in`; it may be filled without `has_result` */
     struct sl_parcels_request request; /* a run that names rolls or clips ignores it */
     char *lost_parcels; /* the numbers of this key that a message asks for, for `again`; or NULL */
+    char *lost_by_hand; /* those of them that no later run replaces by itself; or NULL */
+    bool all_arrived;   /* every roll has its code, so the parcels hold at most journal entries */
+    struct sl_wrap abroad; /* after sl_parcels_mark_arrived() */
 };
 void sl_parcels_sent_clear(struct sl_parcels_sent *sent);
 
@@ -94,7 +98,8 @@ sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct s
  * Each string is a roll, an arrival code, the receiver's message, or a file with that message. Of a
  * message, only the codes count, and the editor's request, which replaces the previous one. If that
  * request is unusable, the codes are recorded, `has_result` is set, and the result is SL_E_MISSING.
- * *ret lists only these rolls, and the caller clears it. */
+ * A whole message also replaces what was known, and `abroad` then says whether the film is abroad.
+ * *ret lists only the reported rolls, and the caller clears it. */
 sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const char *const *rolls,
                               size_t count, bool dry_run, struct sl_parcels_sent *ret,
                               struct sl_err *err);

@@ -24,6 +24,11 @@ size_t sl_status_parcels_count(const struct sl_status_rolls *rolls);
 sl_rc sl_status_parcels_at(const struct sl_status_rolls *rolls, size_t index,
                            struct sl_status_parcels *ret, struct sl_err *err);
 
+/* Counts the cards whose codes this key has verified. It is no answer to whether the disks here may
+ * be destroyed: only sl_parcels_mark_arrived() gives that. */
+sl_rc sl_status_count_abroad(const struct sl_status_rolls *rolls, struct sl_wrap_count *ret,
+                             struct sl_err *err);
+
 /* Returns whether a copy from received parcels is connected. The status does not count that copy,
  * but a restore reads it. */
 bool sl_status_has_received_copy(const struct sl_status_rolls *rolls);

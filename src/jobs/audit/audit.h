@@ -46,6 +46,24 @@ struct sl_audit_args {
 sl_rc sl_audit_check_roll(const struct sl_audit_args *args, const struct sl_roll *roll,
                           struct sl_checked *ret, struct sl_err *err);
 
+struct sl_unplugged_disks { /* what was seen while the user unplugged the disks, as masks */
+    uint32_t returned;
+    uint32_t together[SL_KEEPERS_MAX]; /* the keepers that disappeared together with each */
+};
+struct sl_roll_copies {
+    uint32_t whole;      /* the keepers that returned all of the roll */
+    uint32_t proved;     /* those of them whose data cannot have come from a cache */
+    uint32_t incomplete; /* those that answer, and should have more */
+    uint64_t packs, rebuilt_packs;
+    bool is_whole;  /* k keepers returned all of it */
+    unsigned spare; /* so many disks may be lost, counted as for "safe to format" */
+};
+/* Reads as sl_audit_check_roll() does, but asks only how many copies there are. If `unplugged` is
+ * not NULL, only its disks, and remote servers, are proved. Missing data is no failure. */
+sl_rc sl_audit_count_copies(const struct sl_audit_args *args, const struct sl_roll *roll,
+                            const struct sl_unplugged_disks *unplugged, struct sl_roll_copies *ret,
+                            struct sl_err *err);
+
 /* Like sl_audit_check_roll(), but reads no pack. It gives the last verdict, updated with later
  * verifications by this home or by the machine that offloaded. Every entry is still verified at
  * every keeper. It never claims more than sl_audit_check_roll() would have at the time of those

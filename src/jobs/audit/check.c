@@ -244,8 +244,8 @@ static void save_roll_results_in_ledger(const struct audit *audit, const struct 
                                       &update, true);
 }
 
-sl_rc sl_audit_assess_roll(struct audit *audit, const struct sl_roll *roll, struct sl_checked *ret,
-                           struct sl_err *err)
+static sl_rc read_roll(struct audit *audit, const struct sl_roll *roll, struct sl_checked *ret,
+                       struct sl_err *err)
 {
     struct sl_pager *pager = audit->args->journal->pager;
     struct needed_entries needed = { sl_table_new_numbers(pager), sl_table_new_numbers(pager) };
@@ -276,10 +276,15 @@ sl_rc sl_audit_assess_roll(struct audit *audit, const struct sl_roll *roll, stru
     }
     audit->on_card = sl_audit_keepers_located_on_card(audit, roll);
     record_verified_keepers(audit, roll, ret);
+    return SL_OK;
+}
+
+sl_rc sl_audit_assess_roll(struct audit *audit, const struct sl_roll *roll, struct sl_checked *ret,
+                           struct sl_err *err)
+{
+    SL_TRY(read_roll(audit, roll, ret, err));
     if (does_refusal_explain_unread_data(ret, audit->args->vault->need))
         ret->unbuilt = ret->lost = 0;
-
-    /* Decide the verdict. */
     sl_audit_detect_unsent_offloads(audit);
     sl_audit_decide_verdict(audit, roll, ret);
     if (sl_journal_io_status(audit->args->journal, err) != SL_OK) {
@@ -295,6 +300,14 @@ sl_rc sl_audit_assess_roll(struct audit *audit, const struct sl_roll *roll, stru
     return SL_OK;
 }
 
+static sl_rc start_check(struct audit *audit, const struct sl_audit_args *args, struct sl_err *err)
+{
+    audit->task = "check";
+    audit->process_pack = sl_audit_verify_pack;
+    audit->on_pack_done = count_pack_results;
+    return sl_audit_start(audit, args, err);
+}
+
 static sl_rc run_roll_audit(const struct sl_audit_args *args, const struct sl_roll *roll,
                             bool uses_past_results, struct sl_checked *ret, struct sl_err *err)
 {
@@ -302,16 +315,33 @@ static sl_rc run_roll_audit(const struct sl_audit_args *args, const struct sl_ro
 
     SL_TRY(sl_check_alloc(audit, err));
     *ret = (struct sl_checked){ 0 };
-    audit->task = "check";
-    audit->process_pack = sl_audit_verify_pack;
-    audit->on_pack_done = count_pack_results;
     audit->uses_past_results = uses_past_results;
-    sl_rc rc = sl_audit_start(audit, args, err);
+    sl_rc rc = start_check(audit, args, err);
     if (rc == SL_OK)
         rc = sl_audit_assess_roll(audit, roll, ret, err);
     sl_audit_finish(audit);
     free(audit);
     return rc;
+}
+
+sl_rc sl_audit_count_copies(const struct sl_audit_args *args, const struct sl_roll *roll,
+                            const struct sl_unplugged_disks *unplugged, struct sl_roll_copies *ret,
+                            struct sl_err *err)
+{
+    struct {
+        struct audit audit;
+        struct sl_checked checked;
+    } *check = calloc(1, sizeof *check);
+
+    SL_TRY(sl_check_alloc(check, err));
+    sl_rc rc = start_check(&check->audit, args, err);
+    if (rc == SL_OK)
+        rc = read_roll(&check->audit, roll, &check->checked, err);
+    if (rc == SL_OK)
+        sl_audit_sum_up_copies(&check->audit, roll, unplugged, ret);
+    sl_audit_finish(&check->audit);
+    free(check);
+    return sl_journal_final_status(args->journal, rc, err);
 }
 
 sl_rc sl_audit_check_roll(const struct sl_audit_args *args, const struct sl_roll *roll,

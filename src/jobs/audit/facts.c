@@ -191,3 +191,47 @@ void sl_audit_decide_verdict(const struct audit *audit, const struct sl_roll *ro
     ret->verdict.packs = sl_audit_pack_count(audit);
     ret->verdict.parts = roll->part_count;
 }
+
+/* Converts a mask by index in the vault into one by index in the facts. */
+static uint32_t select_in_facts(const struct sl_verdict_facts *f, const struct sl_vault *v,
+                                uint32_t keepers)
+{
+    uint32_t selected = 0;
+
+    for (size_t i = 0; i < f->keeper_count; i++)
+        selected |= (keepers >> (f->keepers[i].keeper.info - v->keepers) & 1) << i;
+    return selected;
+}
+
+void sl_audit_sum_up_copies(const struct audit *audit, const struct sl_roll *roll,
+                            const struct sl_unplugged_disks *unplugged, struct sl_roll_copies *ret)
+{
+    const struct sl_vault *v = audit->args->vault;
+    const struct sl_checked *checked = audit->checked;
+    struct sl_verdict_facts f = { .need = max_shards_needed(audit), .guided = unplugged != NULL };
+
+    *ret = (struct sl_roll_copies){ .packs = checked->packs };
+    add_keeper_facts(audit, roll, checked, &f);
+    for (size_t n = 0; n < f.keeper_count; n++) {
+        struct sl_keeper_facts *facts = &f.keepers[n];
+        const size_t i = (size_t)(facts->keeper.info - v->keepers);
+        const struct sl_check_keeper *k = &checked->keepers[i];
+        const uint64_t shards = k->proved_shards + k->weak_shards;
+        const bool is_whole = !k->away && shards == checked->packs &&
+                              k->proved_slips + k->weak_slips == checked->entries;
+        ret->whole |= is_whole ? 1u << i : 0;
+        ret->incomplete |= !is_whole && !k->away ? 1u << i : 0;
+        ret->rebuilt_packs = shards > ret->rebuilt_packs ? shards : ret->rebuilt_packs;
+        if (unplugged != NULL && is_whole &&
+            ((unplugged->returned >> i & 1) != 0 || (k->far && k->proved))) {
+            facts->state = SL_COPY_VERIFIED;
+            facts->pull = SL_PULL_RETURNED;
+        }
+        if (unplugged != NULL)
+            facts->unplugged_with = select_in_facts(&f, v, unplugged->together[i]);
+        ret->proved |= (sl_verdict_verified_keepers(&f) >> n & 1) << i;
+    }
+    ret->is_whole = (unsigned)__builtin_popcount(ret->whole) >= f.need &&
+                    checked->unbuilt + checked->lost + checked->disputed == 0;
+    ret->spare = ret->is_whole ? sl_verdict_count_spare_disks(&f) : 0;
+}

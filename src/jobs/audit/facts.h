@@ -13,6 +13,10 @@
 void sl_audit_decide_verdict(const struct audit *audit, const struct sl_roll *roll,
                              struct sl_checked *ret);
 
+/* Fills *ret from the counts of a check. */
+void sl_audit_sum_up_copies(const struct audit *audit, const struct sl_roll *roll,
+                            const struct sl_unplugged_disks *unplugged, struct sl_roll_copies *ret);
+
 /* other_offloads.c: fills audit->pending, on the first call only. */
 void sl_audit_detect_unsent_offloads(struct audit *audit);
 /* other_offloads.c: adds what is known about other offloads of this name. A later one that did not

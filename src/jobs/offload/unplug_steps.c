@@ -8,55 +8,22 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "audit/disk_watch.h"
 #include "base/message.h"
 #include "offload/internal.h"
 #include "offload/proxies.h"
 #include "update/update.h"
 
-#define POLL_MS   250u
-/* PAGE-4: a disk counts as unplugged only if it stays absent for this long. */
-#define GONE_MS   3000u
-#define RETURN_MS 5000u /* This is long enough for a desktop to mount a disk that was plugged in. */
-#define RETEST_MS 1000u /* No disk is pulled out and mounted again in less time. */
-
 /* ---- detecting which disks are connected ---- */
 
 static void pause_between_polls(const struct sl_evening *e)
 {
-    e->args->os->sleep_ms(e->args->os->self, POLL_MS);
+    e->args->os->sleep_ms(e->args->os->self, SL_DISK_POLL_MS);
 }
 
-static sl_rc open_keeper(const struct sl_evening *e, size_t keeper, struct sl_keeper **ret)
-{
-    return sl_vault_open_keeper(e->args->os, e->args->vault, keeper, false, ret, NULL);
-}
-
-/* A keeper does not count as connected while two copies of its folder are present, because we could
- * not tell which one was unplugged. */
 static uint32_t connected_keepers(const struct sl_evening *e, uint32_t among)
 {
-    uint32_t keepers = 0;
-
-    for (size_t i = 0; i < SL_KEEPERS_MAX; i++) {
-        SL_AUTO_FREE(keeper) *k = NULL;
-        if ((among >> i & 1) != 0 && open_keeper(e, i, &k) == SL_OK && k->duplicate_path[0] == '\0')
-            keepers |= 1u << i;
-    }
-    return keepers;
-}
-
-/* Only "unreachable" and "not found" count. A keeper that gives any other error is neither
- * connected nor absent. */
-static uint32_t absent_keepers(const struct sl_evening *e, uint32_t among)
-{
-    uint32_t keepers = 0;
-
-    for (size_t i = 0; i < SL_KEEPERS_MAX; i++) {
-        SL_AUTO_FREE(keeper) *k = NULL;
-        const sl_rc rc = (among >> i & 1) != 0 ? open_keeper(e, i, &k) : SL_OK;
-        keepers |= rc == SL_E_RETRY || rc == SL_E_MISSING ? 1u << i : 0;
-    }
-    return keepers;
+    return sl_disk_watch_connected(e->args->os, e->args->vault, among);
 }
 
 struct device_set {
@@ -64,15 +31,15 @@ struct device_set {
     const struct offload *card; /* or NULL */
 };
 
-/* Returns the part of `watched` that is missing now, and stays missing for GONE_MS. */
+/* Returns the part of `watched` that is missing now, and stays missing for SL_DISK_GONE_MS. */
 static struct device_set confirm_devices_absent(const struct sl_evening *e,
                                                 struct device_set watched)
 {
-    for (unsigned ms = 0;; ms += POLL_MS) {
-        watched.keepers = absent_keepers(e, watched.keepers);
+    for (unsigned ms = 0;; ms += SL_DISK_POLL_MS) {
+        watched.keepers = sl_disk_watch_absent(e->args->os, e->args->vault, watched.keepers);
         if (watched.card != NULL && !sl_unplug_card_is_gone(watched.card))
             watched.card = NULL;
-        if (ms >= GONE_MS || (watched.keepers == 0 && watched.card == NULL))
+        if (ms >= SL_DISK_GONE_MS || (watched.keepers == 0 && watched.card == NULL))
             return watched;
         pause_between_polls(e);
     }
@@ -128,16 +95,10 @@ static uint32_t keepers_expected_connected(const struct sl_evening *e)
            keepers_of_waiting_cards(e, SL_PULL_RETURNED);
 }
 
-/* PAGE-5: a folder can still be listed from memory after its disk has gone. Only a keeper that
- * stores a new file now is known to be on another disk than the one in the user's hand. */
 static void mark_keepers_failing_write_test(struct sl_evening *e, uint32_t keepers)
 {
-    for (size_t i = 0; i < SL_KEEPERS_MAX; i++) {
-        SL_AUTO_FREE(keeper) *k = NULL;
-        if ((keepers >> i & 1) != 0 &&
-            (open_keeper(e, i, &k) != SL_OK || sl_keeper_dir_test_round_trip(k, NULL) != SL_OK))
-            e->pull[i] = SL_PULL_UNRESPONSIVE;
-    }
+    set_pull_state(e, sl_disk_watch_failing_write_test(e->args->os, e->args->vault, keepers),
+                   SL_PULL_UNRESPONSIVE);
 }
 
 /* ---- asking the user ---- */
@@ -171,9 +132,10 @@ static void ask_to_reconnect_disks(const struct offload *o, uint32_t keepers, ui
     for (bool again = false;
          keepers != 0 && ask_about_disks(o, SL_UNPLUG_RETURN_DISK, keepers, again) == SL_UNPLUG_YES;
          again = true)
-        for (unsigned ms = 0; (keepers &= ~connected_keepers(e, keepers)) != 0 && ms < RETURN_MS;
-             ms += POLL_MS) {
-            if (ms % RETEST_MS == 0)
+        for (unsigned ms = 0;
+             (keepers &= ~connected_keepers(e, keepers)) != 0 && ms < SL_DISK_RETURN_MS;
+             ms += SL_DISK_POLL_MS) {
+            if (ms % SL_DISK_RETEST_MS == 0)
                 mark_keepers_failing_write_test(e, retested);
             pause_between_polls(e);
         }
@@ -388,7 +350,8 @@ static struct offload *ask_to_reinsert_card(const struct sl_evening *e,
             struct unplug *u = waiting->at[i]->unplug;
             (void)snprintf(u->card_path, sizeof u->card_path, "%s", answer.card);
         }
-        for (unsigned ms = 0; ms < RETURN_MS && are_all_cards_gone(waiting); ms += POLL_MS)
+        for (unsigned ms = 0; ms < SL_DISK_RETURN_MS && are_all_cards_gone(waiting);
+             ms += SL_DISK_POLL_MS)
             pause_between_polls(e);
         problem = (struct sl_err){ 0 };
         struct offload *o = find_returned_card(waiting, &problem);

@@ -24,6 +24,7 @@ struct sl_arrival_report {
     size_t other_capacity;
     bool is_message;
     struct sl_typed_arrival_code stray; /* the first number in a message that is nobody's code */
+    struct sl_whole_message whole;
     struct sl_cut_request request;
     struct sl_err request_error; /* why the message's request cannot be used */
 };
@@ -33,6 +34,7 @@ static void sl_arrival_report_clear(struct sl_arrival_report *report)
     sl_number_list_clear(&report->told);
     sl_buf_clear(&report->text);
     free(report->expected);
+    sl_whole_message_clear(&report->whole);
     sl_cut_request_clear(&report->request);
 }
 
@@ -43,6 +45,8 @@ static void set_roll_as_arrived(struct sl_packing *run, size_t roll, bool by_cod
     if (run->rolls[roll].is_named)
         return;
     run->rolls[roll].is_named = true;
+    if (!recorded->has_arrived) /* The latest whole message has not counted its copies. */
+        run->record.message.spare = 0;
     recorded->is_confirmed = by_code || sl_packing_is_confirmed(&run->record, recorded->number);
     recorded->has_arrived = true;
     sl_packing_set_roll_packed_status(run, roll);
@@ -140,19 +144,11 @@ static sl_rc refuse_if_meant_as_code(const struct sl_packing *run, struct sl_arr
     return SL_OK;
 }
 
-static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *report,
-                         const struct sl_typed_arrival_code *code, struct sl_err *err)
+static sl_rc note_other_code(struct sl_packing *run, struct sl_arrival_report *report,
+                             const struct sl_typed_arrival_code *code, struct sl_err *err)
 {
     struct sl_parcels_sent *result = run->result;
 
-    for (size_t roll = 0; roll < run->source->roll_count; roll++) {
-        if (matches_code(report->expected[roll], code->text)) {
-            set_roll_as_arrived(run, roll, true);
-            return SL_OK;
-        }
-    }
-    if (code->is_mistyped)
-        return refuse_if_meant_as_code(run, report, code, err);
     for (size_t i = 0; i < result->other_code_count; i++)
         if (strcmp(result->other_codes[i], code->text) == 0)
             return SL_OK;
@@ -161,6 +157,19 @@ static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *repor
     memcpy(result->other_codes[result->other_code_count++], code->text,
            sizeof *result->other_codes);
     return SL_OK;
+}
+
+static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *report,
+                         const struct sl_typed_arrival_code *code, struct sl_err *err)
+{
+    for (size_t roll = 0; roll < run->source->roll_count; roll++) {
+        if (matches_code(report->expected[roll], code->text)) {
+            set_roll_as_arrived(run, roll, true);
+            return SL_OK;
+        }
+    }
+    return code->is_mistyped ? refuse_if_meant_as_code(run, report, code, err)
+                             : note_other_code(run, report, code, err);
 }
 
 /* A request that cannot be used does not hold up the codes beside it. */
@@ -176,26 +185,67 @@ static sl_rc find_request(struct sl_packing *run, struct sl_arrival_report *repo
     return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
-static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *report,
-                          struct sl_err *err)
+/* If two rolls have one id, the message must have their code twice. */
+static sl_rc accept_codes_of_whole_message(struct sl_packing *run, struct sl_arrival_report *report,
+                                           struct sl_err *err)
 {
-    struct sl_typed_arrival_code code;
+    const struct sl_buf *codes = &report->whole.codes;
 
-    SL_TRY(sl_buf_put(&report->text, (struct sl_view){ (const uint8_t *)"", 1 }, err));
-    report->expected = calloc(run->source->roll_count + 1, sizeof *report->expected);
-    if (report->expected == NULL)
-        return sl_fail_memory(err);
-    for (size_t i = 0; i < run->source->roll_count; i++)
-        sl_arrival_code_compute(run->prod.vault->production, &run->source->rolls[i].id,
-                                report->expected[i]);
-    char *text = (char *)report->text.at;
-    sl_cut_request_hide_digits(text);
+    for (size_t at = 0; at < codes->len; at += SL_ARRIVAL_CODE_TEXT) {
+        struct sl_typed_arrival_code code = { 0 };
+        size_t roll = 0;
+        memcpy(code.text, codes->at + at, SL_ARRIVAL_CODE_TEXT);
+        while (roll < run->source->roll_count &&
+               (run->rolls[roll].is_named || strcmp(report->expected[roll], code.text) != 0))
+            roll++;
+        if (roll < run->source->roll_count)
+            set_roll_as_arrived(run, roll, true);
+        else
+            SL_TRY(note_other_code(run, report, &code, err));
+    }
+    return SL_OK;
+}
+
+static sl_rc accept_whole_message(struct sl_packing *run, struct sl_arrival_report *report,
+                                  char *text, struct sl_err *err)
+{
+    const struct sl_whole_message *whole = &report->whole;
+    struct sl_recorded_message *known = &run->record.message;
+    const bool is_new = whole->closing.time_ms != known->time_ms;
+    struct sl_requests requests = { .last_come = { known->last_come[0], known->last_come[1] } };
+
+    SL_TRY(sl_packing_refuse_if_old_or_from_here(run, &whole->closing, err));
+    report->told.count = 0;
+    text[whole->end] = '\0'; /* The text may also quote older messages. */
+    SL_TRY(sl_requests_explain(run, text + whole->begin, &requests, err));
+    if (run->result->lost_parcels == NULL)
+        memcpy(known->last_come, requests.last_come, sizeof known->last_come);
+    SL_TRY(accept_codes_of_whole_message(run, report, err));
+    SL_TRY(sl_packing_adopt_whole_message(run, &whole->closing, err));
+    return sl_packing_forget_lost_parcels(run, is_new, err);
+}
+
+/* Typed codes, a cut-off message and one of an earlier version only add rolls (WRAP-2). */
+static sl_rc accept_loose_codes(struct sl_packing *run, struct sl_arrival_report *report,
+                                const char *text, struct sl_err *err)
+{
+    struct sl_parcels_sent *result = run->result;
     const bool is_message = report->is_message = sl_arrival_code_is_message(text);
-    bool is_from_receiver = false;
-    SL_TRY(sl_requests_explain(run, text, &is_from_receiver, err));
+    const bool has_request = report->request.count > 0 || report->request_error.rc != SL_OK;
+    struct sl_typed_arrival_code code;
+    struct sl_requests requests = { 0 };
+
     for (size_t offset = 0; sl_arrival_code_find_next(text, &offset, &code);)
         SL_TRY(accept_code(run, report, &code, err));
-    const bool has_request = report->request.count > 0 || report->request_error.rc != SL_OK;
+    if (report->whole.has_closing && result->roll_count == 0 && report->request.count == 0)
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("message-foreign"),
+                          _("this message is about another film, or was changed, so nothing was "
+                            "recorded"));
+    SL_TRY(sl_requests_explain(run, text, &requests, err));
+    if (result->lost_parcels != NULL)
+        SL_TRY(sl_check_alloc(result->lost_by_hand = strdup(result->lost_parcels), err));
+    if (is_message)
+        result->abroad.answer = sl_verdict_decide_abroad(&(const struct sl_wrap_facts){ 0 });
     if (run->result->roll_count == 0 && run->result->other_code_count > 0 && !has_request)
         return sl_fail_as(err, SL_E_MISSING,
                           SL_TAG("arrival-code-unknown", .name = run->result->other_codes[0]),
@@ -211,7 +261,7 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
                report->stray.text);
     if (has_request || (run->result->roll_count > 0 && (is_message || !report->has_unknown_number)))
         return SL_OK;
-    if (is_from_receiver) /* No roll has arrived yet, so the receiver has no code to give. */
+    if (requests.has_any) /* No roll has arrived yet, so the receiver has no code to give. */
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("nothing-arrived"),
                           _("this message has no code, because it reports no roll as arrived"));
     if (report->stray.is_mistyped)
@@ -222,6 +272,31 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
     return sl_fail_as(err, SL_E_USAGE, SL_TAG("arrival-code-missing"),
                       _("this text has no code, so nothing was recorded\n"
                         "  ask the receiver for the ten-digit code of each roll that has arrived"));
+}
+
+static sl_rc accept_text(struct sl_packing *run, struct sl_arrival_report *report,
+                         struct sl_err *err)
+{
+    const uint8_t *production = run->prod.vault->production;
+
+    SL_TRY(sl_buf_put(&report->text, (struct sl_view){ (const uint8_t *)"", 1 }, err));
+    report->expected = calloc(run->source->roll_count + 1, sizeof *report->expected);
+    if (report->expected == NULL)
+        return sl_fail_memory(err);
+    for (size_t i = 0; i < run->source->roll_count; i++)
+        sl_arrival_code_compute(production, &run->source->rolls[i].id, report->expected[i]);
+    char *text = (char *)report->text.at;
+    sl_cut_request_hide_digits(text);
+    SL_TRY(sl_whole_message_find(production, text, &report->whole, err));
+    const sl_rc rc = report->whole.is_found ? accept_whole_message(run, report, text, err)
+                                            : accept_loose_codes(run, report, text, err);
+    const char *lost = run->result->lost_by_hand;
+    if (lost != NULL)
+        sl_log(run->sl, SL_SAY_INFO,
+               _("the receiver lacks parcels of this key\n"
+                 "  upload them, or make them again with: --parcels DIR --again %.*s"),
+               (int)strlen(lost), lost);
+    return rc;
 }
 
 sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const char *const *rolls,
@@ -240,11 +315,13 @@ sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const 
         SL_TRY(add_argument(&run, &report, rolls[i], err));
     if (report.told.count < count) {
         SL_TRY(find_request(&run, &report, err));
-        SL_TRY(accept_codes(&run, &report, err));
+        SL_TRY(accept_text(&run, &report, err));
     }
     for (size_t i = 0; i < report.told.count; i++)
         SL_TRY(accept_told_roll(&run, report.told.at[i], err));
     SL_TRY(sl_packing_save_parcel_record(&run, err));
+    if (!dry_run && run.record.message.time_ms != 0)
+        SL_TRY(sl_parcel_record_save_message(run.prod.home, run.prod.vault, &run.record, err));
     ret->has_result = true;
     if (report.request_error.rc != SL_OK)
         return sl_fail_from(err, SL_E_MISSING, &report.request_error);

@@ -31,6 +31,7 @@ struct sl_listed_entry {
     bool is_chosen;               /* this run packs it */
     /* The rest comes from sl_packing_map_entries_to_parcels(). A parcel of 0 means none. */
     bool is_on_this_disk; /* the courier's folder has it */
+    bool has_come;        /* the receiver has reported a parcel with it */
     uint32_t written;     /* the latest written parcel with it, by this route if possible */
     uint32_t first_sent;  /* the first written parcel of this route with it */
     uint32_t planned[2];  /* the unwritten twins of this route that will hold it */

@@ -2,6 +2,7 @@
 sources = files(
   'again.c',
   'arrived.c',
+  'compare_abroad.c',
   'cut_request.c',
   'entry_listing.c',
   'folder.c',
@@ -10,8 +11,9 @@ sources = files(
   'journal_entries.c',
   'journal_packs.c',
   'journal_shards.c',
-  'other_senders.c',
+  'lost_parcels.c',
   'named.c',
+  'other_senders.c',
   'own_entries.c',
   'pack_index.c',
   'parcel_names.c',

@@ -93,7 +93,8 @@ sl_rc sl_other_senders_report(struct sl_packing *run, struct sl_err *err)
         return SL_OK;
     sl_log_as(run->sl, SL_SAY_DETAIL, SL_TAG("no-packing-list"), "%s",
               _("the footage of other keys has no packing list here"));
-    if (is_required && (run->job->courier || *packs > 0))
+    /* Once this key's own rolls are abroad, a mere sign of other kits fails no run (WRAP-6). */
+    if (is_required && (*packs > 0 || (run->job->courier && !run->result->all_arrived)))
         sl_packing_report_omission(run, &cause);
     else
         sl_warn(run->sl, SL_CAUSE(&cause), "%s", cause.text);

@@ -93,6 +93,17 @@ static sl_rc fail_without_disks(const struct sl_packing *run, struct sl_err *err
                         "  plug them in, and run the command again"));
 }
 
+static bool has_every_roll_arrived(const struct sl_packing *run)
+{
+    const struct sl_source *s = run->source;
+
+    for (size_t i = 0; i < s->roll_count; i++)
+        if (!s->rolls[i].only_on_request &&
+            !sl_packing_is_confirmed(&run->record, s->rolls[i].number))
+            return false;
+    return s->roll_count > 0 && run->order.count == 0;
+}
+
 sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *err)
 {
     SL_TRY(set_size_limits(run, err));
@@ -102,7 +113,9 @@ sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *er
     if (run->named.count == 0)
         SL_TRY(sl_packing_apply_stored_request(run, err));
     SL_TRY(sl_packing_list_unsent(run, err));
-    sl_packing_warn_of_earlier_couriers(run);
+    run->result->all_arrived = has_every_roll_arrived(run);
+    if (!run->result->all_arrived)
+        sl_packing_warn_of_earlier_couriers(run);
     if (!run->listing.has_source)
         return fail_without_disks(run, err);
     sl_packing_find_interrupted_run(run);
@@ -113,6 +126,7 @@ sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *er
     SL_TRY(sl_other_senders_report(run, err));
     if (run->named_end == 0)
         warn_of_omitted_rolls(run);
+    run->result->all_arrived &= run->result->left_out == 0;
     run->result->full = run->refused_bytes > 0 && run->is_limited_by_disk;
     if (run->queue.count == 0)
         return run->refused_bytes == 0 || run->result->full

@@ -35,9 +35,14 @@ static void map_entries_to_parcel(struct sl_packing *run, uint32_t number)
     /* In contrast, a parcel in the folder of a finished upload may have been lost on its way. */
     const bool is_on_this_disk =
         run->job->courier && is_written && number < run->first && run->earlier[number].is_in_folder;
+    const bool has_come =
+        is_written &&
+        parcel->label <= run->record.message.last_come[sl_parcel_record_is_for_courier(parcel)];
 
     for (uint32_t i = 0; i < parcel->items; i++) {
         struct sl_listed_entry *entry = entry_in_parcel(run, parcel, i);
+        const uint8_t *owed = sl_entry_listing_owed_routes(run, entry);
+        entry->has_come |= has_come && (owed == NULL || *owed == 0);
         if (is_written && (is_on_route || entry->first_sent == 0))
             entry->written = number;
         if (!is_on_route)
@@ -74,7 +79,7 @@ static bool is_planned(const struct sl_listed_entry *entry)
 static bool is_wanted(const struct sl_packing *run, const struct sl_listed_entry *entry,
                       uint32_t repeat_after)
 {
-    if (!entry->is_connected || entry->is_chosen)
+    if (!entry->is_connected || entry->is_chosen || (run->result->all_arrived && entry->has_come))
         return false;
     if (is_owed(run, entry) || (run->is_resuming && is_planned(entry)))
         return true;

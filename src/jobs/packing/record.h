@@ -54,12 +54,19 @@ struct sl_recorded_parcel {
     uint8_t omitted[SL_PARCEL_RECORD_PACKS_MAX / 8]; /* bit i: it was written without pack i */
 };
 
+struct sl_recorded_message { /* what the receiver's whole messages said; it has its own file */
+    int64_t time_ms;         /* of the latest; 0: there was none */
+    uint8_t spare;
+    uint32_t last_come[2]; /* for uploads and for couriers: no parcel up to this label is missing */
+};
+
 struct sl_parcel_record {
     struct sl_parcel_series series; /* of the uploads */
     uint32_t courier_parcels;       /* how many parcels the couriers' series has */
     uint32_t trip_first; /* the first number of the latest courier's disks; 0: there was none */
     bool trip_is_open;   /* that courier needs another disk */
     bool was_damaged;    /* the file could not be decrypted, so the record is empty */
+    struct sl_recorded_message message;
     struct sl_recorded_roll *rolls;
     struct sl_recorded_entry *entries;
     struct sl_id *packs; /* as sl_source_get_pack_id() returns them */
@@ -129,3 +136,5 @@ sl_rc sl_parcel_record_lock(struct sl_home *home, const struct sl_vault *v, stru
                             struct sl_err *err);
 sl_rc sl_parcel_record_save(struct sl_home *home, const struct sl_vault *v,
                             const struct sl_parcel_record *r, struct sl_err *err);
+sl_rc sl_parcel_record_save_message(struct sl_home *home, const struct sl_vault *v,
+                                    const struct sl_parcel_record *r, struct sl_err *err);

@@ -108,18 +108,19 @@ static sl_rc explain_missing_parcels(const struct sl_packing *run, const struct 
                r->series);
         return SL_OK;
     }
-    sl_log(run->sl, SL_SAY_INFO,
-           _("the receiver lacks parcels of this key\n"
-             "  upload them, or make them again with: --parcels DIR --again %.*s"),
-           (int)strlen(r->numbers), r->numbers);
     return note_lost_parcels(run->result, r->numbers, err);
 }
 
-static void explain_last_parcel(const struct sl_packing *run, const struct request *r)
+static void explain_last_parcel(const struct sl_packing *run, const struct request *r,
+                                struct sl_requests *ret)
 {
     const uint64_t last = sl_view_number(sl_view_of(r->numbers));
     bool has_later = false;
 
+    for (int courier = 0; courier <= 1; courier++)
+        if (is_own_series(run, r, courier) &&
+            last <= sl_parcel_record_last_label(&run->record, courier))
+            ret->last_come[courier] = (uint32_t)last;
     for (size_t i = 0; i < run->record.parcel_count; i++) {
         const struct sl_recorded_parcel *parcel = &run->record.parcels[i];
         has_later |= parcel->label > last && parcel->state == SL_RECORDED_WRITTEN &&
@@ -144,8 +145,8 @@ static sl_rc note_line(struct sl_buf *seen, const struct request *r, bool is_las
     return *is_new ? sl_buf_put(seen, sl_view_of(key), err) : SL_OK;
 }
 
-sl_rc sl_requests_explain(const struct sl_packing *run, const char *message, bool *has_any,
-                          struct sl_err *err)
+sl_rc sl_requests_explain(const struct sl_packing *run, const char *message,
+                          struct sl_requests *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) simple = sl_buf_upto(strlen(message) + 1);
     SL_AUTO_CLEAR(buf) seen = sl_buf_upto(SIZE_MAX / 2);
@@ -157,12 +158,12 @@ sl_rc sl_requests_explain(const struct sl_packing *run, const char *message, boo
         const char *numbers = parse_line(text, bracket, &r);
         if (numbers == NULL)
             continue;
-        *has_any = true;
+        ret->has_any = true;
         const bool is_last = tells_last_parcel(text, numbers);
         bool is_new = false;
         SL_TRY(note_line(&seen, &r, is_last, &is_new, err));
         if (is_new && is_last)
-            explain_last_parcel(run, &r);
+            explain_last_parcel(run, &r, ret);
         else if (is_new)
             SL_TRY(explain_missing_parcels(run, &r, err));
     }

@@ -6,7 +6,11 @@
 
 #include "packing/run.h"
 
-/* Understands these lines in any language. It sets *has_any if the message has one, and fills in
- * the result's `lost_parcels`. */
-sl_rc sl_requests_explain(const struct sl_packing *run, const char *message, bool *has_any,
-                          struct sl_err *err);
+struct sl_requests {
+    bool has_any;          /* the message has such a line */
+    uint32_t last_come[2]; /* as in struct sl_recorded_message; unchanged without such a line */
+};
+
+/* Understands these lines in any language. It fills in *ret, and the result's `lost_parcels`. */
+sl_rc sl_requests_explain(const struct sl_packing *run, const char *message,
+                          struct sl_requests *ret, struct sl_err *err);

@@ -7,6 +7,7 @@
 
 #include "base/amount.h"
 #include "format/cut_request.h"
+#include "format/whole_message.h"
 #include "packing/entry_listing.h"
 #include "packing/roll_state.h"
 #include "packing/source.h"
@@ -145,6 +146,18 @@ void sl_packing_report_roll_omission_once(struct sl_packing *run, size_t roll,
 /* Fills `named`, and each roll's `is_named` and `wanted_packs`. If the user named anything, it
  * fails rather than leave `named` empty. */
 sl_rc sl_packing_resolve_names(struct sl_packing *run, struct sl_err *err);
+
+/* ---- compare_abroad.c and lost_parcels.c ---- */
+
+sl_rc sl_packing_refuse_if_old_or_from_here(struct sl_packing *run,
+                                            const struct sl_closing *closing, struct sl_err *err);
+/* Only the rolls with `is_named` stay arrived. Fills the result's `abroad`. */
+sl_rc sl_packing_adopt_whole_message(struct sl_packing *run, const struct sl_closing *closing,
+                                     struct sl_err *err);
+/* Takes the result's `lost_parcels`, and leaves the rest of them in `lost_by_hand`. A message that
+ * is entered again does not concern the parcels that were written meanwhile. */
+sl_rc sl_packing_forget_lost_parcels(struct sl_packing *run, bool is_new_message,
+                                     struct sl_err *err);
 
 /* ---- cut_request.c ---- */
 

@@ -16,6 +16,8 @@ void sl_parcels_sent_clear(struct sl_parcels_sent *sent)
     free(sent->other_codes);
     free(sent->request.other_rolls);
     free(sent->lost_parcels);
+    free(sent->lost_by_hand);
+    free(sent->abroad.rolls);
     sl_cut_report_clear(&sent->cut);
     *sent = (struct sl_parcels_sent){ 0 };
 }

@@ -8,10 +8,13 @@
 
 #include "context/production.h"
 #include "format/session.h"
+#include "verdict/abroad.h"
 
 struct sl_source_roll {
     struct sl_id id;
     char number[SL_ROLL_NUMBER_TEXT];
+    char name[SL_ROLL_NAME_TEXT];   /* "" if this key cannot read it */
+    struct sl_wrap_roll_facts card; /* without `has_code` */
     /* The packs of its finished parts, counted from 0 in the order of the card. An unfinished roll
      * may gain packs later, and more entries can shift a member's indexes: only ids are stable. */
     uint64_t packs;
@@ -23,8 +26,8 @@ struct sl_source_roll {
     /* The source does not know all of its packs, so the roll cannot arrive from here. The first
      * `packs` packs can still be sent. */
     bool has_gaps;
-    /* It is sent only if the user names it: it was rejected, given up as lost, or misread and
-     * offloaded again. */
+    /* It is sent only if the user names it: it was rejected, given up as damaged or replaced, or
+     * misread and offloaded again. */
     bool only_on_request;
     bool has_undescribed_entries; /* describe_entries() does not know all that it needs */
 };
@@ -92,6 +95,7 @@ struct sl_source {
     size_t roll_count;
     size_t unreadable_rolls; /* damaged lists; each may hide a roll, or the end of one */
     bool lacks_entries;      /* some are known to exist, but not here; each may hide a roll too */
+    bool omits_undecided;    /* a flood may hide unconfirmed rolls */
     struct sl_err newer;     /* why a newer version's rolls are left out; SL_OK: there are none */
     bool must_find_all; /* set by the caller: even a little footage of other keys must be noticed */
     uint32_t damaged;   /* bit i: keeper i returned a damaged shard, and was reported */
@@ -145,6 +149,8 @@ sl_rc sl_source_list_spooled_entries(struct sl_source *s, size_t keeper_index,
 /* Returns false unless an intact copy could be read from the spool. */
 bool sl_source_read_spooled_entry(struct sl_source *s, const struct sl_id *keeper,
                                   const struct sl_object *name, uint8_t to[SL_STORED_ENTRY_BYTES]);
+
+void sl_packing_name_keepers(const struct sl_vault *v, struct sl_wrap_keeper_names *ret);
 
 /* ---- for the implementations ---- */
 

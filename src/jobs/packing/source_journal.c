@@ -93,27 +93,6 @@ static bool is_misread_with_good_successor(const struct sl_journal *j, const str
            !sl_missing_parts_are_given_up(j, &next[0]);
 }
 
-static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *roll,
-                           struct sl_source_roll *ret, struct sl_err *err)
-{
-    struct sl_roll_decision decision = { 0 };
-
-    if (roll->revoked)
-        SL_TRY(sl_decision_on_roll(j, roll, &decision, err));
-    ret->id = roll->id;
-    memcpy(ret->number, roll->number, sizeof ret->number);
-    ret->is_proxy = !roll->revoked && sl_source_holds_proxy_clips(roll);
-    ret->is_finished = roll->complete;
-    ret->only_on_request = decision.rejected || is_misread_with_good_successor(j, roll) ||
-                           (!roll->revoked && sl_missing_parts_are_given_up(j, roll));
-    for (size_t i = 0; i < roll->part_count; i++)
-        ret->keepers |= sl_journal_roll_part(j, roll, i).held_by;
-    /* The disks of other sets have only its entries. */
-    ret->keepers &=
-        sl_sets_members(j->vault->keepers, j->vault->keeper_count, sl_disk_sets_of_roll(j, roll));
-    return sl_journal_packs_count(j, roll, &ret->packs, &ret->has_gaps, err);
-}
-
 static bool begins_with(const struct sl_journal *j, const struct sl_roll *whole,
                         const struct sl_roll *start)
 {
@@ -137,6 +116,52 @@ static bool is_start_of_untrusted_roll(const struct sl_journal *j, const struct 
             return true;
     }
     return false;
+}
+
+sl_rc sl_source_describe_card(const struct sl_journal *j, const struct sl_roll *roll,
+                              struct sl_wrap_roll_facts *ret, struct sl_err *err)
+{
+    static const struct sl_id no_id;
+    struct sl_roll_decision decision = { 0 };
+
+    if (roll->revoked)
+        SL_TRY(sl_decision_on_roll(j, roll, &decision, err));
+    *ret = (struct sl_wrap_roll_facts){
+        .is_card = (roll->revoked || !sl_source_holds_proxy_clips(roll)) &&
+                   !is_start_of_untrusted_roll(j, roll),
+        /* A locked roll without a verdict has no id, so no code is its own. */
+        .is_finished = roll->complete && !sl_id_equal(&roll->id, &no_id),
+        .is_trusted = !roll->revoked,
+        .is_given_up = decision.rejected || is_misread_with_good_successor(j, roll) ||
+                       (!roll->revoked && sl_missing_parts_are_given_up(j, roll))
+    };
+    return SL_OK;
+}
+
+/* The whole clips of an interrupted offload may be all that is left of their card. */
+static bool has_only_copy_of_clips(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    return !roll->revoked && !roll->misread && sl_missing_parts_is_unfinished(roll) &&
+           !sl_missing_parts_has_whole_namesake(j, roll);
+}
+
+static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *roll,
+                           struct sl_source_roll *ret, struct sl_err *err)
+{
+    SL_TRY(sl_source_describe_card(j, roll, &ret->card, err));
+    ret->id = roll->id;
+    if (roll->locker >= 0)
+        memcpy(ret->name, roll->name, sizeof ret->name);
+    memcpy(ret->number, roll->number, sizeof ret->number);
+    ret->is_proxy = !roll->revoked && sl_source_holds_proxy_clips(roll);
+    ret->is_finished = roll->complete;
+    ret->only_on_request = ret->card.is_given_up && !has_only_copy_of_clips(j, roll);
+    for (size_t i = 0; i < roll->part_count; i++)
+        ret->keepers |= sl_journal_roll_part(j, roll, i).held_by;
+    /* The disks of other sets have only its entries. */
+    ret->keepers &=
+        sl_sets_members(j->vault->keepers, j->vault->keeper_count, sl_disk_sets_of_roll(j, roll));
+    return sl_journal_packs_count(j, roll, &ret->packs, &ret->has_gaps, err);
 }
 
 /* The packing lists show which locked rolls go early, if they were offloaded here. The lists only
@@ -467,10 +492,9 @@ sl_rc sl_source_open_from_journal(struct sl *sl, struct sl_production *prod, str
     if (sl_newer_entries_affect_health(s->journal))
         (void)sl_newer_entries_fail(s->journal, &source->newer);
     SL_TRY(list_rolls(s, err));
-    bool omits_undecided = false;
-    SL_TRY(sl_untrusted_work_list_excess_names(s->journal, &source->excess_names, &omits_undecided,
-                                               err));
-    if (omits_undecided)
+    SL_TRY(sl_untrusted_work_list_excess_names(s->journal, &source->excess_names,
+                                               &source->omits_undecided, err));
+    if (source->omits_undecided)
         sl_untrusted_work_warn_not_copied(&prod->reporter);
     *ret = SL_TAKE(source);
     return SL_OK;

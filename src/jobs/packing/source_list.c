@@ -68,6 +68,10 @@ static sl_rc take_rolls_from_index(struct list_source *s, struct sl_err *err)
         struct sl_source_roll *to = &s->base.rolls[s->base.roll_count++];
         *to = (struct sl_source_roll){
             .id = from->id,
+            .card = { .is_card = !from->is_proxy,
+                      .is_finished = from->is_finished || from->is_noted,
+                      .is_trusted = true,
+                      .is_given_up = from->is_dropped },
             .packs = from->packs,
             .is_proxy = from->goes_early,
             .goes_early = from->goes_early,

@@ -207,6 +207,16 @@ static bool is_offload_finished(const struct sl_journal *j, const struct sl_roll
     return roll->has_verdict || sl_journal_session_at(j, last.session).closed;
 }
 
+enum sl_arrival sl_receive_classify_whole_roll(const struct sl_journal *j,
+                                               const struct sl_roll *roll)
+{
+    if (roll->misread)
+        return SL_ARRIVAL_MISREAD;
+    if (!is_offload_finished(j, roll))
+        return SL_ARRIVAL_UNFINISHED;
+    return roll->revoked ? SL_ARRIVAL_UNTRUSTED : SL_ARRIVAL_ARRIVED;
+}
+
 static enum sl_arrival classify_roll_arrival(const struct sl_journal *j, const struct sl_roll *roll,
                                              const struct roll_check *check)
 {
@@ -219,11 +229,7 @@ static enum sl_arrival classify_roll_arrival(const struct sl_journal *j, const s
         return SL_ARRIVAL_ABSENT;
     if (counts->arrived_packs < counts->packs || counts->lacks_entries)
         return SL_ARRIVAL_PARTIAL;
-    if (roll->misread)
-        return SL_ARRIVAL_MISREAD;
-    if (!is_offload_finished(j, roll))
-        return SL_ARRIVAL_UNFINISHED;
-    return roll->revoked ? SL_ARRIVAL_UNTRUSTED : SL_ARRIVAL_ARRIVED;
+    return sl_receive_classify_whole_roll(j, roll);
 }
 
 /* If a key was revoked during an offload, the trusted start stays unfinished for ever. The whole

@@ -7,6 +7,7 @@
 
 #include <safelight/parcels_receive.h>
 
+#include "audit/audit.h"
 #include "context/production.h"
 #include "durable/store.h"
 #include "receive/catalogue.h"
@@ -97,6 +98,17 @@ sl_rc sl_receive_unpack_objects(struct sl_receive_run *run, enum sl_object_kind 
 /* Decides for each roll whether it has arrived, and how much of the awaited cut. It marks the
  * objects that are covered. */
 sl_rc sl_receive_find_which_rolls_arrived(struct sl_receive_run *run, struct sl_err *err);
+/* Returns the state of a roll whose known entries and packs are all here. */
+enum sl_arrival sl_receive_classify_whole_roll(const struct sl_journal *j,
+                                               const struct sl_roll *roll);
+
+/* ---- read_keepers.c and unplug_disks.c ---- */
+
+/* Fills the result's rolls and `keepers` from the keepers that answer, instead of from parcels. */
+sl_rc sl_receive_read_keepers(struct sl_receive_run *run, struct sl_err *err);
+/* `disks` is a mask of keepers. SL_E_CANCELLED: the user gave up. */
+sl_rc sl_receive_unplug_disks(const struct sl_receive_run *run, uint32_t disks,
+                              struct sl_unplugged_disks *ret, struct sl_err *err);
 
 /* ---- keys_abroad.c ---- */
 
@@ -105,7 +117,8 @@ sl_rc sl_receive_find_who_opens_rolls(struct sl_receive_run *run, struct sl_err 
 /* Warns if no known key opens a roll of the message. */
 void sl_receive_warn_of_rolls_without_key(struct sl_receive_run *run);
 
-/* ---- new_arrivals.c ---- */
+/* ---- codes.c ---- */
 
-/* Computes the codes, chooses the rolls for the message, and records them in the destination. */
-sl_rc sl_receive_report_new_arrivals(struct sl_receive_run *run, struct sl_err *err);
+bool sl_receive_has_code(const struct sl_receive_run *run, size_t index);
+/* Sets the code in each report, finds out which are new, and makes the closing line. */
+sl_rc sl_receive_compute_codes(struct sl_receive_run *run, struct sl_err *err);

@@ -92,7 +92,7 @@ sl_rc sl_receive_find_who_opens_rolls(struct sl_receive_run *run, struct sl_err 
         return SL_OK;
     const enum sl_opened_by other = find_other_key(run);
     for (size_t i = 0; i < result->roll_count; i++)
-        if (result->rolls[i].state == SL_ARRIVAL_ARRIVED)
+        if (sl_receive_has_code(run, i))
             result->reports[i].opened_by =
                 sl_journal_roll_at(run->journal, i).locker >= 0 ? SL_OPENED_BY_THIS_KEY : other;
     return sl_journal_io_status(run->journal, err);

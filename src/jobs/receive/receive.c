@@ -235,6 +235,25 @@ static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct s
     return SL_OK;
 }
 
+static sl_rc report_on_keepers(struct sl_receive_run *run, struct sl_err *err)
+{
+    SL_DRY_RUN_IF(run->sl, run->job->dry_run);
+
+    SL_TRY(sl_receive_read_keepers(run, err));
+    if (run->result->keepers.read == 0)
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("no-whole-roll"),
+                          _("the connected keepers have no whole roll, so there is no message"));
+    SL_TRY(sl_receive_find_who_opens_rolls(run, err));
+    SL_TRY(sl_receive_compute_codes(run, err));
+    sl_receive_warn_of_rolls_without_key(run);
+    run->result->ran = true;
+    if (run->missing_rolls > 0)
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("rolls-not-whole"),
+                          _("some rolls are not whole at the connected keepers, so the message "
+                            "leaves them out"));
+    return SL_OK;
+}
+
 sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
                          struct sl_parcels_received *ret, struct sl_err *err)
 {
@@ -242,6 +261,8 @@ sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
 
     *ret = (struct sl_parcels_received){ 0 };
     SL_TRY(begin_receive(&run, err));
+    if (job->to == NULL)
+        return report_on_keepers(&run, err);
     SL_TRY(look_for_source(&run, err));
     SL_TRY(sl_receive_load_destination(&run, err));
     if (!run.is_source_gone)
@@ -259,7 +280,7 @@ sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
     SL_TRY(sl_receive_save_receipt(&run, err));
     sl_receive_warn_of_unread_files(&run);
     SL_TRY(sl_receive_find_who_opens_rolls(&run, err));
-    SL_TRY(sl_receive_report_new_arrivals(&run, err));
+    SL_TRY(sl_receive_compute_codes(&run, err));
     SL_TRY(sl_last_result_save(&run, err));
     sl_receive_warn_of_rolls_without_key(&run);
     ret->ran = true;

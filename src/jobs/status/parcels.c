@@ -76,3 +76,30 @@ sl_rc sl_parcels_overview_get_roll(const struct sl_parcels_overview *overview, s
     ret->is_confirmed = sl_packing_is_confirmed(&overview->record, ret->number);
     return SL_OK;
 }
+
+sl_rc sl_parcels_overview_count_abroad(const struct sl_parcels_overview *overview,
+                                       struct sl_wrap_count *ret, struct sl_err *err)
+{
+    const struct sl_parcel_record *record = &overview->record;
+    const struct sl_journal *j = overview->journal;
+
+    *ret = (struct sl_wrap_count){ 0 };
+    if (record->message.time_ms == 0)
+        return SL_OK;
+    ret->time = record->message.time_ms / 1000;
+    ret->spare = record->message.spare;
+    ret->own_cards_only = j == NULL;
+    for (size_t i = 0; i < overview->roll_count; i++) {
+        struct sl_wrap_roll_facts facts;
+        if (j != NULL) {
+            const struct sl_roll roll = sl_journal_roll_at(j, i);
+            SL_TRY(sl_source_describe_card(j, &roll, &facts, err));
+            facts.has_code = sl_packing_is_confirmed(record, roll.number);
+        } else {
+            facts = overview->lists->rolls[i].card;
+            facts.has_code = sl_packing_is_confirmed(record, overview->lists->rolls[i].number);
+        }
+        sl_verdict_count_roll_abroad(&facts, ret);
+    }
+    return j != NULL ? sl_journal_io_status(j, err) : SL_OK;
+}

@@ -25,3 +25,5 @@ void sl_parcels_overview_clear(struct sl_parcels_overview *overview);
 /* `index` must be less than `roll_count`. */
 sl_rc sl_parcels_overview_get_roll(const struct sl_parcels_overview *overview, size_t index,
                                    struct sl_status_parcels *ret, struct sl_err *err);
+sl_rc sl_parcels_overview_count_abroad(const struct sl_parcels_overview *overview,
+                                       struct sl_wrap_count *ret, struct sl_err *err);

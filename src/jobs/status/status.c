@@ -212,6 +212,12 @@ size_t sl_status_parcels_count(const struct sl_status_rolls *rolls)
     return rolls->parcels.roll_count;
 }
 
+sl_rc sl_status_count_abroad(const struct sl_status_rolls *rolls, struct sl_wrap_count *ret,
+                             struct sl_err *err)
+{
+    return sl_parcels_overview_count_abroad(&rolls->parcels, ret, err);
+}
+
 sl_rc sl_status_parcels_at(const struct sl_status_rolls *rolls, size_t index,
                            struct sl_status_parcels *ret, struct sl_err *err)
 {

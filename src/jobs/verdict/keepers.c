@@ -126,6 +126,14 @@ static unsigned count_verified_disks(const struct sl_verdict_facts *f, struct sl
     return sl_domain_count_independent(verified, count, c);
 }
 
+unsigned sl_verdict_count_spare_disks(const struct sl_verdict_facts *f)
+{
+    struct sl_domain_counts c = { 0 };
+    const unsigned disks = count_verified_disks(f, &c);
+
+    return disks > f->need ? disks - f->need : 0;
+}
+
 static unsigned judge_verified_disks(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
     unsigned declared_uncached = 0, declared_off_card = 0;

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'abroad.c',
   'clearing.c',
   'keepers.c',
   'unplugged.c',

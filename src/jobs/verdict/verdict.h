@@ -146,6 +146,8 @@ bool sl_verdict_has_too_few_disks(const struct sl_verdict_facts *f);
 /* Returns a bit mask, by index, of the keepers whose copies are fully verified and would survive
  * formatting the card. */
 uint32_t sl_verdict_verified_keepers(const struct sl_verdict_facts *f);
+/* Returns how many of the disks with verified copies may be lost. */
+unsigned sl_verdict_count_spare_disks(const struct sl_verdict_facts *f);
 /* Returns the number of different disks that the keepers in the mask `counted` are on, according
  * to a guided offload. Keepers that are left out must be last. */
 unsigned sl_verdict_count_unplugged_disks(const struct sl_verdict_facts *f, uint32_t counted);

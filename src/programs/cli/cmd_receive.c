@@ -10,6 +10,8 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/print_abroad.h"
+#include "cli/unplug_prompt.h"
 
 #define RANGE_TEXT       24u
 #define RANGES_PER_LINE  50u
@@ -39,20 +41,24 @@ const char *sl_cmd_receive_help(void)
              "\n"
              "usage: safelight receive FROM TO [--all] [--out FILE] [--read-all] [--dry-run]\n"
              "       safelight receive --report TO [--all] [--out FILE]\n"
+             "       safelight receive --report [--unplug] [--all] [--out FILE]\n"
              "\n"
              "Use the same TO for every batch, and keep it outside any shared folder. FROM is\n"
              "never changed, and the names and the order of its files do not matter.\n"
              "\n"
-             "  --all       list every roll, and show all codes again; FROM may be gone\n"
-             "  --report    read no parcels: only report on TO, and give the message again\n"
+             "  --all       list every roll; FROM may be gone\n"
+             "  --report    read no parcels: only report on TO, and give the message again.\n"
+             "              Without TO, read the connected keepers, such as carried disks\n"
+             "  --unplug    first guide you through unplugging each of these disks, so that\n"
+             "              no cache can answer for it; always so on Windows\n"
              "  --out FILE  write the message for the sender into a new file\n"
              "  --read-all  also verify again everything that TO already holds\n"
              "  --dry-run   check the parcels, and store nothing\n"
              "\n"
              "The last lines are a message for the sender, with a code for each roll that has\n"
-             "newly arrived. After a restore of a cut, the message also asks for the\n"
-             "originals that the cut lacks. Exit 0: every announced parcel has come, and no\n"
-             "roll is only partly here; 6: more must come; 3: there are no parcels of this\n"
+             "arrived. Send all of it. After a restore of a cut, the message also asks for\n"
+             "the originals that the cut lacks. Exit 0: every announced parcel has come, and\n"
+             "no roll is only partly here; 6: more must come; 3: there are no parcels of this\n"
              "production.\n");
 }
 
@@ -74,10 +80,10 @@ static sl_rc format_ranges(const struct sl_parcel_range *ranges, size_t count, s
     return sl_buf_put(out, (struct sl_view){ (const uint8_t *)"", 1 }, err);
 }
 
-static void print_roll(struct sl_cli_out *o, const struct sl_received_roll *roll)
+static void print_roll(struct sl_cli_out *o, const struct sl_received_roll *roll, const char *code)
 {
     if (roll->state == SL_ARRIVAL_ARRIVED)
-        sl_cli_print(o, _("arrived: %s\n"), roll->number);
+        sl_cli_print(o, _("arrived: %s, code %s\n"), roll->number, code);
     else if (roll->state == SL_ARRIVAL_UNTRUSTED)
         sl_cli_print_wrapped(
             o, _("roll %s is complete, but unconfirmed or blocked; see: safelight ls\n"),
@@ -130,21 +136,25 @@ static bool knows_last_parcel(const struct sl_parcels_received *r, size_t series
     return !r->has_unread_files && r->series[series].again_count == 0;
 }
 
-/* Writes the lines of the message, and a NUL. */
+/* Writes the lines of the whole message, and a NUL. Without `all`, it writes the short message of
+ * the JSON key "message", which has only recent rolls, with their numbers. */
 static sl_rc compose_message(const struct sl_parcels_received *r, bool all, struct sl_buf *message,
                              struct sl_err *err)
 {
+    bool lacks_key = false;
+
     message->len = 0;
     for (size_t i = 0; i < r->roll_count; i++) {
         const struct sl_arrival_report *report = &r->reports[i];
-        if (r->rolls[i].state == SL_ARRIVAL_ARRIVED && (all || report->in_message))
-            SL_TRY(add_line(
-                message, err,
-                report->opened_by == SL_OPENED_BY_NOBODY
-                    ? _("%s code %s but no key known here opens it: tell the administrator\n")
-                    : _("%s code %s\n"),
-                r->rolls[i].number, report->code));
+        if (all ? report->code[0] == '\0' : !report->in_message)
+            continue;
+        lacks_key |= report->opened_by == SL_OPENED_BY_NOBODY;
+        SL_TRY(all ? add_line(message, err, "%s\n", report->code)
+                   : add_line(message, err, _("%s code %s\n"), r->rolls[i].number, report->code));
     }
+    if (lacks_key)
+        SL_TRY(add_line(message, err, "%s",
+                        _("no key known here opens some rolls: tell the administrator\n")));
     for (size_t i = 0; i < r->series_count; i++) {
         SL_TRY(add_series_to_message(&r->series[i], message, err));
         /* This number shows the sender that a whole batch was lost. */
@@ -152,6 +162,8 @@ static sl_rc compose_message(const struct sl_parcels_received *r, bool all, stru
             SL_TRY(add_line(message, err, _("last parcel: %u (series %s)\n"),
                             (unsigned)r->series[i].count, r->series[i].name));
     }
+    if (all && r->closing[0] != '\0')
+        SL_TRY(add_line(message, err, _("that is all %s\n"), r->closing));
     if (r->cut.request != NULL) {
         SL_TRY(add_line(message, err, "%s ", _("the cut needs these originals:")));
         SL_TRY(sl_buf_put(message, sl_view_of(r->cut.request), err));
@@ -160,13 +172,13 @@ static sl_rc compose_message(const struct sl_parcels_received *r, bool all, stru
 }
 
 /* `file` is NULL for the screen, which also gets the message if the file cannot be written. */
-static sl_rc deliver_message(struct sl_cli *c, const struct sl_parcels_received *r, bool all,
+static sl_rc deliver_message(struct sl_cli *c, const struct sl_parcels_received *r,
                              const char *file, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) message = sl_buf_upto(SIZE_MAX);
     struct sl_cli_out *o = &c->out;
 
-    SL_TRY(compose_message(r, all, &message, err));
+    SL_TRY(compose_message(r, true, &message, err));
     struct sl_view rest = sl_view_of((const char *)message.at);
     const sl_rc rc =
         file != NULL ? sl_parcels_write_message(c->sl, file, (const char *)message.at, err) : SL_OK;
@@ -205,11 +217,11 @@ static sl_rc print_rolls(struct sl_cli_out *o, const struct sl_parcels_received 
         for (size_t i = 0; i < r->roll_count; i++) {
             if (r->rolls[i].state != state)
                 continue;
-            if (!all && !(state == SL_ARRIVAL_ARRIVED ? r->reports[i].in_message : is_listed)) {
+            if (!all && !(state == SL_ARRIVAL_ARRIVED ? r->reports[i].is_new : is_listed)) {
                 is_shortened = true;
                 continue;
             }
-            print_roll(o, &r->rolls[i]);
+            print_roll(o, &r->rolls[i], r->reports[i].code);
             needs_other_key |= r->reports[i].opened_by == SL_OPENED_BY_MEMBER;
             SL_TRY(sl_cli_flush_if_full(o, err));
         }
@@ -310,8 +322,11 @@ static sl_rc print_result(struct sl_cli_out *o, const struct sl_parcels_receive 
         sl_cli_print_wrapped(o, _("keep a copy of '%s' on a second disk\n"),
                              sl_cli_escape(job->to).text);
     SL_TRY(print_rolls(o, r, all, err));
+    if (job->to == NULL)
+        sl_cli_print_keepers_read(o, &r->keepers);
     print_advice_for_lost_batch(o, r);
-    print_advice_for_missing_entries(o, r);
+    if (job->to != NULL)
+        print_advice_for_missing_entries(o, r);
     print_advice_for_lost_kit(o, r);
     print_awaited_cut(o, &r->cut);
     return SL_OK;
@@ -329,7 +344,7 @@ static sl_rc write_rolls_json(struct sl_cli_out *o, struct sl_json_writer *write
         sl_json_put_u64(writer, "packs", roll->packs);
         sl_json_put_u64(writer, "arrived_packs", roll->arrived_packs);
         sl_json_put_bool(writer, "lacks_entries", roll->lacks_entries);
-        if (roll->state == SL_ARRIVAL_ARRIVED) {
+        if (r->reports[i].code[0] != '\0') {
             sl_json_put_string(writer, "code", r->reports[i].code);
             sl_json_put_bool(writer, "new", r->reports[i].is_new);
             sl_json_put_bool(writer, "in_message", r->reports[i].in_message);
@@ -370,6 +385,9 @@ static sl_rc write_result_json(struct sl_cli_out *o, const struct sl_parcels_rec
     sl_json_put_string(writer, "message", (const char *)message.at);
     SL_TRY(compose_message(r, true, &message, err));
     sl_json_put_string(writer, "message_all", (const char *)message.at);
+    sl_json_put_string(writer, "closing", r->closing);
+    if (job->to == NULL)
+        sl_cli_json_keepers_read(writer, &r->keepers);
     sl_json_begin_object(writer, "cut");
     sl_json_put_u64(writer, "bytes", r->cut.bytes);
     sl_json_put_u64(writer, "missing_bytes", r->cut.missing_bytes);
@@ -398,10 +416,11 @@ sl_rc sl_cmd_receive(struct sl_cli *c, struct sl_err *err)
     SL_AUTO_CLEAR(parcels_received) result = { 0 };
     struct sl_parcels_receive job = { 0 };
     const char *folders[2] = { NULL }, *file = NULL;
-    bool all = false, report = false;
+    bool all = false, report = false, unplug = false;
     const struct sl_cli_option options[] = {
         { "all", .flag = &all },
         { "report", .flag = &report },
+        { "unplug", .flag = &unplug },
         { "out", .text = &file },
         { "read-all", .flag = &job.read_all },
         { "dry-run", .flag = &job.dry_run },
@@ -409,19 +428,24 @@ sl_rc sl_cmd_receive(struct sl_cli *c, struct sl_err *err)
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
-    SL_TRY(report ? sl_cli_get_args(c, 1, 1, "TO", folders + 1, err)
+    SL_TRY(report ? sl_cli_get_args(c, 0, 1, "[TO]", folders + 1, err)
                   : sl_cli_get_args(c, 2, 2, "FROM TO", folders, err));
     job.at = c->at;
     job.from = folders[0];
     job.to = folders[1];
     job.from_may_be_gone = all;
+    if (unplug && job.to != NULL)
+        return sl_fail(err, SL_E_USAGE, _("--unplug works only with --report, and no folder"));
+    if (unplug || c->out.os->cannot_bypass_cache)
+        job.unplug = sl_cli_unplug_ask_step;
+    job.unplug_who = c;
     const sl_rc rc = sl_parcels_receive(c->sl, &job, &result, err);
     if (!result.ran)
         return rc;
     sl_cli_erase_progress(&c->out);
     if (rc != SL_E_MISSING) {
         SL_TRY(print_result(&c->out, &job, &result, all, err));
-        SL_TRY(deliver_message(c, &result, all, job.dry_run ? NULL : file, err));
+        SL_TRY(deliver_message(c, &result, job.dry_run ? NULL : file, err));
     }
     SL_TRY(write_result_json(&c->out, &job, &result, all, err));
     return rc;

@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/find_keys.h"
+#include "cli/print_abroad.h"
 #include "cli/print_cut.h"
 #include "cli/status_parcels.h"
 
@@ -120,9 +121,16 @@ static void print_state_of_early_rolls(struct sl_cli *c, const struct sl_parcels
 
 static void print_how_to_replace_lost_parcels(struct sl_cli *c, const struct sl_parcels_sent *sent)
 {
-    if (sent->parcel_count == 0)
+    if (sent->all_arrived)
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            sent->parcel_count == 0
+                ? _("Every roll of this key has arrived. There is nothing to pack.\n")
+                : _("Every roll of this key has arrived. These parcels hold only "
+                    "journal entries, such as keys and written testimony.\n"));
+    else if (sent->parcel_count == 0)
         sl_cli_print_wrapped(&c->out, "%s", _("There is nothing new to pack.\n"));
-    if (sent->parcel_count == 0 && sent->last_batch[0] != '\0')
+    if (sent->parcel_count == 0 && !sent->all_arrived && sent->last_batch[0] != '\0')
         sl_cli_print(&c->out, _("  if the last batch was lost, make it again with: --again %s\n"),
                      sent->last_batch);
     for (size_t i = 0; i < sent->roll_count; i++)
@@ -271,6 +279,7 @@ static void write_parcels_json(struct sl_json_writer *writer, const struct sl_pa
     sl_json_put_u64(writer, "unknown_packs", sent->unknown_packs);
     sl_json_put_bool(writer, "full", sent->full);
     sl_json_put_bool(writer, "needs_earlier", sent->needs_earlier);
+    sl_json_put_bool(writer, "all_arrived", sent->all_arrived);
 }
 
 static sl_rc make_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *options,
@@ -339,17 +348,22 @@ static sl_rc mark_named_rolls_arrived(struct sl_cli *c, bool dry_run, struct sl_
     const sl_rc rc = sl_parcels_mark_arrived(c->sl, &c->at, rolls, count, dry_run, sent, err);
     if (sent->lost_parcels != NULL)
         sl_json_put_string(sl_cli_json_begin(&c->out, "send"), "again", sent->lost_parcels);
+    if (sent->lost_by_hand != NULL)
+        sl_json_put_string(sl_cli_json_begin(&c->out, "send"), "again_by_hand", sent->lost_by_hand);
     if (!sent->has_result)
         return rc;
     sl_cli_erase_progress(&c->out);
-    for (size_t i = 0; i < sent->roll_count; i++)
+    /* A whole message has every code of the film, so it is only summed up. */
+    const bool lists_codes = sent->abroad.answer <= SL_WRAP_NOT_WHOLE || c->out.verbose;
+    for (size_t i = 0; i < sent->roll_count && lists_codes; i++)
         print_roll(c, &sent->rolls[i]);
     print_unconfirmed_rolls(c, sent);
-    for (size_t i = 0; i < sent->other_code_count; i++)
+    for (size_t i = 0; i < sent->other_code_count && lists_codes; i++)
         sl_cli_print(&c->out, _("%s  not recorded: give this code to the key that sent its roll\n"),
                      sent->other_codes[i]);
     print_new_request(c, &sent->request);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
+    sl_cli_show_answer_abroad(&c->out, writer, &sent->abroad);
     sl_json_begin_array(writer, "other_codes");
     for (size_t i = 0; i < sent->other_code_count; i++)
         sl_json_put_string(writer, NULL, sent->other_codes[i]);

@@ -5,6 +5,7 @@
 #include "cli/status_parcels.h"
 
 #include "base/message.h"
+#include "cli/print_abroad.h"
 
 /* No key knows what the others have sent. */
 const char *sl_status_parcels_describe(enum sl_parcels_state state, bool is_confirmed)
@@ -50,6 +51,17 @@ sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o,
     return SL_OK;
 }
 
+sl_rc sl_status_parcels_print_count(struct sl_cli_out *o, const struct sl_status_rolls *rolls,
+                                    struct sl_err *err)
+{
+    struct sl_wrap_count count;
+
+    SL_TRY(sl_status_count_abroad(rolls, &count, err));
+    if (count.time != 0)
+        sl_cli_print_count_abroad(o, &count);
+    return SL_OK;
+}
+
 void sl_status_parcels_delivery_json(struct sl_json_writer *writer,
                                      const struct sl_status_parcels *roll)
 {
@@ -64,8 +76,15 @@ sl_rc sl_status_parcels_offloaded_here_json(struct sl_json_writer *writer,
                                             const struct sl_status_rolls *rolls, struct sl_err *err)
 {
     struct sl_status_parcels roll;
+    struct sl_wrap_count count;
     sl_rc rc = SL_OK;
 
+    SL_TRY(sl_status_count_abroad(rolls, &count, err));
+    if (count.time != 0) {
+        sl_json_begin_object(writer, "abroad");
+        sl_cli_json_count_abroad(writer, &count);
+        sl_json_end(writer);
+    }
     sl_json_begin_array(writer, "parcel_rolls");
     for (size_t i = 0; i < sl_status_parcels_count(rolls) &&
                        (rc = sl_status_parcels_at(rolls, i, &roll, err)) == SL_OK;

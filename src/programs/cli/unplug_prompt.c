@@ -106,6 +106,9 @@ static const char *question_for_step(const struct sl_unplug_request *request)
         return _("Plug the disk of these keepers in again. Type yes when it is mounted, or no to "
                  "continue without it");
     case SL_UNPLUG_CLAIM:
+        if (request->waiting_count == 0)
+            return _("Did you pull out the cable of each of these disks? Type yes, or no to unplug "
+                     "the disks again");
         return _("Are the cards out of the reader, and did you pull out the cable of each of these "
                  "disks? Type yes, or no to unplug the disks again");
     case SL_UNPLUG_RETURN_CARD:

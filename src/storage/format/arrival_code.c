@@ -73,8 +73,8 @@ bool sl_arrival_code_is_message(const char *text)
 {
     const char *line_end = strchr(text, '\n');
 
-    if (strpbrk(text, ":+") != NULL ||
-        (line_end != NULL && strpbrk(line_end, "0123456789") != NULL))
+    if ((line_end != NULL && strpbrk(line_end, "0123456789") != NULL) ||
+        strpbrk(text, ":+") != NULL)
         return true;
     while (*text != '\0')
         if (read_character(&text) == 'a')

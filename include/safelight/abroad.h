@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Public API: whether the whole film is abroad, according to the receiver's message
+ * (docs/reference/parcels.md). In each mask, bit i stands for keeper i.
+ */
+#ifndef SAFELIGHT_ABROAD_H
+#define SAFELIGHT_ABROAD_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* The first of these that applies is the answer. Only the last is a yes. */
+enum sl_wrap_answer {
+    SL_WRAP_NO_MESSAGE, /* only codes or rolls were given */
+    SL_WRAP_NOT_WHOLE,  /* the message is cut off, changed, or from an earlier version */
+    SL_WRAP_CARDS_MISSING,
+    SL_WRAP_ONE_COPY,
+    SL_WRAP_NO_KEY,
+    SL_WRAP_STALE,
+    SL_WRAP_OWN_CARDS_ONLY, /* a write-only key does not know the cards of other keys */
+    SL_WRAP_NO_DISK,
+    SL_WRAP_JOURNAL_INCOMPLETE,
+    SL_WRAP_ALL_ABROAD
+};
+
+enum sl_wrap_state {
+    SL_WRAP_ROLL_NO_CARD, /* proxy clips */
+    SL_WRAP_ROLL_ABROAD,
+    SL_WRAP_ROLL_GIVEN_UP, /* or blocked, or misread and offloaded again; it is not compared */
+    /* The rest are missing. */
+    SL_WRAP_ROLL_NOT_REPORTED,
+    SL_WRAP_ROLL_UNFINISHED,
+    SL_WRAP_ROLL_UNCONFIRMED
+};
+
+struct sl_wrap_roll {
+    char number[12];
+    char name[80]; /* "" if this key cannot read it */
+    enum sl_wrap_state state;
+};
+
+struct sl_wrap_count {
+    int64_t time; /* of the latest whole message; 0: there was none, and the rest is zero */
+    uint64_t cards, arrived;
+    unsigned spare; /* so many keepers abroad may be lost */
+    bool own_cards_only;
+};
+
+struct sl_wrap_keeper_names {
+    char at[32][65];
+};
+
+struct sl_wrap {
+    enum sl_wrap_answer answer; /* the rest is filled in only for a whole message */
+    struct sl_wrap_count count;
+    struct sl_wrap_roll *rolls; /* those that are missing or given up */
+    size_t roll_count;
+    bool unplugged; /* the spare copy rests on the receiver's claim to have unplugged each disk */
+    struct sl_wrap_keeper_names names;
+    uint32_t compared;     /* the disks that are connected here */
+    uint32_t read;         /* the keepers that the receiver has read, if they are known here */
+    uint32_t not_compared; /* the other disks */
+    uint64_t withdrawn;    /* rolls that no longer count as abroad */
+    uint64_t lost_parcels; /* the next run packs their content again */
+};
+
+struct sl_wrap_reading { /* the receiver's side: what the keepers there hold */
+    struct sl_wrap_keeper_names names;
+    uint32_t read;       /* they have at least one whole roll */
+    uint32_t incomplete; /* they answer, but lack data, or have damaged data */
+    uint32_t unproved;   /* what they returned may have come from a cache */
+    unsigned spare;      /* every card that has a code survives the loss of so many */
+    bool unplugged;
+};
+
+#endif

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Computes the code of every roll that is here, and the line that closes the message (WRAP-1).
+ */
+#include "format/whole_message.h"
+#include "receive/internal.h"
+#include "receive/last_result.h"
+
+/* Keepers hold a misread roll as well as the sender's disks do, and it may be all that is left of
+ * its card. In parcels, the sender is expected to replace it. */
+bool sl_receive_has_code(const struct sl_receive_run *run, size_t index)
+{
+    const enum sl_arrival state = run->result->rolls[index].state;
+
+    if (state != SL_ARRIVAL_MISREAD || run->job->to != NULL)
+        return state == SL_ARRIVAL_ARRIVED;
+    const struct sl_roll roll = sl_journal_roll_at(run->journal, index);
+    return roll.complete && !roll.revoked;
+}
+
+/* A run that lacked parcels may have been followed by a download instead of a message. */
+static void find_new_rolls(struct sl_receive_run *run)
+{
+    SL_AUTO_CLEAR(last_result) last = { 0 };
+    const struct sl_parcels_received *result = run->result;
+    bool is_any_new = false;
+
+    if (run->job->to != NULL)
+        sl_last_result_load(run->sl, &run->prod, &last);
+    for (size_t i = 0; i < result->roll_count && run->job->to != NULL; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(run->journal, i);
+        enum sl_arrival was = SL_ARRIVAL_ABSENT;
+        (void)sl_last_result_find_roll(&last, run->prod.vault, &roll, &was);
+        result->reports[i].is_new = sl_receive_has_code(run, i) && was != SL_ARRIVAL_ARRIVED;
+        is_any_new |= result->reports[i].is_new;
+    }
+    for (size_t i = 0; i < result->roll_count; i++)
+        result->reports[i].in_message =
+            result->reports[i].is_new ||
+            (sl_receive_has_code(run, i) && (!is_any_new || last.late_count > 0));
+}
+
+sl_rc sl_receive_compute_codes(struct sl_receive_run *run, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) codes = sl_buf_upto(SIZE_MAX / 2);
+    struct sl_parcels_received *result = run->result;
+    const struct sl_vault *v = run->prod.vault;
+    struct sl_closing closing = { .spare = (uint8_t)result->keepers.spare,
+                                  .unplugged = result->keepers.unplugged };
+    struct timespec now = { 0 };
+
+    if (run->journal == NULL)
+        return SL_OK;
+    find_new_rolls(run);
+    for (size_t i = 0; i < result->roll_count; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(run->journal, i);
+        struct sl_arrival_report *report = &result->reports[i];
+        if (!sl_receive_has_code(run, i))
+            continue;
+        closing.lacks_key |= report->opened_by == SL_OPENED_BY_NOBODY;
+        sl_arrival_code_compute(v->production, &roll.id, report->code);
+        SL_TRY(sl_buf_put(
+            &codes, (struct sl_view){ (const uint8_t *)report->code, sizeof report->code }, err));
+    }
+    SL_TRY(sl_journal_io_status(run->journal, err));
+    if (run->job->dry_run) /* It does not know which keys are here. */
+        return SL_OK;
+    if (run->os->clock(run->os->self, &now) != 0)
+        return sl_fail_errno(err, _("cannot read the clock"));
+    closing.time_ms = (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+    for (size_t i = 0; i < v->keeper_count; i++)
+        if ((result->keepers.read >> i & 1) != 0)
+            sl_closing_add_keeper(v->production, &closing, &v->keepers[i].id);
+    return sl_closing_format(v->production, &closing, &codes, result->closing, err);
+}
