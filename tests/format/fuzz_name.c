@@ -3,6 +3,7 @@
  * Fuzz target: names of stored objects and ids as text. What is believed is written back the same.
  * The same text is searched for arrival codes, and for the request of a cut.
  */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,6 +11,7 @@
 #include "format/arrival_code.h"
 #include "format/cut_request.h"
 #include "format/object_name.h"
+#include "format/whole_message.h"
 #include "fuzz/fuzz.h"
 
 static void find_arrival_codes(const uint8_t *data, size_t size)
@@ -41,6 +43,34 @@ static void read_back_arrival_code(const uint8_t *data, size_t size)
     if (!sl_arrival_code_find_next(text, &offset, &code) || code.is_mistyped ||
         strcmp(code.text, text) != 0)
         abort();
+}
+
+/* Random text rarely has a valid closing line, so a whole message follows it, and must be found. */
+static void find_whole_message(const uint8_t *data, size_t size)
+{
+    static const uint8_t production[SL_PRODUCTION_BYTES] = { 1 };
+    SL_AUTO_CLEAR(buf) codes = sl_buf_upto(SL_ARRIVAL_CODE_TEXT);
+    SL_AUTO_CLEAR(whole_message) found = { 0 };
+    const struct sl_id id = { { size > 0 ? data[0] : 0 } };
+    struct sl_closing closing = { .time_ms = (int64_t)UINT32_MAX * 1000, .spare = id.bytes[0] };
+    char code[SL_ARRIVAL_CODE_TEXT], line[SL_CLOSING_TEXT];
+    const size_t capacity = size + sizeof code + sizeof line + 32;
+    char *text = calloc(capacity, 1);
+
+    fixed_start();
+    sl_arrival_code_compute(production, &id, code);
+    for (size_t i = 0; i < size % (SL_KEEPERS_MAX + 1); i++)
+        sl_closing_add_keeper(production, &closing, &id);
+    if (text == NULL ||
+        sl_buf_put(&codes, (struct sl_view){ (const uint8_t *)code, sizeof code }, NULL) != SL_OK ||
+        sl_closing_format(production, &closing, &codes, line, NULL) != SL_OK)
+        abort();
+    (void)snprintf(text, capacity, "%.*s\n%s\nthat is all %s", (int)size,
+                   size > 0 ? (const char *)data : "", code, line);
+    if (sl_whole_message_find(production, text, &found, NULL) != SL_OK || !found.is_found ||
+        found.codes.len != sizeof code || found.begin > found.end || found.end > strlen(text))
+        abort();
+    free(text);
 }
 
 /* Random text rarely has a valid checksum, so the bytes also make a request that must come back. */
@@ -98,6 +128,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     find_arrival_codes(data, size);
     read_back_arrival_code(data, size);
+    find_whole_message(data, size);
     find_cut_request(data, size);
     return 0;
 }

@@ -93,6 +93,7 @@ foreach story, suites : {
   '83-restore-all': ['main'],
   '83-versions': ['main'],
   '83-whole-film': ['long'],
+  '84-wrap': ['long'],
   '83-work-travels': ['long'],
   '84-passphrase-change': ['long'],
   '84-passphrase-cost': ['main'],

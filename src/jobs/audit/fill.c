@@ -17,6 +17,7 @@
 #include "audit/roll_coverage.h"
 #include "base/amount.h"
 #include "base/message.h"
+#include "journal/answered.h"
 #include "journal/disk_sets.h"
 #include "journal/entry_copy.h"
 #include "transfer/findings.h"
@@ -343,9 +344,11 @@ static sl_rc copy_missing_entries(struct audit *audit, struct sl_err *err)
 
 /* ---- Filling the whole keeper ---- */
 
+/* Parcels never have spare shards, so no later repair could confirm theirs. */
 static void warn_unconfirmed_shards(const struct audit *audit)
 {
-    if (audit->unconfirmed == 0 || audit->args->reporter->report == NULL)
+    if (audit->unconfirmed == 0 || audit->args->reporter->report == NULL ||
+        sl_journal_has_received_copy(audit->args->journal))
         return;
     sl_reporter_warn(
         audit->args->reporter,

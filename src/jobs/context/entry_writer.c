@@ -21,6 +21,7 @@
 #include "keeper/received.h"
 #include "transfer/connector.h"
 #include "transfer/put.h"
+#include "transfer/received_reads.h"
 
 /* Maximum number of stored entries in memory (16 MiB). A longer session is committed in several
  * steps, each with all copies of its entries. */
@@ -415,11 +416,10 @@ static sl_rc send_entries_to_keeper(void *ctx, size_t slot, unsigned worker, str
     return rc;
 }
 
-static void report_unreachable(const struct sl *sl, bool is_normal, const char *alias,
+static void report_unreachable(const struct sl *sl, enum sl_level level, const char *alias,
                                const struct sl_err *cause)
 {
-    sl_log_as(sl, is_normal ? SL_SAY_INFO : SL_SAY_WARNING,
-              SL_TAG("keeper-spooled", .keeper = alias, .cause = cause),
+    sl_log_as(sl, level, SL_TAG("keeper-spooled", .keeper = alias, .cause = cause),
               _("keeper '%s': %s\n"
                 "  its data is waiting in the spool; send it later with: safelight send"),
               alias, cause->text);
@@ -428,7 +428,7 @@ static void report_unreachable(const struct sl *sl, bool is_normal, const char *
 void sl_entry_writer_warn_unreachable(const struct sl *sl, const struct sl_vault *v,
                                       size_t keeper_index, const struct sl_err *cause)
 {
-    report_unreachable(sl, false, v->keepers[keeper_index].alias, cause);
+    report_unreachable(sl, SL_SAY_WARNING, v->keepers[keeper_index].alias, cause);
 }
 
 /* Sends to all keepers in parallel, or one after another if all are local folders, which never
@@ -469,7 +469,15 @@ static bool send_to_all_keepers(struct sl_entry_writer *writer)
         const struct sl_keeper_info *k = &writer->vault->keepers[i];
         const bool is_normal = rc == SL_E_RETRY && !sl_keeper_is_server_url(k->url) &&
                                __builtin_popcount(stored) > writer->vault->need;
-        report_unreachable(writer->sl, is_normal, k->alias, &results.cause[i]);
+        /* A keeper is being filled from parcels, so the old keepers are in another country. */
+        const struct sl_received_settings *received = sl_received_settings_of(writer->vault);
+        const bool is_abroad =
+            rc == SL_E_RETRY && received->announced && received->use == SL_RECEIVED_ALWAYS;
+        report_unreachable(writer->sl,
+                           is_abroad   ? SL_SAY_DETAIL
+                           : is_normal ? SL_SAY_INFO
+                                       : SL_SAY_WARNING,
+                           k->alias, &results.cause[i]);
         any_spooled = true;
     }
     if (any_spooled)

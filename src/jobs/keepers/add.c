@@ -29,7 +29,7 @@
 #include "members/person_list.h"
 
 /* Unreachable keepers are normal after a raid, so they cause only a warning and do not stop the
- * command. */
+ * command. With a copy from parcels, the command has named them already. */
 static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j)
 {
     const uint32_t ignored = j->vault->lost | sl_disk_sets_put_away(j);
@@ -41,7 +41,7 @@ static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j)
         total++;
         unreachable_count += sl_journal_keeper_answered(&j->keepers[i]) ? 0 : 1;
     }
-    if (unreachable_count > 0 && 2 * unreachable_count >= total)
+    if (unreachable_count > 0 && 2 * unreachable_count >= total && !sl_journal_has_received_copy(j))
         sl_warn(sl, SL_TAG("news-may-be-missing"),
                 _("unreachable keepers: %u of %u, so this key folder may not know of recent rolls "
                   "or keepers\n"
@@ -173,7 +173,7 @@ static sl_rc check_not_reusing_lost_name(struct sl *sl, const struct sl_journal 
 }
 
 /* A safe roll is at k + 1 keepers. If that many do not answer, the others may know nothing of
- * it. */
+ * it. But whoever fills a keeper from parcels is abroad, and must not take a key to those disks. */
 static void warn_of_unseen_rolls(struct sl *sl, const struct sl_journal *j, size_t keeper_index,
                                  const char *replaced, struct sl_absent_disks *ret)
 {
@@ -182,6 +182,8 @@ static void warn_of_unseen_rolls(struct sl *sl, const struct sl_journal *j, size
     const uint32_t absent = sl_sets_members(v->keepers, v->keeper_count, set) &
                             ~(sl_disk_sets_answering_keepers(j) | 1u << keeper_index);
 
+    if (sl_journal_has_received_copy(j))
+        return;
     for (size_t i = 0; __builtin_popcount(absent) > v->need && i < v->keeper_count; i++) {
         const struct sl_keeper_info *k = &v->keepers[i];
         if (((absent & ~v->lost) >> i & 1) == 0 || sl_keeper_is_server_url(k->url) ||

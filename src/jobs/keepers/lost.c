@@ -10,6 +10,7 @@
 #include "context/follow_keepers.h"
 #include "context/lost_news.h"
 #include "context/production_state.h"
+#include "context/received.h"
 #include "home/lost_keepers.h"
 #include "transfer/samples.h"
 
@@ -111,7 +112,9 @@ sl_rc sl_keeper_loss_record(struct sl *sl, const struct sl_keeper_loss *job,
         if ((unread >> i & 1) != 0)
             (void)snprintf(doubt.unread[doubt.unread_count++], sizeof *doubt.unread, "%s",
                            prod.vault->keepers[i].alias);
-    if (!job->asked)
+    /* Abroad, the old keepers are expected to be silent. `status` and the commands that depend on
+     * their news still say so. */
+    if (!job->asked && (job->ask != NULL || !sl_received_is_any_copy_available(sl, &prod)))
         sl_lost_news_warn(sl, &prod, state.known);
     if (unread != 0 && (job->asked || (news.must_ask && job->ask != NULL && job->ask(job->who)))) {
         SL_TRY(sl_lost_news_confirm(&prod, unread, err));

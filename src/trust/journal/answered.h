@@ -17,16 +17,20 @@ static inline bool sl_journal_keeper_answered(const struct sl_journal_keeper *k)
     return !k->unreachable && !sl_journal_keeper_is_received(k);
 }
 
+static inline bool sl_journal_has_received_copy(const struct sl_journal *j)
+{
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if (sl_journal_keeper_is_received(&j->keepers[i]))
+            return true;
+    return false;
+}
+
 /* Returns whether received copies were read, and no keeper answered. Parcels bring the journal and
  * the rolls bit by bit, so a gap is then no sign of a fault. */
 static inline bool sl_journal_is_only_from_parcels(const struct sl_journal *j)
 {
-    bool has_copy = false;
-
-    for (size_t i = 0; i < j->keeper_count; i++) {
+    for (size_t i = 0; i < j->keeper_count; i++)
         if (sl_journal_keeper_answered(&j->keepers[i]))
             return false;
-        has_copy |= sl_journal_keeper_is_received(&j->keepers[i]);
-    }
-    return has_copy;
+    return sl_journal_has_received_copy(j);
 }
