@@ -13,6 +13,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     SL_AUTO_CLEAR(parcel_record) again = { 0 };
     SL_AUTO_CLEAR(buf) encoded = sl_buf_upto(SL_PARCEL_RECORD_BYTES_MAX);
 
+    sl_parcel_record_decode_message((struct sl_view){ data, size },
+                                    &(struct sl_parcel_record){ 0 });
     if (sl_parcel_record_decode((struct sl_view){ data, size }, &record, NULL) != SL_OK)
         return 0;
     for (size_t i = 0; i < record.parcel_count; i++) {

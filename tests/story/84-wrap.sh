@@ -33,7 +33,8 @@ that "a_lost_parcel__becomes_unwritten" yields 0 \
     "(j.abroad.answer, j.abroad.arrived, j.abroad.cards, j.abroad.lost_parcels) ==
      ('cards-missing', 2, 3, 1) and not hasattr(j, 'again_by_hand')" crew send --arrived second.txt
 that "an_older_message__is_refused" yields 3 "said('message-old')" crew send --arrived first.txt
-that "a_member__is_told_the_name" answers cards-missing second.txt "j.abroad.missing[0].name == 'A002'"
+that "a_member__is_told_the_name" answers cards-missing second.txt \
+    "j.abroad.missing[0].name == 'A002'"
 that "the_next_packing__replaces_the_parcel" crew send --parcels night4
 that "  once" yields 0 "j.abroad.lost_parcels == 0" crew send --arrived second.txt
 that "  and_the_roll_arrives" as friend receive night4 received --out third.txt
@@ -45,10 +46,11 @@ that "a_kit__counts_its_own_cards" says "Abroad: 3 of 3 cards from this key" \
 that "  also_in_its_status" yields 0 "j.abroad.arrived == 3 and not hasattr(j.abroad, 'answer')" \
     crew status
 mkdir -p far/away
-that "a_courier__has_nothing_to_carry" yields 0 "j.all_arrived and j.parcels == 0 and not messages" \
+that "a_courier__has_nothing_to_carry" \
+    yields 0 "j.all_arrived and j.parcels == 0 and not messages" \
     crew send --parcels far/away/courier --courier
 
-# WRAP-4, WRAP-7
+# WRAP-4
 only ''
 that "the_archive__has_the_parcels" as archive receive --report received
 only gh
@@ -66,17 +68,22 @@ that "  but_never_from_a_kit" yields 0 "j.abroad.answer == 'own-cards-only'" \
     crew send --arrived filled.txt
 
 # WRAP-5
-sed '$d' filled.txt >cut.txt && sed 2d filled.txt >gap.txt && sed 's/AB:ab/AB:ac/' filled.txt >changed.txt
-for text in cut gap changed; do that "a_message__is_not_whole_$text" answers not-whole $text.txt; done
+sed '$d' filled.txt >cut.txt && sed 2d filled.txt >gap.txt
+sed 's/AB:ab/AB:ac/' filled.txt >changed.txt
+for text in cut gap changed; do
+    that "a_message__is_not_whole_$text" answers not-whole $text.txt
+done
 later() { faketime -f +8d "$SAFELIGHT" --home homes/maker "$@"; }
-that "an_old_message__is_no_yes" yields 0 "j.abroad.answer == 'stale'" later send --arrived filled.txt
+that "an_old_message__is_no_yes" yields 0 "j.abroad.answer == 'stale'" \
+    later send --arrived filled.txt
 other_film() {
     as stranger init other --need 1 --locker camera --no-passphrase --keeper "$(disk d)" \
         --keeper "$(disk e)"
 }
 only de
 that "another_film__exists" other_film
-that "  and_refuses_the_message" yields 3 "said('message-foreign')" as stranger send --arrived filled.txt
+that "  and_refuses_the_message" yields 3 "said('message-foreign')" \
+    as stranger send --arrived filled.txt
 only ac
 that "a_card__is_backed_up_later" shoot one.kit A004
 that "  and_is_missing" answers cards-missing filled.txt "j.abroad.missing[0].name == 'A004'"
@@ -119,7 +126,8 @@ that "each_disk__is_unplugged" yields 6 "j.keepers.spare == 1" guided b,c each.t
 only a
 that "  and_the_yes_rests_on_that" answers all-abroad each.txt j.abroad.unplugged
 only bc
-find keepers/b -type f -size +1M -exec sh -c 'printf damage | dd of="$1" conv=notrunc 2>&1' - {} \; >.said
+find keepers/b -type f -size +1M \
+    -exec sh -c 'printf damage | dd of="$1" conv=notrunc 2>&1' - {} \; >.said
 that "damage_abroad__is_found" yields 6 "j.keepers.incomplete == ['b']" \
     as friend receive --report --out damaged.txt
 only a

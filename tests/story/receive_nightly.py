@@ -38,7 +38,7 @@ def add_member(film, name, *options):
     must(name, "person", "accept", f"{name}.invite")
 
 
-def each_night_has_only_its_own_codes():
+def each_night_has_its_own_codes_and_all():
     """RECEIVED-6"""
     film, codes = Film(), set()
     begin_abroad(film)
@@ -52,14 +52,14 @@ def each_night_has_only_its_own_codes():
         assert not re.search("film|camera|Roll", answer["message"])
         deliver({})
         again = printed(0)
-        assert again.stdout.endswith(answer["message"]) and again.stderr == "", again
+        assert codes_in(again.stdout) == codes and again.stderr == "", again
         assert again.stdout.count("arrived: ") == 1
         must(*film.sender(who, "send"), "--arrived", answer["message"])
     FROM.rmdir()
     assert "--all" in printed(3).stderr and codes_in(printed(0, "--all").stdout) == codes
     FROM.mkdir()
-    next(TO.glob("receipts/*.rolls")).write_bytes(b"damaged" * 9)
-    assert codes_in(printed(0).stdout) == codes
+    next(TO.glob("receipts/*.state")).write_bytes(b"damaged" * 9)
+    assert printed(0).stdout.count("arrived: ") == 3
 
 
 def a_providers_tar_is_read():
@@ -231,7 +231,7 @@ def waiting_rolls_are_counted_and_early_codes_repeated():
     assert "has not come" not in first and "still to come: 5" in first, first
     assert printed(6, "--all").stdout.count("has not come") == 5
     deliver(parcels)
-    assert codes_in(first) < codes_in(printed(0).stdout)
+    assert codes_in(first) < codes_in(receive(0, "", 6)["message"])
 
 
 def a_recovery_phrase_reads_a_tar_or_unpacked_parcels():
@@ -258,7 +258,7 @@ def a_recovery_phrase_reads_a_tar_or_unpacked_parcels():
 
 
 def main():
-    cases = [each_night_has_only_its_own_codes, a_providers_tar_is_read,
+    cases = [each_night_has_its_own_codes_and_all, a_providers_tar_is_read,
              unpacked_parcels_are_read_and_verified, parcels_at_the_provider_are_not_asked_for,
              a_grant_ends_the_warning_of_no_key, the_advice_replaces_a_lost_last_batch]
     if os.environ.get("SL_SHORT") != "1":

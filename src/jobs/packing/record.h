@@ -125,6 +125,10 @@ static inline bool sl_parcel_record_is_notice(const struct sl_recorded_parcel *p
 sl_rc sl_parcel_record_encode(const struct sl_parcel_record *r, struct sl_buf *out,
                               struct sl_err *err);
 sl_rc sl_parcel_record_decode(struct sl_view in, struct sl_parcel_record *ret, struct sl_err *err);
+sl_rc sl_parcel_record_encode_message(const struct sl_parcel_record *r, struct sl_buf *out,
+                                      struct sl_err *err);
+/* Sets r->message, unless the bytes have another length. */
+void sl_parcel_record_decode_message(struct sl_view in, struct sl_parcel_record *r);
 
 /* ---- record_file.c ---- */
 

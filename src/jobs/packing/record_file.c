@@ -6,7 +6,6 @@
 #include <fcntl.h>
 
 #include "base/message.h"
-#include "format/field_writer.h"
 #include "home/parcel_files.h"
 #include "packing/record.h"
 
@@ -21,19 +20,9 @@ static sl_rc load_message(struct sl_home *home, const struct sl_vault *v,
                           struct sl_parcel_record *record, struct sl_err *err)
 {
     SL_AUTO_CLEAR(parcel_file_content) file = { 0 };
-    struct sl_parcel_series series;
 
     SL_TRY(sl_parcel_file_load(home, v, &MESSAGE_FILE, &file, err));
-    struct sl_cur c = sl_cur_over(file.plain);
-    struct sl_recorded_message m = { .time_ms = (int64_t)(sl_cur_u64(&c) & INT64_MAX) };
-    m.spare = sl_cur_u8(&c);
-    sl_cur_copy(&c, series.bytes, sizeof series.bytes);
-    m.last_come[0] = sl_cur_u32(&c);
-    m.last_come[1] = sl_cur_u32(&c);
-    if (!sl_parcel_series_equal(&series, &record->series))
-        m.last_come[0] = m.last_come[1] = 0;
-    if (sl_cur_done(&c))
-        record->message = m;
+    sl_parcel_record_decode_message(file.plain, record);
     return SL_OK;
 }
 
@@ -41,14 +30,8 @@ sl_rc sl_parcel_record_save_message(struct sl_home *home, const struct sl_vault 
                                     const struct sl_parcel_record *r, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(MESSAGE_FILE.max_bytes);
-    struct sl_writer w = sl_writer_to(&text, err);
 
-    sl_writer_u64(&w, (uint64_t)r->message.time_ms);
-    sl_writer_u8(&w, r->message.spare);
-    sl_writer_bytes(&w, r->series.bytes, sizeof r->series.bytes);
-    sl_writer_u32(&w, r->message.last_come[0]);
-    sl_writer_u32(&w, r->message.last_come[1]);
-    SL_TRY(sl_writer_finish(&w));
+    SL_TRY(sl_parcel_record_encode_message(r, &text, err));
     return sl_note(err, sl_parcel_file_save(home, v, &MESSAGE_FILE, &text, err),
                    _("the record of parcels could not be saved in the key folder"));
 }

@@ -166,3 +166,35 @@ sl_rc sl_parcel_record_decode(struct sl_view in, struct sl_parcel_record *ret, s
     r = (struct sl_parcel_record){ 0 };
     return SL_OK;
 }
+
+/* ---- The latest message ---- */
+
+sl_rc sl_parcel_record_encode_message(const struct sl_parcel_record *r, struct sl_buf *out,
+                                      struct sl_err *err)
+{
+    struct sl_writer w = sl_writer_to(out, err);
+
+    sl_writer_u64(&w, (uint64_t)r->message.time_ms);
+    sl_writer_u8(&w, r->message.spare);
+    sl_writer_bytes(&w, r->series.bytes, sizeof r->series.bytes);
+    sl_writer_u32(&w, r->message.last_come[0]);
+    sl_writer_u32(&w, r->message.last_come[1]);
+    return sl_writer_finish(&w);
+}
+
+void sl_parcel_record_decode_message(struct sl_view in, struct sl_parcel_record *r)
+{
+    struct sl_cur c = sl_cur_over(in);
+    struct sl_recorded_message m = { .time_ms = (int64_t)(sl_cur_u64(&c) & INT64_MAX) };
+    struct sl_parcel_series series;
+
+    m.spare = sl_cur_u8(&c);
+    sl_cur_copy(&c, series.bytes, sizeof series.bytes);
+    m.last_come[0] = sl_cur_u32(&c);
+    m.last_come[1] = sl_cur_u32(&c);
+    if (!sl_cur_done(&c))
+        return;
+    if (!sl_parcel_series_equal(&series, &r->series))
+        m.last_come[0] = m.last_come[1] = 0;
+    r->message = m;
+}

@@ -18,26 +18,29 @@ bool sl_receive_has_code(const struct sl_receive_run *run, size_t index)
     return roll.complete && !roll.revoked;
 }
 
-/* A run that lacked parcels may have been followed by a download instead of a message. */
+/* A roll is among the latest arrivals until others come. If parcels were missing, it stays there,
+ * because the receiver may have fetched them instead of answering (RECEIVED-6). */
 static void find_new_rolls(struct sl_receive_run *run)
 {
     SL_AUTO_CLEAR(last_result) last = { 0 };
     const struct sl_parcels_received *result = run->result;
     bool is_any_new = false;
 
-    if (run->job->to != NULL)
-        sl_last_result_load(run->sl, &run->prod, &last);
-    for (size_t i = 0; i < result->roll_count && run->job->to != NULL; i++) {
+    sl_last_result_load(run->sl, &run->prod, &last);
+    for (size_t i = 0; i < result->roll_count; i++) {
         const struct sl_roll roll = sl_journal_roll_at(run->journal, i);
+        struct sl_arrival_report *report = &result->reports[i];
         enum sl_arrival was = SL_ARRIVAL_ABSENT;
+        if (!sl_receive_has_code(run, i))
+            continue;
         (void)sl_last_result_find_roll(&last, run->prod.vault, &roll, &was);
-        result->reports[i].is_new = sl_receive_has_code(run, i) && was != SL_ARRIVAL_ARRIVED;
-        is_any_new |= result->reports[i].is_new;
+        report->is_new = was != SL_ARRIVAL_ARRIVED;
+        report->in_message =
+            report->is_new || sl_last_result_is_recent(&last, run->prod.vault, &roll);
+        is_any_new |= report->is_new;
     }
-    for (size_t i = 0; i < result->roll_count; i++)
-        result->reports[i].in_message =
-            result->reports[i].is_new ||
-            (sl_receive_has_code(run, i) && (!is_any_new || last.late_count > 0));
+    for (size_t i = 0; i < result->roll_count && is_any_new && last.late_count == 0; i++)
+        result->reports[i].in_message = result->reports[i].is_new;
 }
 
 sl_rc sl_receive_compute_codes(struct sl_receive_run *run, struct sl_err *err)
@@ -51,7 +54,8 @@ sl_rc sl_receive_compute_codes(struct sl_receive_run *run, struct sl_err *err)
 
     if (run->journal == NULL)
         return SL_OK;
-    find_new_rolls(run);
+    if (run->job->to != NULL)
+        find_new_rolls(run);
     for (size_t i = 0; i < result->roll_count; i++) {
         const struct sl_roll roll = sl_journal_roll_at(run->journal, i);
         struct sl_arrival_report *report = &result->reports[i];

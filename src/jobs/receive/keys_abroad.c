@@ -108,7 +108,7 @@ void sl_receive_warn_of_rolls_without_key(struct sl_receive_run *run)
         if (result->reports[i].opened_by != SL_OPENED_BY_NOBODY)
             continue;
         count++;
-        is_news |= result->reports[i].in_message;
+        is_news |= result->reports[i].in_message || run->job->to == NULL;
     }
     if (is_news)
         sl_warn(run->sl, SL_TAG("no-key-abroad", .count = &count),

@@ -18,7 +18,8 @@
 #define FILE_BYTES_MAX (16u << 20)
 #define KEY_BYTES      16u
 #define ROW_BYTES      (1 + KEY_BYTES)
-#define LATE_PARCELS   0xffu /* Any other row begins with the enum sl_arrival of a roll. */
+#define LATE_PARCELS   0xffu
+#define RECENT_ROLL    0xfeu /* Any other row begins with the enum sl_arrival of a roll. */
 
 struct result_path {
     char text[SL_RECEIPT_PATH_TEXT + sizeof ".state"];
@@ -59,6 +60,10 @@ static sl_rc encode_result(const struct sl_receive_run *run, struct sl_buf *out,
         derive_roll_key(run->prod.vault, &roll, mac);
         sl_writer_u8(&w, (uint8_t)result->rolls[i].state);
         sl_writer_bytes(&w, mac, KEY_BYTES);
+        if (result->reports[i].in_message) {
+            sl_writer_u8(&w, RECENT_ROLL);
+            sl_writer_bytes(&w, mac, KEY_BYTES);
+        }
     }
     for (size_t i = 0; i < result->series_count; i++) {
         const struct sl_received_series *series = &result->series[i];
@@ -135,7 +140,7 @@ static sl_rc add_result_file(void *ctx, struct sl_view content, struct sl_err *e
         const struct sl_view bytes = sl_cur_take(&rest, ROW_BYTES);
         struct sl_cur row = sl_cur_over(bytes);
         const uint8_t kind = sl_cur_u8(&row);
-        if (kind <= SL_ARRIVAL_ARRIVED)
+        if (kind <= SL_ARRIVAL_ARRIVED || kind == RECENT_ROLL)
             SL_TRY(sl_buf_put(&last->rolls, bytes, err));
         else if (kind == LATE_PARCELS && !last->was_read)
             SL_TRY(add_late_parcels(last, &row, err));
@@ -175,12 +180,25 @@ bool sl_last_result_find_roll(const struct sl_last_result *last, const struct sl
     derive_roll_key(v, roll, key);
     for (size_t at = 0; at < last->rolls.len; at += ROW_BYTES) {
         const uint8_t *row = last->rolls.at + at;
-        if (memcmp(row + 1, key, KEY_BYTES) == 0 && (!found || row[0] > *ret)) {
+        if (row[0] != RECENT_ROLL && memcmp(row + 1, key, KEY_BYTES) == 0 &&
+            (!found || row[0] > *ret)) {
             *ret = (enum sl_arrival)row[0];
             found = true;
         }
     }
     return found;
+}
+
+bool sl_last_result_is_recent(const struct sl_last_result *last, const struct sl_vault *v,
+                              const struct sl_roll *roll)
+{
+    uint8_t row[1 + SL_SHA256_BYTES] = { RECENT_ROLL };
+
+    derive_roll_key(v, roll, row + 1);
+    for (size_t at = 0; at < last->rolls.len; at += ROW_BYTES)
+        if (memcmp(last->rolls.at + at, row, ROW_BYTES) == 0)
+            return true;
+    return false;
 }
 
 void sl_last_result_clear(struct sl_last_result *last)

@@ -23,6 +23,9 @@ void sl_last_result_load(struct sl *sl, const struct sl_production *prod,
 /* Returns false if no run has seen the roll as it is now. */
 bool sl_last_result_find_roll(const struct sl_last_result *last, const struct sl_vault *v,
                               const struct sl_roll *roll, enum sl_arrival *ret);
+/* Returns whether the roll was among the latest arrivals. */
+bool sl_last_result_is_recent(const struct sl_last_result *last, const struct sl_vault *v,
+                              const struct sl_roll *roll);
 
 struct sl_receive_run;
 sl_rc sl_last_result_save(const struct sl_receive_run *run, struct sl_err *err);

@@ -217,7 +217,7 @@ static sl_rc print_rolls(struct sl_cli_out *o, const struct sl_parcels_received 
         for (size_t i = 0; i < r->roll_count; i++) {
             if (r->rolls[i].state != state)
                 continue;
-            if (!all && !(state == SL_ARRIVAL_ARRIVED ? r->reports[i].is_new : is_listed)) {
+            if (!all && !(state == SL_ARRIVAL_ARRIVED ? r->reports[i].in_message : is_listed)) {
                 is_shortened = true;
                 continue;
             }
@@ -381,7 +381,7 @@ static sl_rc write_result_json(struct sl_cli_out *o, const struct sl_parcels_rec
     sl_json_put_u64(writer, "stored_bytes", r->stored_bytes);
     sl_json_put_u64(writer, "lost_objects", r->lost_objects);
     sl_json_put_u64(writer, "not_downloaded", r->not_downloaded);
-    SL_TRY(compose_message(r, all, &message, err));
+    SL_TRY(compose_message(r, all || job->to == NULL, &message, err));
     sl_json_put_string(writer, "message", (const char *)message.at);
     SL_TRY(compose_message(r, true, &message, err));
     sl_json_put_string(writer, "message_all", (const char *)message.at);

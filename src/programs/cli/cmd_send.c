@@ -63,9 +63,9 @@ const char *sl_cmd_send_help(void)
              "                      on, or a roll's number\n"
              "      --courier       fill the disk with everything that has not arrived\n"
              "      --dry-run       show the size and the upload time, and write nothing\n"
-             "      --arrived       record the receiver's codes, or the whole message with the\n"
-             "                      editor's request; a roll's number is accepted too, but\n"
-             "                      cannot be checked\n");
+             "      --arrived       record the receiver's codes, or the whole message, which\n"
+             "                      shows whether the whole film is abroad; a roll's number is\n"
+             "                      accepted too, but cannot be checked\n");
 }
 
 /* Prints the one command with which the keeper's owner copies the files from the disk. The owner
