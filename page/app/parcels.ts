@@ -84,8 +84,6 @@ function chosenPath(disk: Folder | Back): string | Back {
 export const parcelsHost: ParcelsHost = {
     chooseOutbox: (view) => askFolder("parcels-outbox", view,
         { write: true, refuse: refusePartlyMounted }).then(chosenPath),
-    chooseCut: (view) => askFolder("cut-folder", view,
-        { hiddenNames: true, refuse: refusePartlyMounted }).then(chosenPath),
     chooseSource, chooseStore, examineFolder, takeDropped, findStore,
     mayHaveStore: () => folders().some(isStore),
     storeFolder: "",

@@ -28,8 +28,7 @@ export function choosePlace(screen: string, view: View, offersComputer: boolean,
 }
 
 /** The name can be changed, because a desktop may translate "Downloads". */
-async function chooseSource(view: View, name = "Downloads", disks = () => world.disks):
-    Promise<string | Back> {
+async function chooseSource(view: View): Promise<string | Back> {
     let refused = false;
     const check = (done: (path: string) => void) => {
         const names = typed("source").trim().split(/[\\/]/);
@@ -37,11 +36,11 @@ async function chooseSource(view: View, name = "Downloads", disks = () => world.
         return refused ? draw() : done(world.person + "/" + bytesOf(names.join("/")));
     };
     return question<string | Back>("parcels-source", (done) => [view(),
-        shelfOf(disks().filter((disk) => !disk.trouble)
+        shelfOf(world.disks.filter((disk) => !disk.trouble)
             .map((disk) => diskPicture(disk, "", { onclick: () => done(disk.path) }))),
         world.person !== "" && form("source-form", () => check(done),
             field("source", _("On this computer: the name of a folder in your personal folder"),
-                { value: name, required: true }),
+                { value: "Downloads", required: true }),
             wrong(refused && _("Type only the folder's name.")), submit(_("Use this folder"))),
         unmountedDisks(), back(done)]);
 }
@@ -63,8 +62,6 @@ async function examineFolder(item: DataTransferItem) {
 
 export const parcelsHost: ParcelsHost = {
     chooseOutbox: (view, courier) => choosePlace("parcels-outbox", view, !courier),
-    // A whole disk would be the editor's footage.
-    chooseCut: (view) => chooseSource(view, "cut", () => []),
     chooseSource, examineFolder,
     takeDropped: () => chooseSource(() => [heading(_("Where are the parcels?")),
         big(_("You have dropped parcels. The browser does not say where they are, so choose their folder or disk."))]),

@@ -11,9 +11,11 @@ import tempfile
 sys.dont_write_bytecode = True
 import app  # noqa: E402
 import window  # noqa: E402
-from app_film import result, save_for_editing, save_to  # noqa: E402
+from app_film import plays, result, save_for_editing, save_to, tile  # noqa: E402
 from app_production import KEEPERS, World, files_in  # noqa: E402
 from app_screens import AppUser, run_cases  # noqa: E402
+from browser import Browser  # noqa: E402
+from cut_director import CUT, Director  # noqa: E402
 
 CARDS = {roll: {b"CLIP/C0001.MP4": os.urandom(200_000)} for roll in ("A001", "A002", "A003")}
 WHOLE_FILM_CLICKS = 10
@@ -141,9 +143,10 @@ def new_rolls_are_saved_in_persian(page, top):
 
 
 def proxies_come_and_a_cut_goes_back(page, top):
-    world = new_world(top, "store", "edit", "stick", "outbox")
+    world = new_world(top, "store", "edit", "outbox")
     shutil.copytree(world.top / "home", world.top / "editor")
-    world.native("kit", "camera", "--out", "stick/cut.kit", "--new-no-passphrase")
+    world.offload("cut-20270131-1845", {b"cut.mp4": CUT})  # So an earlier release sends a cut.
+    world.native("send", "--parcels", "night")
     world.offload("A001", {b"C1.MXF": os.urandom(12_000_000), b"C2.MXF": b"no proxy"})
     world.offload("A001-proxies", {b"Proxy/C1.MP4": b"small"})
     world.native("send", "--parcels", "night", "--budget=9MB", "--parcel-size=5MB")
@@ -159,22 +162,25 @@ def proxies_come_and_a_cut_goes_back(page, top):
     assert (world.top / "edit/A001/Proxy/C1.MP4").read_bytes() == b"small"
     look(page, "film-saved-originals-awaited", "en")
     page.click("done")
-    page.has("#saved .roll-name")
+    page.has("#saved .roll-name", 2)
     look(page, "home-abroad-proxies-saved", "en")
-    page.click("send-cut")
-    page.at("key")
-    page.choose_folders(world.top / "stick")
-    page.at("cut-folder")
-    look(page, "cut-folder", "en")
-    cut = {"تدوین\u200cها.mp4".encode(): os.urandom(100_000)}
-    page.list_folder(world.card("cut", cut))
-    page.at("parcels-outbox")
-    page.choose_folders(world.top / "outbox")
-    page.at("cut-packed")
-    look(page, "cut-packed", "en")
-    world.native("receive", "outbox/cut-parcels", "received")
-    world.native("restore", "camera/cut-*", "watch")
-    assert [one.read_bytes() for one in (world.top / "watch").rglob("*.mp4")] == [*cut.values()]
+    page.place("footage")
+    page.click(tile("cut.mp4"))
+    plays(page, 640)
+    page.place("home")
+    (video := world.top / "تدوین\u200cها.mp4").write_bytes(CUT)
+    with Browser() as browser:
+        director = Director(browser, world.top)
+        page.click("send-cut")
+        director.is_chosen_in(page)
+        page.at("publish-video")
+        look(page, "cut-video", "en")
+        page.choose("#file", [video])
+        page.at("publish-folder")
+        page.choose_folders(world.top / "outbox")
+        page.at("cut-encrypted")
+        look(page, "cut-encrypted", "en")
+        director.plays(*(world.top / "outbox").iterdir())
 
 
 def open_abroad(page, world, parcels):

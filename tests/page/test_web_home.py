@@ -8,6 +8,8 @@ import shutil
 import sys
 
 from app_production import files_in
+from browser import Browser
+from cut_director import CUT, Director
 from laptop import Laptop, run_cases, until
 from window import (Window, axe_finds_nothing_on_any_screen,
                     every_screen_fits_and_speaks_every_language)
@@ -413,31 +415,34 @@ def an_editor_saves_new_rolls_to_two_disks(laptop: Laptop) -> None:
 def an_editor_sends_a_cut_back(laptop: Laptop) -> None:
     three_disks(laptop, 1)
     shoot(laptop, "A001")
+    laptop.say("", "person", "new", "--name=Reza", "--out=administrator.card")
+    laptop.say("ana", "person", "new", "--name=Ana", "--out=member.card", "--no-passphrase")
+    laptop.say("", "invite", "member.card")
     laptop.say("", "send", "--parcels=night")
-    laptop.say("", "kit", "camera", "--out", laptop.home / "cut.kit", "--new-no-passphrase")
     for name in DISKS:
         laptop.pull(name)
     laptop.say("", "receive", "night", "store")
-    (laptop.person / "cut").mkdir()
+    (laptop.person / "cut.mp4").write_bytes(CUT)
     window = Window(laptop)
-    window.click("open-film")
-    window.at("which-key")
-    window.run("[...document.querySelectorAll('[data-does^=key-]')]"
-               ".find((one) => !one.innerText.includes('.kit')).click()")
-    for night, text in enumerate(("the cut", "the cut", "a longer cut")):
-        (laptop.person / "cut/cut.mp4").write_text(text)
-        shutil.rmtree(laptop.person / "cut-parcels", ignore_errors=True)
-        window.click("send-cut")
-        window.at("parcels-source")
-        window.look("cut-folder")
-        window.answer("parcels-source")
-        window.click("here")
-        window.at("cut-packed")
-        window.look("cut-packed")
-        window.click("done")
-        laptop.say("", "receive", laptop.person / "cut-parcels", "store")
-        laptop.say("", "restore", "camera/cut-*", f"watch{night}")
-        assert text in [one.read_text() for one in (laptop.top / f"watch{night}").rglob("*.mp4")]
+    window.open_film()
+    window.click("send-cut")
+    window.answer("whose-card", card="Dear editor")
+    window.reads("not a valid contact file", ".wrong")
+    for name, role in ("Reza", "administrator"), ("Ana", "member"):
+        window.choose("#card-file", [laptop.top / f"{role}.card"])
+        window.reads(name, ".wrong")
+    window.look("cut-for-member")
+    with Browser() as browser:
+        director = Director(browser, laptop.top)
+        director.is_chosen_in(window)
+        for item, screen in ("mistyped.mp4", "trouble"), ("cut.mp4", "cut-encrypted"):
+            window.answer("publish-item", item=item)
+            window.click("here")
+            window.at(screen)
+            if screen == "trouble":
+                window.click("again")
+        window.look("cut-encrypted")
+        director.plays(*laptop.person.glob("*.age*"))
 
 
 def an_editor_asks_for_the_originals_of_her_cut(laptop: Laptop) -> None:

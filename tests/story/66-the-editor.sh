@@ -9,16 +9,15 @@
 . "$SL_SOURCE/tests/story/printed_sheet.sh"
 command -v age >/dev/null || no_story "no age here"
 
-# Somebody on set offloads; the editor was granted the locker, and has the kit for the cut.
+# Somebody on set offloads; the editor was granted the locker.
 begins() {
     cast && mkdir -p ed disk && for n in 1 2 3; do
         mkdir -p "keepers/$n"
         set -- "$@" --keeper "k$n=$work/keepers/$n,device=d$n"
     done
-    as maker init film "$@" --need 2 --locker camera --locker cut --no-passphrase &&
+    as maker init film "$@" --need 2 --locker camera --no-passphrase &&
         as maker invite cards/ed.card && as ed person accept cards/ed.invite &&
         as maker locker grant camera cards/ed.card &&
-        as maker kit cut --out ed/cut.kit --new-no-passphrase &&
         mkdir -p ed/.local/share && cp -r homes/ed ed/.local/share/safelight
 }
 shoots() { # ROLL
@@ -55,13 +54,12 @@ that "restore__brings_the_originals_of_the_cut" \
 that "  beside_its_folder_proxy" cmp disk/A002/CLIP/A002C0044.MXF card/CLIP/A002C0044.MXF
 that "  and_no_others" test "$(find disk -name '*.MXF' | wc -l)" = 1
 
-mkdir ed/cut && cp disk/cut.xml ed/cut
-that "offload__sends_the_cut_back" types "offload ~/cut --kit cut.kit --to cut --roll cut-12"
-# Of all verdicts, only that on a folder does not speak of formatting.
-is_kept() { tail -n 1 .heard | grep -F "$1" | grep -v format; }
-that "  and_says_that_it_is_kept" is_kept cut-12
-that "the_production__has_it" as maker restore cut/cut-12 back
-that "  as_it_was" cmp back/cut.xml ed/cut/cut.xml
+as director person new --name Director --out ed/director.card --no-passphrase >/dev/null 2>&1
+echo "the cut" >ed/cut.mp4
+that "person_show__gives_the_public_key" types "person show director.card"
+that "encrypt__sends_the_cut_back" types "encrypt -r age1... -o cut.age cut.mp4" \
+    'age1[.]*' "$(grep -o 'age1[a-z0-9]*' .heard)"
+that "  to_the_director" is "$(age -d -i homes/director/identity.txt ed/cut.age)" "the cut"
 
 # --- a card from the page, which tests/page/test_hand_over.py makes in a browser
 as you person new --name You --out ed/you.card --no-passphrase >/dev/null 2>&1

@@ -125,7 +125,8 @@ export function abroadView(key: Key, status: Status, fresh: boolean) {
         : film && arrivalStep(film);
     return [pageHead(named(key.name), _("You have a copy from parcels"), !step && lookingForRolls(),
         lastReportButton(key), host.canWrite &&
-            button("send-cut", _("Send a cut"), () => goTo("home", () => sendCut().then(goHome)))),
+            button("send-cut", _("Send a cut"),
+                () => goTo("home", () => sendCut(key).then(goHome)))),
     urgent && nextStepBox(urgent, true),
     step && nextStepBox(step, !urgent, urgent ? "later-step" : undefined),
     film && (film.rolls ? rollPanels(key, film) : problemOf(film))];

@@ -11,8 +11,6 @@ export interface ParcelsHost {
     chooseOutbox(view: View, courier: boolean): Promise<string | Back>;
     /** The folder or disk with the parcels that have come. */
     chooseSource(view: View): Promise<string | Back>;
-    /** The folder with a cut that goes back to the director. */
-    chooseCut(view: View): Promise<string | Back>;
     /** Returns nothing if a dropped folder has no parcels. */
     examineFolder(item: DataTransferItem): Promise<DroppedParcels | undefined>;
     /** Takes the place of chooseSource(). */

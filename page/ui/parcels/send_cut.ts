@@ -1,104 +1,99 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The editor sends a cut back. Her kit stores a folder as a roll, and packs that roll into parcels.
-// The folder stays on her computer, so the verdict about formatting a card is not shown.
+// The editor sends a cut back: its video is encrypted to a contact file from safelight.html.
 
-import { type Content, make } from "../../common/dom";
+import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { type AnswerOf } from "../core/answers";
-import { actions, back, button } from "../core/controls";
+import { button } from "../core/controls";
 import { host } from "../core/host";
-import { run } from "../core/jobs";
-import { type Key, offloadLockers } from "../core/keys";
-import { problemOf } from "../core/messages";
-import { type Verdict } from "../core/offload";
-import { big, heading, pageHead } from "../core/parts";
-import { nameOf } from "../core/paths";
-import { type Back, BACK, moment, question } from "../core/screen";
-import { amount, facts, named, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
-import { world } from "../core/world";
-import { numberedSteps } from "./parts";
+import { progressOf, resultOf, run } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { trouble } from "../core/messages";
+import { big, heading, pageHead, warning, wrong } from "../core/parts";
+import { BACK, moment, question, type View } from "../core/screen";
+import { named, say } from "../core/text";
+import { type Run } from "../core/world";
+import { askContact, compareCode, encryptedFileName, invalidContact } from "../footage/recipient";
+import { acknowledgeRun, parcelRun, runProgress, startParcelRun } from "./parts";
 
 declare module "../core/answers" {
     interface JobAnswers {
-        "store-cut": Verdict;
-        "pack-cut": JobAnswers["pack-parcels"];
+        "encrypt-cut": { out: string };
     }
 }
 
-const NOT_SAFE = 7;
+const PAGE_CLIP_BYTES = 2 ** 30; // SL_PAGE_CLIP_MAX
 
-/** With these reasons, the director would not get the whole folder. Others are about copies. */
-const INCOMPLETE = ["card-read", "card-changed", "disk-full", "revoked", "placeholder", "left-out",
-    "unfinished", "damaged", "locker"];
-
-/** Her own key stays open, because the kit is needed only for these two jobs. */
-function chooseKit() {
-    return host.chooseKey({ among: () => world.keys.filter((key) => key.kit && !key.disk?.card),
-        view: () => [heading(_("This needs a kit")),
-            big(_("Ask the administrator for a kit for your cuts, and plug in its USB stick."))] });
+/** The director takes her key to the set, where a key of the film would expose the journal. */
+async function belongsToFilm(contact: AnswerOf<"show-contact">, key: Key) {
+    const { people = [] } = await run("people", {}, key);
+    return people.some((person) => person.words === contact.key_words);
 }
 
-/** Such as cut-20270131-1845, in the editor's time. */
-function newRollName() {
-    const local = new Date(Date.now() - new Date().getTimezoneOffset() * 60000);
-    return "cut-" + local.toISOString().slice(0, 16).replace(/[-:]/g, "").replace("T", "-");
+async function chooseRecipient(key: Key) {
+    for (let problem: View = () => ""; ;) {
+        const text = await askContact(() => _("Who is the cut for?"), problem);
+        if (text === BACK)
+            return BACK;
+        moment();
+        const contact = await run("show-contact", { upload: new Blob([text]) });
+        if (contact.exit !== 0)
+            problem = () => invalidContact(contact);
+        else if (await belongsToFilm(contact, key))
+            problem = () => wrong(say(
+                _("This key belongs to the film, so ask %s to make a new contact file in safelight.html."),
+                contact.name));
+        else
+            return await compareCode(contact) === BACK ? BACK : contact;
+    }
 }
 
-function whyNotStored(stored: Verdict): Content {
-    if (!stored.number || (stored.exit !== 0 && stored.exit !== NOT_SAFE))
-        return problemOf(stored);
-    const reasons = (stored.reason_messages ?? [])
-        .filter((_reason, i) => INCOMPLETE.includes(stored.reason_kinds?.[i] ?? ""));
-    return reasons.length > 0 && warningNotes({ warning_messages: reasons });
+function sizeWarning(one: Run) {
+    return (progressOf(one).all_bytes ?? 0) > PAGE_CLIP_BYTES &&
+        warning(_("safelight.html cannot open a video of more than 1 GB. Export a smaller one."));
 }
 
-/** An unchanged folder may be the same roll as before, and its parcels may have been lost. */
-async function packRoll(kit: Key, place: string, number: string) {
-    const packed = await run("pack-cut", { place, each0: number }, kit);
-    return packed.exit === 0 && packed.parcels === 0
-        ? run("pack-cut", { place, again: number }, kit) : packed;
+function showEncryptedCut(one: Run, file: string) {
+    return question("cut-encrypted", (done) => [
+        pageHead(_("The cut is encrypted"), "", button("done", _("Done"), done, "main")),
+        sizeWarning(one) ||
+            big(_("Send this file in any way. The recipient opens it in safelight.html.")),
+        make("p paper", { dir: "ltr" }, named(host.footage.shownPath(file)))]);
 }
 
-function askToRetry(problem: Content) {
-    return question<void | Back>("trouble", (done) => [heading(_("The work was not finished")),
-        make("div box", {}, problem),
-        actions(button("again", _("Try again"), () => done(), "main"), back(done))]);
+/** @returns false if it failed, and the user wants to try again */
+async function followEncryption(started: Run) {
+    const one = await question<Run | undefined>("parcels-progress",
+        (done) => runProgress(started, _("Encrypting the cut"), done, sizeWarning));
+    const answer = one && resultOf<"encrypt-cut">(one);
+    if (!one || !answer)
+        return true;
+    if (answer.exit === 0)
+        await showEncryptedCut(one, answer.out);
+    await acknowledgeRun(one);
+    if (answer.exit === 0 || one.stopped)
+        return true;
+    await trouble(() => _("The work was not finished"), answer);
+    return false;
 }
 
-function showPackedCut(source: string, place: string, packed: AnswerOf<"pack-cut">) {
-    return question("cut-packed", (done) => [
-        pageHead(_("The cut is packed"), facts(named(nameOf(source)), amount(packed.bytes)),
-            button("done", _("Done"), done, "main")),
-        numberedSteps([_("Send the parcels to the director"),
-            say(place === world.person ? _("Folder: %s, in your personal folder on this computer")
-                : _("Folder: %s, in %s"), "cut-parcels", nameOf(place))])]);
-}
-
-export async function sendCut() {
-    const kit = await chooseKit();
-    const source = kit === BACK ? BACK : await host.parcels.chooseCut(() => [
-        heading(_("Choose the folder with your cut")),
-        big(_("Everything in it is packed. Leave out the footage."))]);
-    if (kit === BACK || source === BACK)
+export async function sendCut(key: Key) {
+    const earlier = parcelRun("encrypt-cut"); // It goes on behind the lock.
+    if (earlier && await followEncryption(earlier))
         return;
-    for (;;) {
-        const place = await host.parcels.chooseOutbox(
-            () => heading(_("Where shall the parcels wait for the upload?")), false);
-        if (place === BACK || await host.allowWriting() === BACK)
+    const contact = await chooseRecipient(key);
+    while (contact !== BACK) {
+        const item = await host.publish.chooseVideo(() => [heading(_("Choose the video")),
+            big(_("Its size must be 1 GB or less."))]);
+        const place = item === BACK ? BACK : await host.publish.choosePlace(
+            () => heading(_("Where do you want to save the encrypted cut?")));
+        if (place === BACK)
             return;
-        moment(() => _("Packing the parcels"));
-        await host.backup.prepareState(kit);
-        const stored = await run("store-cut",
-            { source, locker: offloadLockers(kit)[0], roll: newRollName() }, kit);
-        const problem = whyNotStored(stored);
-        const packed = problem ? undefined : await packRoll(kit, place, stored.number);
-        if (packed?.exit === 0) {
-            await showPackedCut(source, place, packed);
-            return;
-        }
-        if (await askToRetry(packed ? problemOf(packed) : problem) === BACK)
+        await startParcelRun("encrypt-cut",
+            { item, place, name: encryptedFileName(), recipient: contact.recipient }, key);
+        const started = parcelRun("encrypt-cut");
+        if (started && await followEncryption(started))
             return;
     }
 }

@@ -139,6 +139,7 @@ export interface Asking extends Answer, Code {
 
 export interface ContactFile extends Code, Code<"key_words"> {
     name: string;
+    recipient: string;
 }
 
 export interface Invitation extends Code, Code<"maker_words"> {

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The screens that choose the person for whom a video is encrypted.
+
+import { type Content } from "../../common/dom";
+import { _ } from "../../common/language";
+import { type Answer } from "../core/answers";
+import { actions, back, button, field, fileButton, form, submit, typed } from "../core/controls";
+import { details } from "../core/messages";
+import { big, heading, sixNumbers, wrong } from "../core/parts";
+import { type Back, BACK, question, type View } from "../core/screen";
+import { say } from "../core/text";
+import { warningNotes } from "../core/warnings";
+import { type Code } from "../people/answers";
+
+const CONTACT_BYTES = 16000; // A contact file may have a mail around it.
+
+async function contactText(file: File) {
+    const bytes = new Uint8Array(await file.slice(0, CONTACT_BYTES).arrayBuffer());
+    const wide = bytes[0] === 255 ? "utf-16le" : bytes[0] === 254 && "utf-16be";
+    return new TextDecoder(wide || "utf-8").decode(bytes).replace(/\0/g, "");
+}
+
+export function invalidContact(refused: Answer): Content {
+    return [wrong(_("That is not a valid contact file. Ask them to send it again.")),
+        details([refused.error])];
+}
+
+/** @param problem why the one before was refused */
+export function askContact(title: View, problem: View) {
+    return question<string | Back>("whose-card", (done) => form("whose-card",
+        () => done(typed("card")), heading(title()),
+        big(
+            _("You need the contact file that this person made in safelight.html and sent to you.")),
+        problem(),
+        fileButton("card-file", _("Choose the contact file"),
+            ([file]) => contactText(file).then(done, () => done(""))),
+        field("card", _("Or paste its text"), { rows: 3, required: true, dir: "ltr" }),
+        actions(submit(_("Continue")), back(done))));
+}
+
+export function compareCode(recipient: Answer & Code & { name: string }) {
+    return question<true | Back>("compare", (done) => [
+        heading(say(_("Call %s"), recipient.name)),
+        big(_("Ask them to read out the verification code of their contact file. Does it match?")),
+        sixNumbers(recipient), warningNotes(recipient, "keeper-unreachable"),
+        actions(button("yes", _("Yes, it matches"), () => done(true), "main"),
+            button("no", _("No: cancel"), () => done(BACK)))]);
+}
+
+/** The name says when the file was made, and nothing of the film. */
+export function encryptedFileName() {
+    return new Date().toISOString().replace(/\D/g, "").slice(0, 14) + ".age";
+}
