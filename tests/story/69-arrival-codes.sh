@@ -13,7 +13,7 @@ store() { # KIT CARD: prints the roll's number
     "$1" --json offload "$2" --to camera --roll "$2" 2>.err |
         grep -o '[0-9]\{3\}-[0-9]\{3\}-[0-9]\{3\}' | head -n 1
 }
-new_code() { as far receive "$1" received 2>.err | grep -o '[0-9]\{5\}-[0-9]\{5\}' | head -n 1; }
+new_code() { as far receive "$1" received 2>.err | sed -n 's/^arrived: .*, code //p' | head -n 1; }
 set_up() {
     mkdir -p homes disks/a disks/b &&
         as admin init film --need 1 --locker camera --no-passphrase \
@@ -74,7 +74,7 @@ advises() { # CODE PATTERN KIT MESSAGE: the pattern is for the numbers after --a
 third=$(store two B002)
 that "a_second_upload__does_not_warn_of_the_other_kit" \
     yields 0 "not messages and j.early_rolls_left == 0" two send --parcels lost
-that "a_lost_batch__is_noticed" advises 3 '[0-9]+-' two "$(message out2)"
+that "a_lost_batch__is_noticed" advises 0 '[0-9]+-' two "$(message out2)"
 two send --parcels gap --again "$(advised)" >.log 2>&1 && find gap -size +4000k -delete
 request=$(message gap | grep '^send again')
 names_series() {
@@ -130,7 +130,8 @@ that "a_mail_without_text__is_refused" \
     yields 2 "said('arrival-code-missing')" two send --arrived picture.eml
 
 two send --parcels gap --again "$numbers" >.log 2>&1
-that "  and_the_roll_arrives" confirms "$third" two "$(message gap)"
+that "  and_the_roll_arrives" yields 0 "'$third' in [r.number for r in j.rolls if r.confirmed]" \
+    two send --arrived "$(message gap)"
 that "  which_ends_the_advice" is "$(advised)" ""
 
 # --- two copies of a kit's stick (PSEND-6)
@@ -140,7 +141,7 @@ both_arrive_in_one_folder() {
         two send --parcels cloud && copy send --parcels from-copy || return 1
     count=$(find cloud from-copy -type f | wc -l)
     cp from-copy/* cloud && is "$(find cloud -type f | wc -l)" "$count" &&
-        message cloud >.message && grep "$fourth code" .message && grep "$fifth code" .message
+        yields 0 "{'$fourth', '$fifth'} <= set(j.arrived)" as far receive cloud received
 }
 that "a_copied_stick__replaces_no_parcel" both_arrive_in_one_folder
 the_end

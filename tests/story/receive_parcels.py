@@ -161,7 +161,7 @@ def each_clip_restores_as_its_parcel_comes(need=2):
         answer = receive(6 if again else 0, again, 0 if again else 1)
         assert film.restored("A") == clips
     done = must("editor", "receive", FROM, TO)
-    assert f"\narrived: {answer['arrived'][0]}\n" in done.stdout
+    assert f"\narrived: {answer['arrived'][0]}, code " in done.stdout
     assert done.stdout.endswith(answer["message"])
     assert "format" not in done.stdout + done.stderr
 
