@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/base64.h"
 #include "base/fields.h"
 #include "text/mail_escapes.h"
 #include "text/text.h"
@@ -13,6 +14,7 @@
 #define BOUNDARIES_MAX  16u /* Only this many of the newest MIME boundaries are remembered. */
 #define DEPTH_MAX       3u  /* levels of mails that are attached to other mails in Base64 */
 #define BASE64_LINE_MIN 60u /* Mail programs write lines of 60 to 76 characters. */
+#define WORD_MAX        16u /* A sentence begins with fewer letters. */
 
 enum purpose {
     FOR_ARMOR,   /* Markup is dropped, and so are repeated texts. */
@@ -140,17 +142,75 @@ static bool is_page_with_script(struct sl_view part)
            text_contains(consume_part_body(NULL, &part), "<script");
 }
 
-/* Decoding stops at the first line that is not Base64, which should be the end of the part. */
-static bool is_end_of_base64(struct sl_view rest)
+static size_t count_leading_base64(struct sl_view line)
+{
+    size_t count = 0;
+
+    while (count < line.len && text_is_base64_char(line.at[count]))
+        count++;
+    return count;
+}
+
+/* A line that is neither the part's end nor a sentence, or that more Base64 follows, is damage. */
+static bool is_end_of_base64(const struct mime_parser *parser, struct sl_view rest)
 {
     const struct sl_view line = sl_view_until(&rest, '\n');
-    const struct sl_view next = sl_view_until(&rest, '\n');
-    size_t more = 0;
 
-    while (more < next.len && text_is_base64_char(next.at[more]))
-        more++;
-    return line.len == 0 ? more < next.len || more < BASE64_LINE_MIN
-                         : sl_field_has_prefix(line, "--") || sl_field_has_prefix(line, "From ");
+    if (is_end_of_part(parser, line) || sl_field_has_prefix(line, "--"))
+        return true;
+    return count_leading_base64(rest) < BASE64_LINE_MIN &&
+           (line.len == 0 || (count_leading_base64(line) < WORD_MAX && text_contains(line, " ")));
+}
+
+/* Appends the bytes of one line. With *is_after_gap, it first skips up to the next `separator`. */
+static sl_rc append_base64_line(struct sl_view base64, uint8_t separator, bool *is_after_gap,
+                                struct sl_buf *part, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(base64.len);
+    size_t len = 0, from = 0;
+
+    SL_TRY(sl_buf_put(&bytes, base64, err));
+    if (base64.len < 2 ||
+        (!sl_base64_decode(base64, bytes.at, &len) &&
+         !sl_base64_decode((struct sl_view){ base64.at, base64.len / 4 * 4 }, bytes.at, &len)))
+        return SL_OK;
+    while (*is_after_gap && from < len)
+        *is_after_gap = bytes.at[from++] != separator;
+    return sl_buf_put(part, (struct sl_view){ bytes.at + from, len - from }, err);
+}
+
+/* Each line of Base64 is decoded alone, so damage spoils no other. The lines of text that touch
+ * the damage are left out, because half of a number is another number. */
+static sl_rc decode_intact_lines(const struct mime_parser *parser, struct sl_view *rest,
+                                 uint8_t separator, struct sl_buf *part, struct sl_err *err)
+{
+    bool is_after_gap = false;
+
+    while (!is_end_of_base64(parser, *rest)) {
+        const struct sl_view line = sl_view_until(rest, '\n');
+        const size_t count = count_leading_base64(line);
+        const bool is_padded = count % 4 >= 2 && count < line.len && line.at[count] == '=' &&
+                               count_leading_base64(*rest) < BASE64_LINE_MIN;
+        const bool is_intact = is_padded || (count == line.len && count % 4 == 0);
+        /* A line that has lost a character somewhere is of no use, unless it was cut off. */
+        if (is_intact || count < line.len || is_end_of_base64(parser, *rest))
+            SL_TRY(append_base64_line((struct sl_view){ line.at, count }, separator, &is_after_gap,
+                                      part, err));
+        if (is_padded)
+            break;
+        is_after_gap |= !is_intact;
+        while (!is_intact && part->len > 0 && part->at[part->len - 1] != separator)
+            part->len--;
+    }
+    return SL_OK;
+}
+
+/* Some programs wrap Base64 in the middle of a group of four characters. */
+static bool has_whole_groups_per_line(struct sl_view body)
+{
+    const size_t first = sl_view_until(&body, '\n').len;
+
+    return first % 4 == 0 || sl_view_until(&body, '\n').len != first;
 }
 
 /* NOLINTBEGIN(misc-no-recursion): DEPTH_MAX limits it */
@@ -165,12 +225,12 @@ static sl_rc visit_part(struct mime_parser *parser, struct sl_view *rest, struct
                                  .purpose = parser->purpose };
     const struct mime_headers headers = parse_mime_headers(parser, rest);
 
-    if (headers.base64)
+    if (headers.base64 && parser->purpose == FOR_READING && has_whole_groups_per_line(*rest))
+        SL_TRY(decode_intact_lines(parser, rest, headers.html ? '>' : '\n', &part, err));
+    else if (headers.base64)
         SL_TRY(text_decode_base64_lines(rest, &part, err));
     else if (!headers.container)
         SL_TRY(sl_buf_put(&part, consume_part_body(parser, rest), err));
-    if (headers.base64 && parser->purpose == FOR_READING && !is_end_of_base64(*rest))
-        return SL_OK;
     if (headers.quoted_printable)
         text_unescape_in_place(&part, text_unescape_quoted_printable);
     /* Skip parts that contain a script: a reply may include one of Safelight's HTML pages, whose
