@@ -11,6 +11,7 @@
 #include "context/production.h"
 #include "home/lost_keepers.h"
 #include "home/seen_folder.h"
+#include "journal/missing_parts.h"
 #include "journal/second_copy.h"
 #include "status/health.h"
 #include "status/received_surplus.h"
@@ -43,14 +44,15 @@ static sl_rc clear_given_up_flag_of_whole_rolls(struct sl *sl, const struct sl_s
 
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        const struct sl_item_id item = sl_survey_roll_item_id(j, &roll);
-        struct sl_roll_health health;
-        if (!sl_findings_is_roll_given_up(j->findings, item))
+        struct sl_roll_loss loss;
+        if (!sl_missing_parts_is_damage_accepted(j, &roll))
             continue;
-        SL_TRY(sl_survey_roll_health(survey, &roll, &health, err));
-        if (health.given_up)
+        SL_TRY(sl_survey_find_roll_loss(survey, &roll, &loss, err));
+        if (!loss.is_restorable)
             continue;
-        SL_TRY(sl_findings_set_roll_given_up(j->findings, item, false, err));
+        SL_TRY(sl_missing_parts_stop_accepting_damage(j, &roll, err));
+        if (sl_missing_parts_is_unfinished(&roll))
+            continue;
         sl_log(sl, SL_SAY_INFO,
                _("roll %s was given up as lost, but is whole again and counts again in the "
                  "production's health"),

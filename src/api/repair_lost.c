@@ -10,6 +10,9 @@
 #include "base/message.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"
+#include "context/received.h"
+#include "journal/answered.h"
+#include "journal/missing_parts.h"
 #include "journal/roll_name.h"
 #include "status/health.h"
 #include "status/received_surplus.h"
@@ -28,14 +31,15 @@ static sl_rc find_unrepairable_roll(const struct sl_survey *survey, const char *
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         struct sl_roll_health health;
-        bool unrepairable = false;
+        struct sl_roll_loss loss;
         if (is_number ? strcmp(roll.number, numbered[0].number) != 0
                       : !sl_roll_name_matches(j, &roll, roll_name))
             continue;
         match_count++;
         SL_TRY(sl_survey_roll_health(survey, &roll, &health, err));
-        SL_TRY(sl_survey_can_give_up_roll(survey, &roll, &unrepairable, err));
-        if (!unrepairable)
+        SL_TRY(sl_survey_find_roll_loss(survey, &roll, &loss, err));
+        if (!sl_missing_parts_is_unfinished(&roll) &&
+            (!loss.is_beyond_repair || sl_journal_is_only_from_parcels(j)))
             continue;
         if (damaged_count++ > 0 && strcmp(roll.number, ret->number) != 0)
             return sl_fail(err, SL_E_USAGE,
@@ -73,6 +77,51 @@ static sl_rc fail_unless_entries_are_lost(const struct sl_survey *survey, struct
                         "safelight repair"));
 }
 
+/* What a copy from parcels lacks may still come, so only a second command accepts its loss. */
+static sl_rc mark_roll(const struct sl_survey *survey, const struct sl_roll *roll,
+                       struct sl_err *err)
+{
+    const struct sl_journal *j = survey->journal;
+    struct sl_roll_loss loss;
+
+    SL_TRY(sl_survey_find_roll_loss(survey, roll, &loss, err));
+    const bool is_lost = sl_received_keepers_with_copy_in_use(j->vault) != 0
+                             ? sl_missing_parts_are_given_up(j, roll)
+                             : loss.is_beyond_repair;
+    return sl_missing_parts_give_up(j, roll, is_lost && !loss.is_restorable, err);
+}
+
+static bool names_unfinished_roll(const struct sl_journal *j, const char *roll_name)
+{
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        if (sl_missing_parts_is_unfinished(&roll) && sl_roll_name_matches(j, &roll, roll_name))
+            return true;
+    }
+    return false;
+}
+
+/* A copy from parcels shows that a roll is unfinished, but not that anything is beyond repair. */
+static sl_rc load_journal(struct sl *sl, const struct sl_give_up *job, struct sl_production *prod,
+                          struct sl_journal **j, struct sl_err *err)
+{
+    SL_TRY(sl_production_open(sl, &job->at, prod, err));
+    if (job->roll != NULL && sl_received_is_any_copy_available(sl, prod)) {
+        sl_received_allow_reading_copies(sl, prod, SL_RECEIVED_ALWAYS);
+        SL_TRY(sl_production_sync_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j,
+                                                       err));
+        if (names_unfinished_roll(*j, job->roll))
+            return SL_OK;
+        sl_journal_free(SL_TAKE(*j));
+        sl_production_clear(prod);
+        SL_TRY(sl_production_open(sl, &job->at, prod, err));
+    }
+    SL_TRY(
+        sl_production_sync_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j, err));
+    sl_received_warn_of_surplus(sl, prod, *j);
+    return SL_OK;
+}
+
 sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_given_up *ret,
                         struct sl_err *err)
 {
@@ -83,18 +132,14 @@ sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_g
     struct sl_given_up result = { 0 };
     struct sl_roll roll = { 0 };
 
-    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
-    SL_TRY(
-        sl_production_sync_journal_with_timeout(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
+    SL_TRY(load_journal(sl, job, &prod, &j, err));
     sl_misplaced_files_warn(sl, j);
-    sl_received_warn_of_surplus(sl, &prod, j);
     SL_TRY(sl_health_survey_keepers(&prod, j, true, &survey, &result.health, err));
     SL_TRY(job->roll != NULL ? find_unrepairable_roll(&survey, job->roll, &roll, err)
                              : fail_unless_entries_are_lost(&survey, err));
     if (!job->dry_run) {
         SL_TRY(job->roll != NULL
-                   ? sl_findings_set_roll_given_up(j->findings, sl_survey_roll_item_id(j, &roll),
-                                                   true, err)
+                   ? mark_roll(&survey, &roll, err)
                    : sl_findings_set_given_up_entry_count(j->findings, survey.lost_entries, err));
         SL_TRY(sl_findings_save(j->findings, err));
         SL_TRY(sl_survey_production_health(&survey, &result.health, err));

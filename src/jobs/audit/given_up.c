@@ -13,7 +13,7 @@ static sl_rc collect_packs_by_given_up_state(const struct sl_journal *j, bool gi
 {
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (sl_missing_parts_are_given_up(j, &roll) != given_up)
+        if (sl_missing_parts_is_damage_accepted(j, &roll) != given_up)
             continue;
         for (size_t n = 0; n < roll.part_count; n++) {
             const struct sl_journal_entry part = sl_journal_roll_part(j, &roll, n);

@@ -257,13 +257,6 @@ struct sl_item_id sl_survey_entry_item_id(const struct sl_journal *j,
     return sl_item_id_make(sl_journal_session_at(j, e->session).summary.session, e->number);
 }
 
-struct sl_item_id sl_survey_roll_item_id(const struct sl_journal *j, const struct sl_roll *roll)
-{
-    const struct sl_journal_entry e = sl_journal_roll_part(j, roll, 0);
-
-    return sl_survey_entry_item_id(j, &e);
-}
-
 static void load_verified_keepers(struct grade_counter *c, const struct sl_roll *roll)
 {
     const struct sl_survey *s = c->survey;
@@ -318,8 +311,9 @@ static sl_rc grade_roll(struct grade_counter *c, const struct sl_roll *roll, str
     if (sl_missing_parts_is_unfinished(roll))
         grade_unfinished_roll(c, roll);
     c->roll.level = c->tally.worst.level;
-    c->roll.given_up = (!c->tally.worst.restorable || sl_missing_parts_is_unfinished(roll)) &&
-                       sl_findings_is_roll_given_up(j->findings, sl_survey_roll_item_id(j, roll));
+    c->roll.given_up = c->tally.worst.restorable ? sl_missing_parts_is_unfinished(roll) &&
+                                                       sl_missing_parts_are_given_up(j, roll)
+                                                 : sl_missing_parts_is_damage_accepted(j, roll);
     if (c->tally.worst.next_step == SL_STEP_SEND && session != SIZE_MAX &&
         sl_journal_session_at(j, session).revoked)
         c->tally.worst.next_step = SL_STEP_GIVE_UP;
@@ -336,17 +330,18 @@ sl_rc sl_survey_roll_health(const struct sl_survey *s, const struct sl_roll *rol
     return SL_OK;
 }
 
-sl_rc sl_survey_can_give_up_roll(const struct sl_survey *s, const struct sl_roll *roll, bool *ret,
-                                 struct sl_err *err)
+sl_rc sl_survey_find_roll_loss(const struct sl_survey *s, const struct sl_roll *roll,
+                               struct sl_roll_loss *ret, struct sl_err *err)
 {
     struct grade_counter c = { .survey = s };
 
     SL_TRY(grade_roll(&c, roll, err));
     const struct sl_health_grade g = c.tally.worst;
     const bool never_arrived = (unsigned)__builtin_popcount(c.delivered) < s->journal->vault->need;
-    *ret = sl_missing_parts_is_unfinished(roll) || g.next_step == SL_STEP_SALVAGE ||
-           g.next_step == SL_STEP_SEND || g.next_step == SL_STEP_GIVE_UP ||
-           (g.next_step == SL_STEP_RECONNECT && !g.restorable && never_arrived);
+    ret->is_restorable = g.restorable;
+    ret->is_beyond_repair = g.next_step == SL_STEP_SALVAGE || g.next_step == SL_STEP_SEND ||
+                            g.next_step == SL_STEP_GIVE_UP ||
+                            (g.next_step == SL_STEP_RECONNECT && !g.restorable && never_arrived);
     return SL_OK;
 }
 

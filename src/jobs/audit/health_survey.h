@@ -52,9 +52,12 @@ sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, st
 sl_rc sl_survey_roll_health(const struct sl_survey *s, const struct sl_roll *roll,
                             struct sl_roll_health *ret, struct sl_err *err);
 
-/* Finds out whether the user may give a trusted roll up (REPAIR-12). */
-sl_rc sl_survey_can_give_up_roll(const struct sl_survey *s, const struct sl_roll *roll, bool *ret,
-                                 struct sl_err *err);
+struct sl_roll_loss {
+    bool is_restorable;    /* every pack that its known parts list can be rebuilt */
+    bool is_beyond_repair; /* REPAIR-12 lets the user give it up, even if it is complete */
+};
+sl_rc sl_survey_find_roll_loss(const struct sl_survey *s, const struct sl_roll *roll,
+                               struct sl_roll_loss *ret, struct sl_err *err);
 
 /* health_undecided.c: counts the undecided rolls. If any work is undecided, and nothing is worse,
  * it lowers *h, and sets *roll to such a roll or to SIZE_MAX. It sets *keeper if that keeper must
@@ -76,5 +79,3 @@ bool sl_survey_runs_overlap(const struct sl_pack_runs *sorted, struct sl_pack_ru
 
 struct sl_item_id sl_survey_entry_item_id(const struct sl_journal *j,
                                           const struct sl_journal_entry *e);
-/* Returns the roll's first entry, by which sl_findings_set_roll_given_up() knows the roll. */
-struct sl_item_id sl_survey_roll_item_id(const struct sl_journal *j, const struct sl_roll *roll);

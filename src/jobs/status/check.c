@@ -166,8 +166,7 @@ static sl_rc defer_to_complete_roll(struct check_run *run, const struct sl_roll 
     struct sl_roll whole;
 
     SL_TRY(sl_complete_roll_find_for_partial_roll(run->sl, run->prod, j, roll, &whole, err));
-    if (whole.index != roll->index && whole.locker == roll->locker &&
-        is_roll_requested(run, &whole))
+    if (whole.index != roll->index && is_roll_requested(run, &whole))
         (void)snprintf(run->result->good_roll, sizeof run->result->good_roll, "%s/%s",
                        j->vault->lockers[whole.locker].alias, whole.name);
     return SL_OK;
@@ -186,7 +185,7 @@ static sl_rc assess_roll(struct check_run *run, const struct sl_roll *roll, stru
         return sl_fail_from(err, rc, &cause);
     if (!run->use_known_results)
         record_which_keepers_hold_roll(run, roll);
-    if (rc == SL_E_BROKEN && sl_missing_parts_are_given_up(run->args->journal, roll)) {
+    if (rc == SL_E_BROKEN && sl_missing_parts_is_damage_accepted(run->args->journal, roll)) {
         (void)sl_fail_as(&cause, rc, SL_TAG("roll-given-up"),
                          _("this roll was given up as lost; unless a later roll of the card is "
                            "safe, offload the card again"));

@@ -379,21 +379,22 @@ bool sl_findings_is_entry_disputed(struct sl_findings *f, struct sl_item_id entr
     return f != NULL && has_finding(f, &NO_KEEPER, SL_FOUND_DISPUTED_ENTRY, entry, 1);
 }
 
-sl_rc sl_findings_set_roll_given_up(struct sl_findings *f, struct sl_item_id roll, bool given_up,
-                                    struct sl_err *err)
+sl_rc sl_findings_set_roll_given_up(struct sl_findings *f, enum sl_finding_kind kind,
+                                    struct sl_item_id roll, bool given_up, struct sl_err *err)
 {
     if (f != NULL)
-        set_finding(f, &NO_KEEPER, SL_FOUND_GIVEN_UP_ROLL, roll, given_up);
-    if (sl_findings_is_roll_given_up(f, roll) != given_up)
+        set_finding(f, &NO_KEEPER, kind, roll, given_up);
+    if (sl_findings_is_roll_given_up(f, kind, roll) != given_up)
         return sl_fail(err, SL_E_REFUSED,
                        _("a key folder can give up at most %u rolls that are beyond repair"),
                        SL_FINDINGS_PER_KIND_MAX);
     return SL_OK;
 }
 
-bool sl_findings_is_roll_given_up(struct sl_findings *f, struct sl_item_id roll)
+bool sl_findings_is_roll_given_up(struct sl_findings *f, enum sl_finding_kind kind,
+                                  struct sl_item_id roll)
 {
-    return f != NULL && has_finding(f, &NO_KEEPER, SL_FOUND_GIVEN_UP_ROLL, roll, 1);
+    return f != NULL && has_finding(f, &NO_KEEPER, kind, roll, 1);
 }
 
 sl_rc sl_findings_set_given_up_entry_count(struct sl_findings *f, uint64_t count,

@@ -30,6 +30,8 @@ enum sl_finding_kind {
     SL_FOUND_GIVEN_UP_ENTRIES = 7,
     /* Of one keeper as a whole: see sl_findings_get_obstacle(). */
     SL_FOUND_OBSTACLE = 8,
+    /* Of no single keeper: see sl_findings_set_roll_given_up(). */
+    SL_FOUND_GIVEN_UP_UNFINISHED = 9,
 };
 
 struct sl_item_id { /* a pack or an entry */
@@ -94,12 +96,14 @@ bool sl_findings_has_disputed_pack(struct sl_findings *f, struct sl_item_id firs
 void sl_findings_set_entry_disputed(struct sl_findings *f, struct sl_item_id entry, bool disputed);
 bool sl_findings_is_entry_disputed(struct sl_findings *f, struct sl_item_id entry);
 
-/* ---- rolls that are beyond repair, each named by its first entry (audit/health_survey.h) ---- */
+/* ---- rolls that were given up (journal/missing_parts.h) ---- */
 
-/* SL_E_REFUSED: too many rolls were given up. */
-sl_rc sl_findings_set_roll_given_up(struct sl_findings *f, struct sl_item_id roll, bool given_up,
-                                    struct sl_err *err);
-bool sl_findings_is_roll_given_up(struct sl_findings *f, struct sl_item_id roll);
+/* `kind` is SL_FOUND_GIVEN_UP_ROLL or SL_FOUND_GIVEN_UP_UNFINISHED. SL_E_REFUSED: too many rolls
+ * were given up. */
+sl_rc sl_findings_set_roll_given_up(struct sl_findings *f, enum sl_finding_kind kind,
+                                    struct sl_item_id roll, bool given_up, struct sl_err *err);
+bool sl_findings_is_roll_given_up(struct sl_findings *f, enum sl_finding_kind kind,
+                                  struct sl_item_id roll);
 
 /* ---- lost entries of no known roll: only their number is recorded ---- */
 

@@ -85,13 +85,60 @@ sl_rc sl_missing_parts_mark_lost_ends(struct sl_journal *j, struct sl_err *err)
     return sl_journal_io_status(j, err);
 }
 
-bool sl_missing_parts_are_given_up(const struct sl_journal *j, const struct sl_roll *roll)
+static struct sl_item_id first_entry_of(const struct sl_journal *j, const struct sl_roll *roll)
 {
     const struct sl_journal_entry first = sl_journal_roll_part(j, roll, 0);
     const struct sl_journal_session session = sl_journal_session_at(j, first.session);
 
-    return sl_findings_is_roll_given_up(j->findings,
-                                        sl_item_id_make(session.summary.session, first.number));
+    return sl_item_id_make(session.summary.session, first.number);
+}
+
+/* These marks name the roll's newest part, so they end when the roll grows. */
+enum unfinished_mark { MARK_END, MARK_DAMAGE };
+
+static bool has_mark(const struct sl_journal *j, const struct sl_roll *roll,
+                     enum unfinished_mark mark)
+{
+    return sl_findings_is_roll_given_up(j->findings, SL_FOUND_GIVEN_UP_UNFINISHED,
+                                        sl_item_id_make(roll->last_part_hash, mark));
+}
+
+static sl_rc set_mark(const struct sl_journal *j, const struct sl_roll *roll,
+                      enum unfinished_mark mark, bool is_set, struct sl_err *err)
+{
+    return sl_findings_set_roll_given_up(j->findings, SL_FOUND_GIVEN_UP_UNFINISHED,
+                                         sl_item_id_make(roll->last_part_hash, mark), is_set, err);
+}
+
+bool sl_missing_parts_is_damage_accepted(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    return sl_findings_is_roll_given_up(j->findings, SL_FOUND_GIVEN_UP_ROLL,
+                                        first_entry_of(j, roll)) ||
+           (sl_missing_parts_is_unfinished(roll) && has_mark(j, roll, MARK_DAMAGE));
+}
+
+bool sl_missing_parts_are_given_up(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    return sl_missing_parts_is_damage_accepted(j, roll) ||
+           (sl_missing_parts_is_unfinished(roll) && has_mark(j, roll, MARK_END));
+}
+
+sl_rc sl_missing_parts_give_up(const struct sl_journal *j, const struct sl_roll *roll,
+                               bool is_damaged, struct sl_err *err)
+{
+    if (!sl_missing_parts_is_unfinished(roll))
+        return sl_findings_set_roll_given_up(j->findings, SL_FOUND_GIVEN_UP_ROLL,
+                                             first_entry_of(j, roll), true, err);
+    SL_TRY(set_mark(j, roll, MARK_END, true, err));
+    return is_damaged ? set_mark(j, roll, MARK_DAMAGE, true, err) : SL_OK;
+}
+
+sl_rc sl_missing_parts_stop_accepting_damage(const struct sl_journal *j, const struct sl_roll *roll,
+                                             struct sl_err *err)
+{
+    SL_TRY(set_mark(j, roll, MARK_DAMAGE, false, err));
+    return sl_findings_set_roll_given_up(j->findings, SL_FOUND_GIVEN_UP_ROLL,
+                                         first_entry_of(j, roll), false, err);
 }
 
 bool sl_missing_parts_is_unfinished(const struct sl_roll *roll)

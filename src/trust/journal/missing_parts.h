@@ -12,8 +12,15 @@ sl_rc sl_missing_parts_mark_gap(const struct sl_journal *j, struct sl_roll *roll
 /* Sets `lacks_parts` of the rolls whose newest parts are missing. It needs the verdicts' index. */
 sl_rc sl_missing_parts_mark_lost_ends(struct sl_journal *j, struct sl_err *err);
 
-/* Returns whether the user has accepted the roll's losses with `repair --lost` (REPAIR-12). */
+/* Returns whether the user has given the roll up with `repair --lost` (REPAIR-12). */
 bool sl_missing_parts_are_given_up(const struct sl_journal *j, const struct sl_roll *roll);
+/* Returns whether that covers stored data too, and not only the end of an unfinished roll. */
+bool sl_missing_parts_is_damage_accepted(const struct sl_journal *j, const struct sl_roll *roll);
+/* The caller of these two saves j->findings. `is_damaged` matters only for an unfinished roll. */
+sl_rc sl_missing_parts_give_up(const struct sl_journal *j, const struct sl_roll *roll,
+                               bool is_damaged, struct sl_err *err);
+sl_rc sl_missing_parts_stop_accepting_damage(const struct sl_journal *j, const struct sl_roll *roll,
+                                             struct sl_err *err);
 
 /* Returns whether the roll is readable, and its offload was only interrupted. */
 bool sl_missing_parts_is_unfinished(const struct sl_roll *roll);
