@@ -148,6 +148,8 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
               "receive` says which parcels are missing\n"
               "  if none is, ask the sender for roll %s, or for the clips that you need"),
             roll->name, roll->number);
+        if (!sl_missing_parts_are_given_up(j, roll))
+            sl_selection_advise_on_unfinished(roll, failure);
         return;
     }
     const struct sl_keeper_report *refusing = find_refusing_keeper(result, prod->vault->need);
@@ -163,18 +165,17 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
         (void)sl_advise(
             failure, failure->rc, SL_TAG("connect-keepers", .keepers = names),
             _("connect the keepers that may have the missing data, and restore again: %s"), names);
-    if (sl_missing_parts_are_given_up(j, roll))
+    const bool lacks_only_end = sl_meaning_has_kind(&failure->meaning, "roll-incomplete");
+    const bool is_given_up = sl_missing_parts_are_given_up(j, roll);
+    if (sl_missing_parts_is_damage_accepted(j, roll) || (is_given_up && lacks_only_end))
         (void)sl_advise(
             failure, failure->rc, SL_TAG("roll-given-up"),
             _("roll '%s' was given up as lost: use a later roll of its card, or offload "
               "the card again"),
             roll->name);
     else if (sl_missing_parts_is_unfinished(roll) && !roll->revoked &&
-             sl_meaning_has_kind(&failure->meaning, "roll-incomplete"))
-        (void)sl_advise(failure, failure->rc, NULL,
-                        _("finish its offload, or offload the card again; if the card is gone: "
-                          "safelight repair --lost %s"),
-                        roll->number);
+             (lacks_only_end || is_given_up))
+        sl_selection_advise_on_unfinished(roll, failure);
     else if (roll->packs > 0)
         explain_missing_shards(prod, j, roll, missing_before, result, failure);
 }

@@ -107,22 +107,25 @@ static enum sl_roll_outcome explain_missing_data(const struct film_restore *run,
                                                  const struct sl_err *cause)
 {
     struct sl_roll_report *report = &run->result->rolls[roll->index];
+    const struct sl_journal *j = run->selection->journal;
+    const bool is_accepted = sl_selection_accepts_failure(j, roll, cause);
 
+    if (is_accepted && run->totals.unwritten > 0)
+        return SL_ROLL_NOT_WRITTEN;
+    if (run->result->from_parcels && is_accepted)
+        return SL_ROLL_UNFINISHED;
     if (run->result->from_parcels &&
         (report->outcome == SL_ROLL_PENDING || run->totals.damaged > 0))
         return SL_ROLL_DAMAGED;
     if (run->result->from_parcels)
         return run->totals.unwritten > 0 ? SL_ROLL_NOT_WRITTEN : report->outcome;
-    if (run->totals.unwritten > 0 && report->is_accepted)
-        return SL_ROLL_NOT_WRITTEN;
     if (sl_missing_parts_is_unfinished(roll) &&
         !sl_meaning_has_kind(&cause->meaning, "files-failed"))
         return SL_ROLL_UNFINISHED;
-    sl_restore_survey_find_keepers(run->prod, run->selection->journal, roll, &run->result->total,
-                                   report);
-    return report->plug_in != 0  ? SL_ROLL_ELSEWHERE
-           : report->is_accepted ? SL_ROLL_UNFINISHED
-                                 : SL_ROLL_DAMAGED;
+    sl_restore_survey_find_keepers(run->prod, j, roll, &run->result->total, report);
+    return report->plug_in != 0 ? SL_ROLL_ELSEWHERE
+           : is_accepted        ? SL_ROLL_UNFINISHED
+                                : SL_ROLL_DAMAGED;
 }
 
 /* Before their originals come, the proxy clips of two cards may look like those of one. They are
@@ -205,7 +208,9 @@ static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_
         report->outcome = SL_ROLL_NO_SPACE;
     } else if (rc == SL_E_BROKEN) {
         report->outcome = explain_missing_data(run, &item.roll, &cause);
-        if (report->outcome == SL_ROLL_UNFINISHED && report->is_accepted)
+        /* Later parcels may bring a file that has failed. */
+        if (report->outcome == SL_ROLL_UNFINISHED && report->is_accepted &&
+            !(run->result->from_parcels && sl_meaning_has_kind(&cause.meaning, "files-failed")))
             sl_restored_rolls_add(run->sl, run->prod, &item.roll);
     } else if (rc == SL_E_CANCELLED) {
         return sl_fail_from(err, rc, &cause);
@@ -289,6 +294,10 @@ static sl_rc fail_if_film_incomplete(const struct film_restore *run, struct sl_e
         if (outcome == SL_ROLL_LOCKED && is_daily_step(run) && !may_be_own_footage(run, i))
             continue;
         if (outcome == SL_ROLL_UNFINISHED && result->rolls[i].is_accepted)
+            continue;
+        if (is_daily_step(run) && result->rolls[i].is_accepted &&
+            !sl_proxies_is_proxy_roll(result->rolls[i].name) &&
+            (outcome == SL_ROLL_NOT_ARRIVED || outcome == SL_ROLL_PARTLY_ARRIVED))
             continue;
         count += outcome >= SL_ROLL_PENDING;
         if (outcome == SL_ROLL_DAMAGED || outcome == SL_ROLL_MISREAD ||

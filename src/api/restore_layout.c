@@ -34,7 +34,7 @@ static sl_rc count_awaited_originals(const struct layout *l, struct sl_err *err)
         if (i < sl_journal_total_roll_count(j))
             SL_TRY(sl_proxy_selection_warn_of_clips_without(l->sl, l->prod, l->selection, i,
                                                             &holds_proxies, err));
-        l->result->awaited += !holds_proxies;
+        l->result->awaited += !holds_proxies && !report->is_accepted;
     }
     return SL_OK;
 }

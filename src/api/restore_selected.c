@@ -55,8 +55,7 @@ static sl_rc restore_roll(struct rolls_restore *run, size_t index, struct sl_sel
     item->args.one_thread = job->one_thread;
     item->args.is_awaited = is_awaited(run, &item->roll);
     item->args.totals = &run->totals;
-    run->totals.sums_up_awaited =
-        item->args.is_awaited && (job->used_in_count > 0 || run->selection->rolls.count > 1);
+    run->totals.sums_up_awaited = item->args.is_awaited;
     run->totals.unwritten = 0;
     sl_used_in_count_files_of(&item->args, &run->progress);
     sl_restore_advice_warn_of_unsent_original(run->sl, job, j, &item->roll);
@@ -67,6 +66,19 @@ static sl_rc restore_roll(struct rolls_restore *run, size_t index, struct sl_sel
         sl_journal_is_only_from_parcels(j))
         sl_restored_rolls_add(run->sl, run->prod, &item->roll);
     return SL_OK;
+}
+
+/* A single roll also gets the advice on how much has come, or whom to ask. */
+static sl_rc fail_one_awaited_roll(const struct rolls_restore *run, const struct sl_roll *roll,
+                                   const uint64_t missing_before[SL_KEEPERS_MAX],
+                                   struct sl_err *err)
+{
+    struct sl_err cause = { 0 };
+    const sl_rc rc = sl_awaited_rolls_fail(roll->name, 1, &cause);
+
+    sl_restore_advice_explain_failed_roll(run->prod, run->selection->journal, roll, missing_before,
+                                          run->result, &cause);
+    return sl_fail_as(err, rc, SL_CAUSE(&cause, .code = "not-uploaded"), "%s", cause.text);
 }
 
 /* Returns SL_OK also for a roll that needs no failure of its own. */
@@ -87,19 +99,21 @@ static sl_rc restore_and_explain(struct rolls_restore *run, size_t index, struct
     if (rc == SL_OK || item.roll.withheld)
         return rc;
     const uint64_t awaited = result->awaited_files - awaited_before;
-    if (awaited > 0 || sl_missing_parts_are_given_up(j, &item.roll))
+    if (awaited > 0 || sl_missing_parts_is_damage_accepted(j, &item.roll))
         for (size_t k = 0; k < SL_KEEPERS_MAX; k++)
             run->no_repair[k] += result->keepers[k].lacks_shards - missing_before[k];
     if (rc != SL_E_BROKEN)
         return rc;
     if (!sl_selection_roll_at(run->selection, index).named && run->totals.unwritten == 0 &&
-        sl_selection_accepts_unfinished(j, &item.roll) &&
+        sl_selection_accepts_failure(j, &item.roll, err) &&
         !sl_restore_advice_may_get_more(run->prod, j, &item.roll, result, err)) {
         sl_warn(run->sl, SL_CAUSE(err), "%s", err->text);
         return SL_OK;
     }
     if (run->totals.sums_up_awaited && awaited > 0 &&
         awaited == result->failed_files - failed_before) {
+        if (run->selection->rolls.count == 1 && run->job->used_in_count == 0)
+            return fail_one_awaited_roll(run, &item.roll, missing_before, err);
         if (run->awaited_count++ == 0)
             memcpy(run->first_awaited, item.roll.name, sizeof run->first_awaited);
         return SL_OK;
@@ -120,7 +134,9 @@ static sl_rc restore_each_roll(struct rolls_restore *run, struct sl_err *err)
         const sl_rc rc = restore_and_explain(run, i, &cause);
         if (rc == SL_OK)
             continue;
-        const char *kind = sl_selection_journal_roll(selection, i).withheld ? cause.kind : "";
+        const bool has_code =
+            sl_selection_journal_roll(selection, i).withheld || sl_awaited_rolls_is_failure(&cause);
+        const char *kind = has_code ? cause.kind : "";
         /* A server's refusal must not hide the failure of an earlier roll. */
         const bool refused = rc == SL_E_BROKEN && cause.rc == SL_E_RETRY;
         if (!refused || last_failure == SL_OK)

@@ -87,7 +87,8 @@ static enum sl_roll_outcome locate_roll(const struct roll_survey *s, const struc
     if (!s->result->from_parcels)
         return is_only_elsewhere(s, roll, report) ? SL_ROLL_ELSEWHERE : SL_ROLL_PENDING;
     (void)sl_last_result_find_roll(s->received, s->prod->vault, roll, &arrival);
-    if (arrival == SL_ARRIVAL_ABSENT)
+    if (arrival == SL_ARRIVAL_ABSENT &&
+        !(report->is_accepted && sl_missing_parts_is_damage_accepted(s->journal, roll)))
         return SL_ROLL_NOT_ARRIVED;
     return arrival == SL_ARRIVAL_PARTIAL || !roll->complete ? SL_ROLL_PARTLY_ARRIVED
                                                             : SL_ROLL_PENDING;

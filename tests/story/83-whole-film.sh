@@ -65,6 +65,9 @@ that "  which_stays_as_it_was" same A001 named
 that "a_backup__is_interrupted" half_card B001
 incomplete="said('roll-incomplete', roll='B001')"
 that "a_pattern__fails" yields 4 "$incomplete" as maker restore 'camera/*/CLIP/*.MXF' half
+that "  and_says_how_to_end_that" result_has "said('roll-incomplete', 'repair --lost')"
+that "  as_hand_over_does" yields 4 "said('roll-incomplete', 'repair --lost')" \
+    as maker hand-over camera/B001 --to friend.card --out b.age
 that "  after_the_whole_clips" cmp B001/CLIP/C1.MXF half/B001/CLIP/C1.MXF
 that "  also_without_a_match_in_that_roll" yields 4 "$incomplete" as maker restore '*3.MXF' third
 that "a_whole_file__succeeds" as maker restore camera/B001/CLIP/C1.MXF one
@@ -106,7 +109,16 @@ old="replaced restored restored restored unfinished*"
 that "the_new_set_alone__is_not_enough" \
     outcomes 6 "replaced elsewhere elsewhere elsewhere elsewhere* restored" sets
 that "  and_makes_no_other_folder" is "$(ls sets)" D001
-that "  unless_the_folder_has_the_old_set" outcomes 0 "$old restored" f
+that "  but_a_name_succeeds" as maker restore camera/D001 d
+only a
+that "a_name__warns_of_unread_disks" \
+    yields 0 "said('later-rolls-unlisted')" as maker restore camera/B001/CLIP/C3.MXF b3
+that "  also_in_hand_over" yields 0 "said('later-rolls-unlisted')" \
+    as maker hand-over camera/A001 --to friend.card --out a2.age
+that "  but_a_suffix_does_not" \
+    yields 0 "not said('later-rolls-unlisted')" as maker restore camera/A001~1 a1
+only de
+that "the_new_set__is_enough_if_the_folder_has_the_old_set" outcomes 0 "$old restored" f
 rm f/B001~3/CLIP/C3.MXF
 that "a_missing_file__fails" \
     outcomes 6 "replaced restored elsewhere restored unfinished* restored" f

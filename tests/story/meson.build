@@ -92,6 +92,7 @@ foreach story, suites : {
   '83-namesakes': ['long'],
   '83-restore-all': ['main'],
   '83-versions': ['main'],
+  '83-given-up': ['long'],
   '83-whole-film': ['long'],
   '84-wrap': ['long'],
   '83-work-travels': ['long'],

@@ -98,3 +98,16 @@ void sl_hidden_rolls_warn(struct sl *sl, const struct sl_vault *v, struct sl_hid
     if (sl_hidden_rolls_fail(v, hidden, &cause) != SL_OK)
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
 }
+
+void sl_hidden_rolls_warn_of_newer_version(struct sl *sl, const struct sl_production *prod,
+                                           const struct sl_journal *j)
+{
+    const uint32_t keepers = sl_hidden_rolls_find_at_keepers(prod, j, SL_HIDING_SETS_OPEN).keepers;
+
+    if (keepers == 0)
+        return;
+    const struct sl_keeper_names names = sl_production_list_keeper_names(prod->vault, keepers);
+    sl_warn(sl, SL_TAG("later-rolls-unlisted", .keepers = names.text),
+            _("a newer roll of the same name may be on the keepers that were not read: %s"),
+            names.text);
+}

@@ -30,3 +30,6 @@ struct sl_hidden_rolls sl_hidden_rolls_find_at_keepers(const struct sl_productio
 sl_rc sl_hidden_rolls_fail(const struct sl_vault *v, struct sl_hidden_rolls hidden,
                            struct sl_err *err);
 void sl_hidden_rolls_warn(struct sl *sl, const struct sl_vault *v, struct sl_hidden_rolls hidden);
+/* For a roll's bare name, which must still succeed with one stored disk. */
+void sl_hidden_rolls_warn_of_newer_version(struct sl *sl, const struct sl_production *prod,
+                                           const struct sl_journal *j);

@@ -28,6 +28,7 @@ sources = files(
   'restore_warnings.c',
   'restored_rolls.c',
   'roll_content.c',
+  'roll_presence.c',
   'roll_versions.c',
   'saved_folders.c',
   'selection.c',

@@ -146,7 +146,7 @@ static sl_rc build_file_index(struct proxy_search *s, struct sl_err *err)
         list_error.rc = SL_OK;
     else if (list_error.rc == SL_OK && !has_proxy_roll && s->selected.all_files &&
              is_left_unfinished(s->from->journal, &s->roll))
-        memcpy(s->to->lacking_roll, s->roll.name, sizeof s->roll.name);
+        s->to->lacking_roll = s->roll;
     s->found = has_proxy_roll || list_error.rc != SL_OK;
     /* An unreadable original is not reported if it has a proxy roll, because originals are often
      * uploaded much later. */

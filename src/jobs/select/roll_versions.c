@@ -13,6 +13,7 @@
 #include "journal/missing_parts.h"
 #include "select/misread.h"
 #include "select/roll_content.h"
+#include "select/roll_presence.h"
 
 void sl_roll_versions_clear(struct sl_roll_versions *versions)
 {
@@ -47,8 +48,12 @@ sl_rc sl_roll_versions_list(const struct sl_journal *j, const struct sl_roll *fi
     return sl_journal_io_status(j, err);
 }
 
+struct kept_roll {
+    struct sl_roll roll;
+    struct sl_roll_content content;
+};
 struct kept_rolls { /* the later rolls that can replace an earlier one */
-    struct sl_roll_content *contents;
+    struct kept_roll *at;
     size_t count;
 };
 
@@ -64,9 +69,10 @@ static sl_rc keep_unless_replaced(struct sl *sl, const struct sl_production *pro
         return SL_OK;
     SL_TRY(sl_roll_content_read(sl, prod, j, roll, &own, err));
     for (size_t i = 0; i < kept->count && !*is_replaced; i++)
-        *is_replaced = sl_roll_content_replaces(&kept->contents[i], &own);
+        *is_replaced = sl_roll_content_replaces(&kept->at[i].content, &own) &&
+                       !sl_roll_presence_exceeds(j, roll, &kept->at[i].roll);
     if (!*is_replaced && own.is_whole && !sl_missing_parts_are_given_up(j, roll)) {
-        kept->contents[kept->count++] = own;
+        kept->at[kept->count++] = (struct kept_roll){ *roll, own };
         own = (struct sl_roll_content){ 0 };
     }
     return SL_OK;
@@ -78,8 +84,8 @@ sl_rc sl_roll_versions_drop_replaced(struct sl *sl, const struct sl_production *
 {
     if (versions->trusted < 2)
         return SL_OK;
-    struct kept_rolls kept = { .contents = calloc(versions->trusted, sizeof *kept.contents) };
-    sl_rc rc = sl_check_alloc(kept.contents, err);
+    struct kept_rolls kept = { .at = calloc(versions->trusted, sizeof *kept.at) };
+    sl_rc rc = sl_check_alloc(kept.at, err);
 
     for (size_t i = versions->trusted; rc == SL_OK && i-- > 0;) {
         const struct sl_roll roll = sl_journal_roll_at(j, versions->rolls[i]);
@@ -92,7 +98,7 @@ sl_rc sl_roll_versions_drop_replaced(struct sl *sl, const struct sl_production *
                 (--versions->count - i) * sizeof *versions->rolls);
     }
     for (size_t i = 0; i < kept.count; i++)
-        sl_roll_content_clear(&kept.contents[i]);
-    free(kept.contents);
+        sl_roll_content_clear(&kept.at[i].content);
+    free(kept.at);
     return rc;
 }

@@ -18,7 +18,7 @@ void sl_roll_versions_clear(struct sl_roll_versions *versions);
  * ones. The caller clears *ret in any case. */
 sl_rc sl_roll_versions_list(const struct sl_journal *j, const struct sl_roll *first,
                             struct sl_roll_versions *ret, struct sl_err *err);
-/* Removes each trusted roll whose files are all in a later one. */
+/* Removes each trusted roll whose files are all in a later one, unless more of it is here. */
 sl_rc sl_roll_versions_drop_replaced(struct sl *sl, const struct sl_production *prod,
                                      struct sl_journal *j, struct sl_roll_versions *versions,
                                      struct sl_err *err);

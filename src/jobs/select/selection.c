@@ -16,6 +16,7 @@
 #include "members/revoked_rolls.h"
 #include "select/complete_roll.h"
 #include "select/find.h"
+#include "select/hidden_rolls.h"
 #include "select/misread.h"
 #include "select/proxies.h"
 #include "select/proxy_origins.h"
@@ -270,6 +271,7 @@ static sl_rc resolve_argument(struct resolver *resolver, const char *arg, struct
     SL_TRY(refuse_misread_unless_explicit(resolver, arg, &path, err));
     const bool is_bare =
         !has_tilde_suffix(arg, path.subpath) && !sl_roll_name_is_number_in_path(path.roll, arg);
+    resolver->selection->has_bare_name |= is_bare;
     if (is_bare)
         SL_TRY(sl_revoked_roll_refuse_bare_name(resolver->journal, path.roll, err));
     return resolver->selection->proxies ? select_roll_with_proxies(resolver, &path, is_bare, err)
@@ -661,6 +663,8 @@ sl_rc sl_selection_resolve(struct sl *sl, struct sl_production *prod, const stru
         sl_revoked_roll_warn(sl, ret->journal, &roll);
         sl_revoked_roll_warn_of_namesake(sl, ret->journal, &roll);
     }
+    if (ret->has_bare_name)
+        sl_hidden_rolls_warn_of_newer_version(sl, prod, ret->journal);
     return SL_OK;
 }
 

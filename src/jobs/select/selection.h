@@ -45,11 +45,12 @@ struct sl_selection {
     struct sl_table positions;
     struct sl_table folders; /* of SL_SELECTION_FOLDER_TEXT bytes; see saved_folders.h */
     size_t unconfirmed;      /* matching rolls that are left out; set by sl_selection_resolve() */
-    /* a roll whose missing part may list more of what the arguments mean; or "" */
-    char lacking_roll[SL_ROLL_NAME_TEXT];
-    bool has_versions; /* a bare name means several rolls */
-    bool in_folders;   /* each roll gets its own folder, even if there is only one */
-    bool proxies;      /* the journal has its proxy rolls under the names of their originals */
+    /* a roll whose missing part may list more of what the arguments mean; or its name is "" */
+    struct sl_roll lacking_roll;
+    bool has_bare_name; /* an argument names a roll without a suffix or number */
+    bool has_versions;  /* a bare name means several rolls */
+    bool in_folders;    /* each roll gets its own folder, even if there is only one */
+    bool proxies;       /* the journal has its proxy rolls under the names of their originals */
     struct sl_name_index proxy_rolls;         /* see sl_proxies_rename_rolls_as_originals() */
     struct sl_name_index proxy_versions;      /* see proxy_versions.h */
     const struct sl_restore_renames *renames; /* borrowed; or NULL */
@@ -97,6 +98,11 @@ sl_rc sl_selection_io_status(const struct sl_selection *selection, struct sl_err
 /* Returns whether the roll is unfinished, and only a restore that names it fails for that: it was
  * given up, or it has proxy clips of a complete roll. */
 bool sl_selection_accepts_unfinished(const struct sl_journal *j, const struct sl_roll *roll);
+/* Returns whether that covers this SL_E_BROKEN from restoring the roll. */
+bool sl_selection_accepts_failure(const struct sl_journal *j, const struct sl_roll *roll,
+                                  const struct sl_err *failure);
+/* If the roll is unfinished and trusted, adds the ways to end that to the failure. */
+void sl_selection_advise_on_unfinished(const struct sl_roll *roll, struct sl_err *failure);
 /* Sets `lacking_roll` to this roll, unless the user has given it up. */
 void sl_selection_note_roll_with_gap(struct sl_selection *selection, const struct sl_roll *roll);
 struct sl_find_term;

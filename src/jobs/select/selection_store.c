@@ -23,6 +23,7 @@ void sl_selection_clear_contents(struct sl_selection *selection)
     sl_table_clear(&selection->rolls);
     sl_table_clear(&selection->folders);
     sl_table_clear(&selection->positions);
+    selection->lacking_roll = (struct sl_roll){ 0 };
 }
 
 void sl_selection_clear(struct sl_selection *selection)

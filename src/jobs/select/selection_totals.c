@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "select/roll_presence.h"
 #include "select/selection.h"
 
 /* ---- deduplicating and totalling the selected paths of one roll ---- */
@@ -54,14 +55,14 @@ static bool roll_has_identical_file(const struct sl_selection *selection,
 }
 
 /* A card that was offloaded twice, as A001 and A001~2, has the same clip in both rolls. A user who
- * named the clip without a roll gets only the later copy. */
+ * named the clip without a roll gets only one copy. */
 static void drop_files_also_in_roll(struct sl_selection *selection, struct sl_selection_roll *r,
-                                    const struct sl_selection_roll *later)
+                                    const struct sl_selection_roll *kept)
 {
     struct path_iterator p;
 
     for (path_iterator_init(selection, r, &p); path_iterator_next(selection, &p);)
-        if (p.info.hash_prefix != 0 && roll_has_identical_file(selection, later, &p)) {
+        if (p.info.hash_prefix != 0 && roll_has_identical_file(selection, kept, &p)) {
             sl_name_index_mark_deleted(&selection->paths, p.row);
             r->count--;
         }
@@ -180,9 +181,18 @@ static sl_rc drop_files_offloaded_twice(struct sl_selection *selection, struct s
             const struct roll_name_row other = roll_name_row_at(&rows, k);
             if (other.locker != current.locker || strcmp(other.name, current.name) != 0)
                 break;
-            const struct sl_selection_roll later = sl_selection_roll_at(selection, other.index);
-            if (!sl_selection_journal_roll(selection, other.index).withheld)
+            struct sl_selection_roll later = sl_selection_roll_at(selection, other.index);
+            const struct sl_roll earlier_roll = sl_selection_journal_roll(selection, current.index);
+            const struct sl_roll later_roll = sl_selection_journal_roll(selection, other.index);
+            if (later_roll.withheld)
+                continue;
+            if (!earlier_roll.withheld && !earlier_roll.misread &&
+                earlier_roll.revoked == later_roll.revoked &&
+                sl_roll_presence_exceeds(selection->journal, &earlier_roll, &later_roll))
+                drop_files_also_in_roll(selection, &later, &r);
+            else
                 drop_files_also_in_roll(selection, &r, &later);
+            sl_table_set(&selection->rolls, other.index, &later);
         }
         sl_table_set(&selection->rolls, current.index, &r);
     }
