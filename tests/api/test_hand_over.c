@@ -465,11 +465,11 @@ static void hand_over__says_what_is_too_large_for_a_page(void)
         hostile_part(&h, more == 0 ? "A001" : "B001", 0, false, false);
         hostile_end(&h);
         job.what = more == 0 ? "camera/A001/clip" : "camera/B001/clip";
-        CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_OK);
+        CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_E_BROKEN); /* its end is nowhere */
         CHECK_EQ(ret.bytes, size);
         CHECK_EQ(ret.page_opens, more == 0);
         CHECK(left_nothing(&w));
-        job.dry_run = false; /* its end is nowhere */
+        job.dry_run = false;
         CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_E_BROKEN);
         CHECK(left_nothing(&w));
         job.dry_run = true;

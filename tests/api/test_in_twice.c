@@ -113,7 +113,7 @@ static void offload__of_two_cards_under_one_name_keeps_both(void)
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
     w.card = "other";
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
-    comes_back(&w, "camera/A001", "card"); /* in the order in which they were begun */
+    comes_back(&w, "camera/A001~1", "card"); /* in the order in which they were begun */
     comes_back(&w, "camera/A001~2", "other");
     nothing_is_left(&w, 2);
     world_end(&w);

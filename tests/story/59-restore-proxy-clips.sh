@@ -92,7 +92,7 @@ slow() { # entries are there, and of the packs what one keeper has, which is not
     mv away/* keepers
 }
 that "a_slow_line__brings_them_to_one_keeper" slow
-that "restore__says_how_much_has_arrived" leaves 4 abroad restore --used-in next.xml disk
+that "restore__says_how_much_has_arrived" leaves 4 abroad restore camera/C001 roll
 that "  in_percent" heard "roll 'C001' is not fully uploaded yet: 0 % has arrived"
 that "the_line__goes_on" on_set send
 arrived() {

@@ -60,8 +60,11 @@ def init_arguments(w, *, linux=False, labels=True, keepers=KEEPERS):
 
 def answer_steps(w, roll, answer, *options):
     """Runs a guided offload of K:, and replies to each step with answer(step)."""
-    process = w.start("offload", "K:", "--to", "camera", "--roll", roll, "--unplug", *options,
-                      "--progress=json", stdin=subprocess.PIPE, bufsize=0)
+    return guide(w, answer, "offload", "K:", "--to", "camera", "--roll", roll, "--unplug", *options)
+
+
+def guide(w, answer, *arguments):
+    process = w.start(*arguments, "--progress=json", stdin=subprocess.PIPE, bufsize=0)
     answered = 0
     while process.poll() is None:
         steps = re.findall(rb'^\{"step".*\n', process.err.read_bytes(), re.M)

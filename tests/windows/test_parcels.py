@@ -4,7 +4,8 @@
 import os
 import shutil
 
-from production import KEEPERS, PERSIAN, exits, init_arguments, must, same
+from production import (KEEPERS, PERSIAN, do_step, exits, guide, init_arguments, must, same,
+                        wait_for_drives)
 from wine import Wine, check, finish
 
 ROLL = "Harbour01"
@@ -66,6 +67,22 @@ def send_again(w, uploads):
           w.run("receive", *EDITOR, "U:\\OneDrive", "u:\\ONEDRIVE\\inside"))
 
 
+def report_on_disks(w):
+    """WRAP-4"""
+    w.unplug("H")
+    for letter in KEEPERS.values():
+        w.drive(letter)
+    wait_for_drives()
+    report = ("receive", *EDITOR, "--report", "--json")
+    done = exits(0, "disks are reported on without unplugging", guide(w, lambda _: "no", *report))
+    check(done.json["keepers"]["spare"] == 0, "  but are no spare copy", done)
+    done = exits(0, "each is unplugged once", guide(w, lambda step: do_step(w, step), *report))
+    check(done.json["keepers"]["spare"] == 1 and done.json["keepers"]["unplugged"],
+          "  and the spare copy rests on that claim", done)
+    (w.stick / "message.txt").write_text(done.json["message_all"])
+    exits(5, "  but not while they are here", w.run("send", *KIT, "--arrived", "S:\\message.txt"))
+
+
 def restore_abroad(w, card, phrase):
     out = w.drive("O")
     done = exits(0, "the editor receives the rest", w.run("receive", *EDITOR, UPLOADS, RECEIVED))
@@ -97,6 +114,7 @@ def journey(w):
     phrase = prepare(w, card)
     pack(w, uploads)
     send_again(w, uploads)
+    report_on_disks(w)
     for letter in KEEPERS.values():
         shutil.rmtree(w.folder / letter)
     restore_abroad(w, card, phrase)
