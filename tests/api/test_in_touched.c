@@ -323,7 +323,7 @@ static void goes_on_until_disks_must_be_read(struct world *w)
     CHECK(world_offload(w, &without_proof, "A001", &v) == SL_E_UNSAFE && v.resumed_bytes > 0);
     CHECK_EQ(rolls(w), 1);
     CHECK(world_offload(w, NULL, "A001", &v) == SL_OK && v.resumed_bytes == 0);
-    again_comes_back(w, "camera/A001", "was");
+    again_comes_back(w, "camera/A001~1", "was");
 }
 
 static void offload__of_release_0_1_goes_on(void)

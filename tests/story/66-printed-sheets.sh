@@ -135,7 +135,7 @@ echo 'tape on until it says so' >set.words
 that "the_production__gives_a_kit" as maker kit camera --out set/cam.kit \
     --new-passphrase-file set.words
 small_card card
-line="offload /media/card --kit cam.kit --to camera --roll A001"
+line="offload /media/card --kit cam.kit --to camera --roll A001 --connected-only"
 orders() { # LINE: the last one, which stands on the sheet, where there are 3 disks
     grep -qF "| \`$(echo "$1" | sed 's/ 5 disks/ 3 disks/')\` |" "$sheet" &&
         is "$(tail -n 1 .heard)" "$1"

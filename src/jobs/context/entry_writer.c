@@ -470,9 +470,9 @@ static bool send_to_all_keepers(struct sl_entry_writer *writer)
         const bool is_normal = rc == SL_E_RETRY && !sl_keeper_is_server_url(k->url) &&
                                __builtin_popcount(stored) > writer->vault->need;
         /* A keeper is being filled from parcels, so the old keepers are in another country. */
-        const struct sl_received_settings *received = sl_received_settings_of(writer->vault);
-        const bool is_abroad =
-            rc == SL_E_RETRY && received->announced && received->use == SL_RECEIVED_ALWAYS;
+        const bool is_abroad = rc == SL_E_RETRY &&
+                               sl_received_copy_read_policy(writer->vault) == SL_RECEIVED_ALWAYS &&
+                               sl_received_settings_of(writer->vault)->announced;
         report_unreachable(writer->sl,
                            is_abroad   ? SL_SAY_DETAIL
                            : is_normal ? SL_SAY_INFO
