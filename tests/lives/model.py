@@ -45,6 +45,8 @@ class Home:
     given_up: set = empty(set)  # rolls
     received: set = empty(set)  # rolls
     unnoticed_rot: set = empty(set)  # disks
+    latest_message: int = -1  # the day of the newest whole message that it has recorded
+    heard_abroad: set = empty(set)  # the rolls that it may know to be on keepers abroad
 
 
 @dataclass
@@ -62,6 +64,7 @@ class Item:
     name_key: bytes = b""
     first_at: frozenset = frozenset()  # the keepers to which its offload wrote
     after_closing: bool = False  # of its set
+    is_finished: bool = True
     ever_at: set = empty(set)
     set: int = 0
 
@@ -92,8 +95,21 @@ class Series:
     rolls: set = empty(set)
     arrived: set = empty(set)  # the rolls that the latest receiver reported
     again: list = empty(list)  # the parcels that it asked for, in each series
+    message: str = ""  # its whole message
+    knows_all: bool = False  # whether it has heard of the last parcel of each series
     confirmed: set = empty(set)  # the rolls that the sender has marked as arrived
     not_repeated: set = empty(set)  # those of them that a later courier has left out
+
+
+@dataclass
+class Message:
+    """A receiver's whole message, and what was really abroad when it was made."""
+    receiver: str
+    text: str
+    day: int
+    holdings: dict  # each keeper that was connected abroad: its sound rolls
+    spared: set  # the rolls for which the receiver must report a spare copy
+    warnings: list
 
 
 @dataclass
@@ -132,6 +148,9 @@ class Model:
     backups: dict = empty(dict)  # server: (paths, records)
     servers_have_all: bool = True  # entries
     release: Release = None
+    updated: set = empty(set)  # the keepers that have every entry which was written on set
+    damaged_files: set = empty(set)
+    messages: dict = empty(dict)  # by name
 
     trust: Trust = empty(Trust)
     trustees: tuple = ()

@@ -42,11 +42,12 @@ def pack(life, home, courier=""):
     if result.json.get("series"):
         series, name = model.series.setdefault(home, Series(home)), result.json["series"]
         series.counts[name] = max([series.counts.get(name, 0), *result.json["numbers"]])
-        series.rolls |= packed & due
+        series.rolls |= packed & due - model.homes[home].heard_abroad
         packed |= series.confirmed
         if courier:
             series.not_repeated |= series.confirmed
     life.expect(due <= packed, "card-not-packed", f"{home} omits {sorted(due - packed)}: {result}")
+    return due if result.ok else set()
 
 
 @event
@@ -60,7 +61,7 @@ def damage(life, how, index="-1"):
     if how == "rename":
         parcel.rename(parcel.with_suffix(".download"))
         return
-    series.damaged = True
+    series.damaged, series.knows_all = True, False
     data = parcel.read_bytes()
     half = len(data) // 2
     if how == "drop":
@@ -91,9 +92,10 @@ def receive(life, home):
         series.again = [rows[name]["again"] for name in series.counts
                         if rows.get(name, {}).get("again")]
         series.arrived = series.rolls & set(arrived)
-        knows_all = all(rows.get(name, {}).get("count", 0) >= count
-                        for name, count in series.counts.items())
-        if not series.damaged or not series.again and knows_all:
+        series.message = result.json.get("message_all", "")
+        series.knows_all = all(rows.get(name, {}).get("count", 0) >= count
+                               for name, count in series.counts.items())
+        if not series.damaged or not series.again and series.knows_all:
             missing = [roll for roll in series.rolls - series.arrived - model.homes[home].given_up
                        if is_trusted(life, roll)]
             elsewhere = series.not_repeated.intersection(absent) - model.homes[home].received
@@ -116,15 +118,39 @@ def watch(life, home, roll):
     fetch(life, home, [roll])
 
 
+def type_numbers(life, home, series):
+    for numbers in series.again:
+        life.run(home, "send", "--parcels", UPLOADS, "--again", numbers)
+    numbers = sorted(life.model.items[roll].number for roll in series.arrived)
+    if numbers and life.run(home, "send", "--arrived", *numbers).ok:
+        series.confirmed |= series.arrived
+
+
+def paste_message(life, home, series):
+    """It replaces what the sender knew, and the next packing replaces lost parcels (WRAP-3)."""
+    result = life.run(home, "send", "--arrived", series.message)
+    life.expect(result.ok, "message-refused", f"{home}: {result}")
+    life.expect(result.json.get("abroad", {}).get("answer") != "all-abroad", "yes-from-parcels",
+                f"{home} hears a yes, although received parcels have no spare copy")
+    require(result.ok)
+    series.confirmed, life.model.homes[home].heard_abroad = set(series.arrived), set()
+    if not series.again:
+        return
+    by_hand = result.json.get("again_by_hand")
+    remade = not by_hand or life.run(home, "send", "--parcels", UPLOADS, "--again", by_hand).ok
+    if series.rolls <= pack(life, home) and remade and series.knows_all:
+        series.damaged = False  # The next receiver must then get every card.
+        life.model.counts["series with their lost parcels replaced"] += 1
+
+
 @event
-def telephone(life, home):
-    """A sender hears the latest receiver's result, and packs the missing parcels again."""
-    model = life.model
+def telephone(life, home, numbers=""):
+    """A sender enters the latest receiver's message, and replaces the missing parcels.
+    `telephone:cam,numbers` types the numbers of the rolls and the parcels instead."""
     life.owner(home)
-    for series in model.series.values():
-        for numbers in series.again if series.sender == home else ():
-            life.run(home, "send", "--parcels", UPLOADS, "--again", numbers)
-        if series.sender == home and series.arrived:
-            numbers = sorted(model.items[roll].number for roll in series.arrived)
-            if life.run(home, "send", "--arrived", *numbers).ok:
-                series.confirmed |= series.arrived
+    require(home in life.model.series)
+    series = life.model.series[home]
+    if numbers:
+        type_numbers(life, home, series)
+    elif series.message:
+        paste_message(life, home, series)

@@ -231,8 +231,9 @@ class Dice:
         self.story.append(f"pack:{sender}{self.pick(['', '', ',courier'])}")
         if self.chance(0.5):
             how = self.pick(["drop", "cut", "alter", "rename"])
-            self.add(f"damage:{how},{self.random.randrange(12)} receive:{receiver} "
-                     f"telephone:{sender}", 0)
+            index = self.random.randrange(12)
+            self.add(f"damage:{how},{index} receive:{receiver} "
+                     f"telephone:{sender}{'' if index % 3 else ',numbers'}", 0)
 
 
 def story(seed, episodes):

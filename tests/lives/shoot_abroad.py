@@ -58,7 +58,7 @@ def send_tonight(world, key, is_ordinary):
     world.expect(not is_ordinary or not warnings, "needless-warning", f"{key}: {warnings}")
     again = [row["again"] for row in received.json.get("series", ()) if row["again"]]
     world.expect(not again, "needless-request", f"nothing was lost, but {again} must go again")
-    world.run(key, "send", "--arrived", received.json.get("message", ""))
+    world.run(key, "send", "--arrived", received.json.get("message_all", ""))
     confirmed = {row["number"] for row in world.run(key, "status").json["parcel_rolls"]
                  if row.get("confirmed")}
     proxies = {roll.number for roll in world.rolls if roll.writer == key and roll.is_proxy}
