@@ -48,8 +48,8 @@ def fetch(life, home, rolls, *options):
     """Restores rolls. Returns those that did not come back, and the result."""
     everything = len(rolls) > 1 and set(rolls) == life.model.rolls().keys()
     names = ["camera*/*"] if everything else [
-        f"camera*/{roll}*" if roll in life.model.namesakes.values() else f"camera/{roll}"
-        for roll in rolls]
+        f"camera*/{roll}*" if roll in life.model.namesakes.values()
+        else f"camera/{life.model.roll_names.get(roll, roll)}" for roll in rolls]
     result = life.run(home, "restore", *names, life.machine.out, *options)
     clips = {path.stem: path.read_bytes() for path in life.machine.out.rglob("*.BIN")}
     missing = [roll for roll in rolls if clips.get(roll) != content(roll)]

@@ -11,6 +11,7 @@ from tolerated import TOLERATED
 
 EVENTS = {}
 WITH_WARNINGS = ("--progress", "json")  # adds them to the JSON
+LONG_CARD_BYTES = 32_000_000
 
 
 class Impossible(Exception):
@@ -29,8 +30,9 @@ def event(function):
 
 
 def content(name):
-    """The 3 kB of a card's only clip, or of a testimony."""
-    return hashlib.shake_128(name.encode()).hexdigest(1500).encode()
+    """The 3 kB of a testimony, or of a card's only clip. A name with L gives several packs."""
+    text = hashlib.shake_128(name.encode()).hexdigest(1500).encode()
+    return text * (LONG_CARD_BYTES // len(text)) if name.startswith("L") else text
 
 
 def generation(row):
@@ -91,6 +93,7 @@ class Life:
         if result.got_entries:
             self.model.writes.add(frozenset(result.got_entries))
             self.model.servers_have_all &= self.model.servers <= result.got_entries
+            self.model.updated &= result.got_entries
         self.observe(result)
         if result.exit not in (0, 7):
             self.model.counts["refused: " + arguments[0]] += 1
@@ -114,7 +117,8 @@ class Life:
         model = self.model
         rolls = {roll.name_key: name for name, roll in model.rolls().items() if roll.name_key}
         for keeper in keepers:
-            disk, paths = model.disks[keeper], self.machine.listing(self.machine.disk(keeper))
+            disk = model.disks[keeper]
+            paths = self.machine.listing(self.machine.disk(keeper)).keys() - model.damaged_files
             disk.records |= {("item", rolls[key]) for key in with_object(paths, "s", rolls)}
             disk.shards = {rolls[key] for key in with_object(paths, "f", rolls)}
             for name in disk.shards:

@@ -35,12 +35,16 @@ import silence_events  # noqa: F401
 import spoilers
 import thief_events  # noqa: F401
 import tolerated
+import unfinished_events  # noqa: F401
 import work_events  # noqa: F401
+import wrap_checks  # noqa: F401
+import wrap_events  # noqa: F401
+import wrap_stories
 from life import EVENTS, Impossible, Life
 from machine import Machine
 
 LIVES, MIXED_LIVES = 200, 100
-SHORT_LIVES, SHORT_MIXED_LIVES, SHORT_SPLITS = 2, 1, 4
+SHORT_LIVES, SHORT_MIXED_LIVES, SHORT_SPLITS = 2, 1, 2
 BATCH = 60  # stories that one job plays in a row
 
 
@@ -167,7 +171,8 @@ def read_options():
                               options.seed + (SHORT_MIXED_LIVES if short else MIXED_LIVES))
         options.spoilers = True
         options.story = [story.split()
-                         for story in (*enumeration.REGRESSIONS, *mixed_stories.REGRESSIONS)]
+                         for story in (*enumeration.REGRESSIONS, *mixed_stories.REGRESSIONS,
+                                       wrap_stories.PERFECT_WRAP)]
     options.seeds = options.part.of(options.seeds)
     return options
 
@@ -178,7 +183,8 @@ def chosen_stories(options):
     if options.sample:
         splits = random.Random(options.seed).sample(splits, min(options.sample, len(splits)))
     typed = [(story, f"story_{number}") for number, story in enumerate(options.story, 1)]
-    mixed = [(mixed_stories.story(n, options.episodes), f"mixed_life_{n}") for n in options.mixed]
+    mixed = [(mixed_stories.story(n, options.episodes, not options.short), f"mixed_life_{n}")
+             for n in options.mixed]
     return (options.part.of(sorted(splits)) + options.part.of(sorted(mixed))
             + options.part.of(typed)
             + [(random_stories.story(n, options.episodes), f"life_{n}") for n in options.seeds])
@@ -229,6 +235,8 @@ def main():
                 faults[kind].append((story, details))
     if options.seeds:
         report(counts["checked: card-lost"] > 0, "lives__have_safe_cards_to_restore")
+    if can_mix and wrap_stories.PERFECT_WRAP.split() in [story for story, _ in stories]:
+        report(counts["checked: yes-loses-card"] > 0, "lives__have_a_wrap_with_a_yes")
     for name, count in sorted(counts.items()):
         print(f"# {count:6} {name}")
     print_faults(options, faults)

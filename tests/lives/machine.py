@@ -181,12 +181,16 @@ class Machine:
         return [path.read_bytes() for path in self.out.rglob("*") if path.is_file()]
 
     def spoil(self, disk, kinds):
-        """Damages each shard ("f") or entry ("s") of a disk, in a new file for the snapshots."""
+        """Damages each shard ("f") or entry ("s") of a disk."""
         for path in list(pathlib.Path(self.disk(disk)).glob(f"*/[{kinds}]/*/*")):
-            data = bytearray(path.read_bytes())
-            data[1000::4096] = bytes(len(data[1000::4096]))
-            path.unlink()
-            path.write_bytes(data)
+            self.spoil_file(disk, path)
+
+    def spoil_file(self, disk, path):
+        """The damage goes into a new file, because snapshots have links to the old one."""
+        data = bytearray(path.read_bytes())
+        data[1000::4096] = bytes(len(data[1000::4096]))
+        path.unlink()
+        path.write_bytes(data)
         self.listings.pop(self.disk(disk), None)
 
     def plant(self, disk, earlier, later):

@@ -12,9 +12,22 @@ def every(rows, **fields):
     return amend(change)
 
 
+def answer(word, **fields):
+    """The message is recorded, and gets this answer."""
+    return amend(lambda report: report["abroad"].update(answer=word, **fields))
+
+
+def excuse_missing_rolls(report):
+    report["abroad"].update(answer="all-abroad", given_up=report["abroad"]["missing"])
+
+
+YES = answer("all-abroad")
 DISKS = "setup:1,abc only:ab offload:admin,R1 "
 SERVER = "setup:1,ab,v,trustees invite:admin,reza accept:reza signers:admin release:reza only:v "
-STARTS = (DISKS, SERVER)
+WRAP = "setup:1,abc copy:admin,abroad kit:admin,cam only:ab offload:cam,R1 gather:admin "
+REPORTED = "only:ab report:abroad,m1 only:c "
+STARTS = (DISKS, SERVER, WRAP)
+ARRIVED = "send --arrived"
 SPOILERS = {
     "connected-disk-unread": (DISKS + "restore_all:admin", "restore", pretend(6)),
     "roll-left-out": (DISKS + "only:c restore_all:admin", "restore", pretend()),
@@ -29,4 +42,18 @@ SPOILERS = {
     "check-in-missed": (SERVER + "too_early:cy", "approve", pretend()),
     "silence-uncounted": (SERVER + "silence:cy", "requests", pretend()),
     "share-kept": (SERVER + f"{NEW_TRUSTEES} {HANDOVER} old_share:cy", "requests", pretend()),
+    "yes-loses-card": (WRAP + f"scratch:a,R1 {REPORTED} enter:admin,m1", ARRIVED, YES),
+    "yes-hides-roll": (WRAP + f"pull:cam,L1 {REPORTED} enter:admin,m1", ARRIVED, YES),
+    "given-up-untrue": (WRAP + f"pull:cam,L1 {REPORTED} enter:admin,m1", ARRIVED,
+                        amend(excuse_missing_rolls)),
+    "compared-untrue": (WRAP + REPORTED + "enter:admin,m1", ARRIVED,
+                        answer("all-abroad", compared=["b", "c"])),
+    "kit-says-yes": (WRAP + REPORTED + "enter:cam,m1", ARRIVED, YES),
+    "bad-message-yes": (WRAP + REPORTED + "enter:admin,m1,no_end", ARRIVED,
+                        answer("all-abroad", compared=["c"], given_up=[])),
+    "yes-withheld": (WRAP + REPORTED + "enter:admin,m1", ARRIVED, answer("one-copy")),
+    "wrap-warns": (WRAP + REPORTED + "enter:admin,m1", ARRIVED,
+                   amend(lambda report: report.update(warning_messages=[{"kind": "other"}]))),
+    "message-refused": (WRAP + "pack:cam receive:abroad telephone:cam", ARRIVED, pretend(3)),
+    "yes-from-parcels": (WRAP + "pack:admin receive:abroad telephone:admin", ARRIVED, YES),
 }

@@ -2,12 +2,13 @@
 """Makes the story of a mixed life: sets, servers, arrests, silence and parcels in any order.
 
 People work on set, abroad, at a cupboard, or with everything. The key folder `abroad` is older
-than every later set, and seldom reads before the audit.
+than every later set, and seldom reads before the audit. A wrap ends each life.
 """
 import itertools
 
 from enumeration import HANDOVER, NEW_TRUSTEES, unlock
 from random_stories import Dice
+from wrap_stories import Wrap
 
 # k, the disks of a set, the servers, and whether there are trustees. Each has its own opening.
 PLANS = ((1, "abc", "", False), (1, "abc", "", False), (1, "abc", "v", False),
@@ -187,7 +188,7 @@ class MixedDice(Dice):
                             *(f"spy:{thief}" for thief in self.thieves)]), 0)
 
 
-def story(seed, episodes):
+def story(seed, episodes, has_wrap):
     dice = MixedDice(seed)
     if seed % 6 == 0:
         dice.new_server()
@@ -195,4 +196,6 @@ def story(seed, episodes):
     for _ in range(episodes - dice.chance(0.6)):
         getattr(dice, dice.pick(choices.split()))()
     dice.audit()
+    if has_wrap:
+        Wrap(dice).add_to_story()
     return dice.story

@@ -149,6 +149,7 @@ class Model:
     servers_have_all: bool = True  # entries
     release: Release = None
     updated: set = empty(set)  # the keepers that have every entry which was written on set
+    roll_names: dict = empty(dict)  # of the cards that were stored under another card's name
     damaged_files: set = empty(set)
     messages: dict = empty(dict)  # by name
 

@@ -7,6 +7,7 @@ in". Its invitations and objects are in disks/NAME, so snapshots treat it like a
 """
 import contextlib
 import ctypes
+import errno
 import fcntl
 import functools
 import os
@@ -21,6 +22,7 @@ NEW_MOUNTS, NEW_USER, NEW_NETWORK = 0x20000, 0x10000000, 0x40000000  # CLONE_*
 BIND, RECURSIVE, PRIVATE = 0x1000, 0x4000, 0x40000  # MS_*
 SET_INTERFACE_FLAGS, INTERFACE_UP = 0x8914, 1
 FIRST_PORT = 7443
+READ_FAULTS = pathlib.Path(__file__).parent / "../story/read_faults.c"
 
 
 def call(function, *arguments):
@@ -119,6 +121,21 @@ class MountedMachine(Machine):
         for place in places.values():
             call("umount", place)
             os.rmdir(place)
+
+    @contextlib.contextmanager
+    def pulled_card(self, clip, read_number):
+        """The card disappears at that read of this clip."""
+        library, before = f"{self.top}/read_faults.so", self.wrapper
+        if not os.path.exists(library):
+            subprocess.run(["cc", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", library, READ_FAULTS],
+                           check=True)
+        self.wrapper = ["env", f"LD_PRELOAD={library}", "FAULT_CALL=read", f"FAULT_PATH={clip}",
+                        f"FAULT_NTH={read_number}", f"FAULT_ERRNO={errno.ENODEV}",
+                        "FAULT_LOG=/dev/null", *before]
+        try:
+            yield
+        finally:
+            self.wrapper = before
 
     def erase(self, keeper, kept=()):
         """Deletes all that a keeper has, except these paths."""

@@ -40,6 +40,10 @@ def find_name_keys(home, entries):
     return {entry[388:420]: roll_number(entry[64:96]) for entry in plain if entry[28] == PART_ENTRY}
 
 
+def first_shards(paths, name_key):
+    return {path for path in paths if with_object([path], "f", [name_key])}
+
+
 def with_object(paths, kind, name_keys):
     """Those of the name keys whose session has its first object of this kind among the paths."""
     return {key for path in of_kind(paths, kind) for key in name_keys

@@ -43,11 +43,20 @@ def new_letter(life, name):
 
 @event
 def offload(life, home, name):
-    model, key = life.model, life.owner(home).key
+    life.owner(home)
     life.new_name(name)
+    store_card(life, home, new_card(life, name), name)
+
+
+def run_offload(life, home, card, roll_name):
+    return life.run(home, "offload", card, "--to", "camera", "--roll", roll_name,
+                    *(["--connected-only"] if life.model.is_mixed else []))
+
+
+def store_card(life, home, name, roll_name):
+    model, key = life.model, life.owner(home).key
     view = model.view(home, searches=False)
-    result = life.run(home, "offload", new_card(life, name), "--to", "camera", "--roll", name,
-                      *(["--connected-only"] if model.is_mixed else []))
+    result = run_offload(life, home, name, roll_name)
     if not result.json.get("number"):
         return
     safe = result.json["safe"]
@@ -67,7 +76,7 @@ def offload(life, home, name):
     model.items[name] = item
     model.write(home, ("item", name), result.got_shards if model.is_mixed else result.got_entries,
                 topic="roll")
-    model.trust.work["item", name].names = {name, item.number}
+    model.trust.work["item", name].names = {roll_name, item.number}
     model.learn(home, searches=False)
     for disk in result.got_shards:
         model.disks[disk].shards.add(name)
