@@ -20,7 +20,7 @@ import {
 import { sessionState } from "../ui/core/session";
 import { named, say } from "../ui/core/text";
 import { type Run } from "../ui/core/world";
-import { guidedRun, isFolder, notesOf, offloads, stepOf } from "../ui/shoot/cards";
+import { diskReportRun, guidedRun, isFolder, notesOf, offloads, stepOf } from "../ui/shoot/cards";
 import { wholeRun } from "../ui/shoot/evening";
 import { type BackupHost } from "../ui/shoot/host";
 import { cardListing, forgetCard, keepLocalFolder, mountReturnedCard } from "./backup_card";
@@ -105,7 +105,7 @@ function takeReturnedCard(card: Folder) {
 
 async function takeDisk(disk: Folder) {
     const { name, view } = stage;
-    const allowed = await within(allowWriting(disk)) !== BACK, one = guidedRun();
+    const allowed = await within(allowWriting(disk)) !== BACK, one = guidedRun() ?? diskReportRun();
     if (allowed && one && stepOf(one)?.step === "connect")
         await within(replyToStep(one, "yes"));
     if (allowed && one && stepOf(one)?.step === "return-disk")

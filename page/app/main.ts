@@ -93,7 +93,7 @@ function listen() {
         guardWork(false);
         watchListedDisks();
         saveKitSettings();
-        if (isWorking("CARD"))
+        if (isWorking("GUIDED"))
             watchUnplugging();
         if (isWorking("SHARED"))
             poll();

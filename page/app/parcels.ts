@@ -11,6 +11,7 @@ import { type ParcelsHost } from "../ui/parcels/host";
 import { askFolder } from "./folder_screens";
 import { addFolder, enclosingFolders, type Folder, folders, rescan } from "./folders";
 import { addJobs } from "./job_table";
+import { watchUnplugging } from "./step_watch";
 
 // The received copies are at the top of the chosen folder, where every command finds them.
 addJobs({
@@ -87,6 +88,7 @@ export const parcelsHost: ParcelsHost = {
     chooseSource, chooseStore, examineFolder, takeDropped, findStore,
     mayHaveStore: () => folders().some(isStore),
     storeFolder: "",
+    watchDisks: watchUnplugging,
     // If the disk was unplugged, the run has reported that.
     noteReceived: (store) =>
         Promise.allSettled(folders().filter((disk) => disk.path === store).map(rescan)),

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Tells a guided backup when the card or a disk has disappeared, so that the user need not click
+// Tells a guided run when the card or a disk has disappeared, so that the user need not click
 // (PAGE-15). The command looks for itself, and asks once whether everything was pulled out.
 
 import { replyToStep } from "../ui/backup/replies";
-import { guidedRun, stepOf } from "../ui/shoot/cards";
+import { diskReportRun, guidedRun, stepOf } from "../ui/shoot/cards";
 import { cardInReader } from "./backup_card";
 import { folders, hasFiles } from "./folders";
 
@@ -27,14 +27,18 @@ async function keepersThatHaveGone() {
     return keepers.filter((_one, i) => gone[i]);
 }
 
+function askingRun() {
+    return guidedRun() ?? diskReportRun();
+}
+
 async function look() {
-    const one = guidedRun(), step = one && stepOf(one)?.step, card = cardInReader();
+    const one = askingRun(), step = one && stepOf(one)?.step, card = cardInReader();
     const keepers = await keepersThatHaveGone();
     if (card && !missed.has(card)) // It was there when it was chosen.
         missed.set(card, 0);
     const gone = step === "pull-disk" ? keepers
         : step === "pull-card" && card && await hasJustGone(card, hasFiles(card)) ? [card] : [];
-    const now = guidedRun();
+    const now = askingRun();
     if (step === "return-disk")
         keepers.forEach((keeper) => missed.set(keeper, NaN));
     if (gone.length === 0 || !now || now.step_answered || now.step_number !== one?.step_number)
@@ -43,7 +47,7 @@ async function look() {
     await replyToStep(now, "gone");
 }
 
-/** Call it every second while a backup runs, and once before it. */
+/** Call it every second while such a run lasts, and once before it. */
 export async function watchUnplugging() {
     if (stepWatch.busy)
         return;

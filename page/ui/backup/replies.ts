@@ -9,7 +9,9 @@ import { type Step, type StepReply } from "../core/offload";
 import { poll } from "../core/poll";
 import { warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
-import { type CardAnswer, hasReason, isGuided, notesOf, offloads, stepOf } from "../shoot/cards";
+import {
+    type CardAnswer, diskReportRun, hasReason, isGuided, notesOf, offloads, stepOf,
+} from "../shoot/cards";
 import { cardsOf, wholeRun } from "../shoot/evening";
 import { hasNotices } from "./card_parts";
 import { chimeAfterWork } from "./chime";
@@ -45,7 +47,7 @@ function noteNewStep(one: Run, step: Step) {
         notes.answer = undefined;
     if (step.step === "source" && step.again)
         notes.answer = answerAt(step, "unsure");
-    if (step.step === "begin")
+    if (step.step === "begin" || (step.step === "pull-disk" && notes.keepers.length === 0))
         notes.keepers = step.keepers.map((name) => (
             { name, done_bytes: 0, all_bytes: 0, waiting_bytes: 0, away: false, unproved: true }));
     if (step.step === "begin" || step.step === "pull-card")
@@ -98,7 +100,7 @@ export function followBackups() {
     for (const one of world.runs.filter((run) => isGuided(run) && hasReason(run, "not-started")))
         host.post("/forget", { run: one.run });
     const runs = [...new Set(offloads().map(wholeRun))];
-    for (const one of runs.filter((run) => !run.ended)) {
+    for (const one of runs.filter((run) => !run.ended).concat(diskReportRun() ?? [])) {
         const step = stepOf(one), notes = notesOf(one);
         notes.keepers = progressOf(one).keepers ?? notes.keepers;
         if (step && notes.stepNumber !== one.step_number)

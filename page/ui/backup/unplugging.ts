@@ -13,7 +13,7 @@ import { type Step } from "../core/offload";
 import { folded, heading, pill, soft, wrong } from "../core/parts";
 import { listed, named, say } from "../core/text";
 import { type Run, world } from "../core/world";
-import { colourOf, isFolder, notesOf, rollOf } from "../shoot/cards";
+import { colourOf, isFolder, isGuided, notesOf, rollOf } from "../shoot/cards";
 import { justFinishedCard, lastCopyStep } from "../shoot/evening";
 import { runningHead, runWarnings } from "./card_parts";
 import { localFolderButton } from "./card_question";
@@ -54,6 +54,8 @@ function instructionFor(one: Run, step: Step): Instruction {
             text: _("One disk at a time, in any order. Leave the USB stick with your key or kit plugged in."),
             problem: _("None of these keepers has disappeared. Try another disk.") };
     case "claim":
+        if (!isGuided(one))
+            return { title: _("Did you pull out each disk's cable?") };
         return { title: _("Are the cards out of the reader, and did you pull out each disk's cable?"),
             problem: _("A card can still be read. Take it out, and answer again.") };
     case "return-disk":
@@ -130,7 +132,7 @@ function devices(one: Run, step: Step) {
 function tooFewLeft(one: Run, step: Step) {
     const { keepers, unplugging } = notesOf(one);
     const left = keepers.filter(({ name }) => unplugging.get(name) !== "dropped").length;
-    return left < keepers.length && left <= step.need &&
+    return isGuided(one) && left < keepers.length && left <= step.need &&
         _("Too few disks count, so this attempt cannot make the card safe. Stop, and try again.");
 }
 
@@ -156,12 +158,14 @@ function skipButton(one: Run, step: Step) {
         replyButton(one, "no", _("Skip these keepers: they will not count"), "no", "link");
 }
 
-export function unpluggingView(one: Run, step: Step) {
+/** @param head gets the button that stops the run */
+export function unpluggingView(one: Run, step: Step,
+    head = (stop: Content): Content => runningHead(one, 2, stop)) {
     const { title, text, problem } = instructionFor(one, step);
     const refusal = step.problem_message ? messageText(step.problem_message) : problem;
     const waits = step.step === "return-disk";
     const listens = !one.stopped && (waits ? !notesOf(one).queued : !one.step_answered);
-    return [runningHead(one, 2, listens
+    return [head(listens
         ? replyButton(one, "give-up", _("Stop for now"), "stop") : soft(_("One moment."))),
     make("div stack", { id: listens ? "at-step-" + step.step : "at-looking" },
         make("div instruction", {}, heading(title, true), soft(text)),
@@ -171,5 +175,5 @@ export function unpluggingView(one: Run, step: Step) {
         step.step === "claim" ? listens && claimButtons(one)
             : !(one.card && step.step === "return-card") && devices(one, step),
         make("div actions step-help", {}, howToEject(), listens && skipButton(one, step))),
-    runWarnings(one)];
+    isGuided(one) && runWarnings(one)];
 }

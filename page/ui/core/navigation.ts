@@ -2,11 +2,13 @@
 //
 // How the user gets from one place to another.
 
+import { type Content } from "../../common/dom";
 import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { back } from "./controls";
 import { host } from "./host";
 import { type Key } from "./keys";
+import { type Step } from "./offload";
 import { openKey, requireMemberKey } from "./open_key";
 import { big, heading } from "./parts";
 import { type Back, BACK, go, question, show, type View } from "./screen";
@@ -36,6 +38,7 @@ export interface Routes {
     addDiskSet(key: Key): unknown;
     updateDisk(key: Key): unknown;
     showCard(one: Run): unknown;
+    unpluggingView(one: Run, step: Step, head: (stop: Content) => Content): Content;
 }
 
 export let routes: Routes;

@@ -175,6 +175,15 @@ export interface CopyTable {
     incomplete: boolean;
 }
 
+/** What the receiver's last whole message reported (WRAP-6). */
+export interface AbroadCount {
+    cards: number;
+    arrived: number;
+    own_cards_only: boolean;
+    spare: number;
+    time: number;
+}
+
 export interface Status extends Answer {
     production: string;
     production_id: string;
@@ -207,6 +216,7 @@ export interface Status extends Answer {
         number: string, parcels: ParcelState, confirmed: boolean, proxy: boolean, finished: boolean,
         partly_packed: boolean,
     }[];
+    abroad?: AbroadCount;
 
     exposed_lockers: { locker: string, alias: string, certain: boolean }[];
     exposed_kits: { alias: string }[];

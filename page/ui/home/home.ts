@@ -9,7 +9,7 @@ import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { failedWith } from "../core/messages";
 import { goTo } from "../core/navigation";
-import { folded, pageHead, small } from "../core/parts";
+import { folded, pageHead, row, small, tile } from "../core/parts";
 import { show } from "../core/screen";
 import {
     lookingForRolls, sharedStatus, type SharedStatus, statusPending,
@@ -18,6 +18,8 @@ import { type Status } from "../core/status";
 import { amount, facts, named, say } from "../core/text";
 import { SERVER_REFUSALS, warningNotes } from "../core/warnings";
 import { tasksOfFilm } from "../keepers/disk_tasks";
+import { abroadCount, abroadFacts } from "../parcels/comparison";
+import { sendAbroad } from "../parcels/send";
 import { unsentRevocationCard } from "../people/revocation";
 import { raidReminder } from "../raid/reminders";
 import { explainedByLoss } from "../raid/state";
@@ -73,8 +75,15 @@ function homeDetails(all: KeyStatus[]) {
         oneKeeperWarning(status.need));
 }
 
+/** Only entering a message gives the answer (WRAP-6). */
+function abroadRow({ abroad }: Status) {
+    return abroad && make("section card", { id: "abroad-count" },
+        row(tile("globe"), abroadCount(abroad), abroadFacts(abroad),
+            button("send-abroad", _("Send abroad"), () => goTo("keepers", sendAbroad), "link")));
+}
+
 function filmState(all: KeyStatus[], status: Status, routine: Routine | false) {
-    return [unsentRevocationCard(status), raidReminder(status),
+    return [unsentRevocationCard(status), raidReminder(status), abroadRow(status),
         cardTable(all, routine && routine.state !== "unplugged"),
         warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked",
             "block-not-spread", ...explainedByLoss(status)),

@@ -17,6 +17,7 @@ import { healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks } from ".
 import { hasUnconfirmedKeeper } from "../keepers/rows";
 import { verifyFilm } from "../keepers/runs";
 import { receiveButton } from "../parcels/arrivals";
+import { reportDisks } from "../parcels/disk_report";
 import { PACKING_JOBS, parcelRun } from "../parcels/parts";
 import { receiveParcels } from "../parcels/receive";
 import { sendAbroad } from "../parcels/send";
@@ -50,11 +51,13 @@ function savingStep(key: Key): NextStep | undefined {
 }
 
 function parcelStep(): NextStep | undefined {
-    const one = parcelRun("receive", ...PACKING_JOBS), receives = one?.errand === "receive";
-    return one && { name: "parcels", sign: "parcel", isCalm: true,
-        title: receives ? _("Receive parcels") : _("Send abroad"),
+    const one = parcelRun("receive", "receive-keepers", ...PACKING_JOBS);
+    const [title, journey] = one?.errand === "receive" ? [_("Receive parcels"), receiveParcels]
+        : one?.errand === "receive-keepers" ? [_("Make the message for the sender"), reportDisks]
+            : [_("Send abroad"), sendAbroad];
+    return one && { name: "parcels", sign: "parcel", isCalm: true, title,
         text: one.ended ? _("The result is ready.") : _("Leave all disks plugged in"),
-        label: _("Continue"), act: () => goTo("keepers", receives ? receiveParcels : sendAbroad) };
+        label: _("Continue"), act: () => goTo("keepers", journey) };
 }
 
 function setupStep(key: Key, status?: Status): NextStep | false {

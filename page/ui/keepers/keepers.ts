@@ -20,6 +20,7 @@ import { type Keeper, type ListedKeeper, type Status } from "../core/status";
 import { facts, named, plain, say } from "../core/text";
 import { warnedOf, warningNotes } from "../core/warnings";
 import { world } from "../core/world";
+import { reportDisks } from "../parcels/disk_report";
 import { receiveParcels } from "../parcels/receive";
 import { sendAbroad } from "../parcels/send";
 import { oldKitsWarning } from "../people/seizure";
@@ -101,6 +102,8 @@ function keeperTasks(status: Status) {
             replaceDisk),
         taskRow("places", "pin", _("Where are the keepers?"), _("Record each one's country"),
             recordPlaces),
+        taskRow("report-disks", "mail", _("Make the message for the sender"),
+            _("For disks that are abroad"), reportDisks),
     ] : taskRow("member-key", "key", _("Verify, repair or replace"),
         _("This needs the film's key"), useMemberKey),
     taskRow("disks-full", "plus", _("The disks are full"), _("Continue the film on new disks"),

@@ -107,6 +107,12 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("This message reports no roll as arrived. If it asks for parcels, go back and choose “Make lost parcels again”.")],
     "arrival-code-missing": () =>
         [_("This has no code. A code has ten digits, and only the receiver sees it. A roll's number is not enough.")],
+    "message-old": () =>
+        [_("A newer message was entered already, so ask the receiver for a new one.")],
+    "message-from-here": () =>
+        [_("This message was made from a disk that is plugged in here, so it says nothing about disks abroad.")],
+    "message-foreign": () =>
+        [_("This message belongs to another film or was changed, so ask for it again as a file.")],
     "cut-request-cut-off": () =>
         [_("The editor's request is cut off, so ask for the message as a file.")],
     "cut-request-mistyped": () =>

@@ -2,7 +2,7 @@
 //
 // The answers of the jobs that the parcels screens run (docs/reference/json.md).
 
-import { type ParcelState, type Status } from "../core/status";
+import { type AbroadCount, type ParcelState, type Status } from "../core/status";
 
 /** The originals that the editor has asked for. */
 export interface CutRequest {
@@ -25,6 +25,7 @@ interface Packed {
     rolls?: { number: string, state: ParcelState, early: boolean, packed_earlier: boolean }[];
     full: boolean;
     needs_earlier: boolean;
+    all_arrived?: boolean;
     request?: CutRequest;
 }
 
@@ -33,9 +34,9 @@ export interface ReceivedRoll {
     state: "absent" | "partial" | "unfinished" | "untrusted" | "misread" | "arrived";
     packs: number;
     arrived_packs: number;
-    /** Only a roll that has arrived has these. */
+    /** Only a roll that is whole has these. */
     code?: string;
-    in_message?: boolean;
+    new?: boolean;
     opened_by?: string;
 }
 
@@ -47,6 +48,33 @@ interface Received {
     stored_bytes: number;
     waiting: number;
     cut: { bytes: number, missing_bytes: number, unknown_clips: boolean, request: string };
+    /** The message's last line (WRAP-1). */
+    closing?: string;
+    /** Only if the keepers were read instead of parcels. */
+    keepers?: {
+        read: string[], incomplete: string[], unproved: string[], spare: number, unplugged: boolean,
+    };
+}
+
+/** A kit cannot read the name. */
+export interface ComparedRoll {
+    number: string;
+    name?: string;
+    reason?: "not-reported" | "unfinished" | "unconfirmed";
+}
+
+/** A whole message, compared with the cards on the connected disks (WRAP-5). */
+export interface Comparison extends AbroadCount {
+    answer: "cards-missing" | "one-copy" | "no-key" | "stale" | "own-cards-only" | "no-disk" |
+        "journal-incomplete" | "all-abroad";
+    unplugged: boolean;
+    missing: ComparedRoll[];
+    given_up: ComparedRoll[];
+    compared: string[];
+    not_compared: string[];
+    read: string[];
+    withdrawn: number;
+    lost_parcels: number;
 }
 
 export interface ParcelsAnswers {
@@ -57,9 +85,11 @@ export interface ParcelsAnswers {
     "pack-courier": Packed;
     "parcels-message": {
         rolls?: { number: string }[], other_codes?: string[], request?: CutRequest, again?: string,
+        again_by_hand?: string, abroad?: Comparison | { answer: "not-whole" },
     };
     "receive": Received;
     "receive-report": Received;
+    "receive-keepers": Received;
 }
 
 declare module "../core/answers" {

@@ -12,7 +12,7 @@ import { big, heading, listPanel, pageHead, small } from "../core/parts";
 import { BACK, moment, question } from "../core/screen";
 import { warnedOf, warningNotes } from "../core/warnings";
 import { cutProgress } from "./cut_request";
-import { newMessage } from "./report";
+import { messageToCopy } from "./report";
 
 /** Shows the message for the cut that was noted last. */
 export async function showRequest(key: Key) {
@@ -31,7 +31,7 @@ export async function showRequest(key: Key) {
         pageHead(_("Ask for the missing originals"), false,
             button("done", _("Done"), done, "main")),
         cutProgress(answer), warningNotes(answer),
-        answer.cut.request && listPanel(_("Send this to the sender"), "", newMessage(answer),
+        answer.cut.request && listPanel(_("Send this to the sender"), "", messageToCopy(answer),
             small(_("It names no clip. Each later message asks for what is still missing.")))]);
 }
 

@@ -5,61 +5,99 @@
 import { _ } from "../../common/language";
 import { type AnswerOf } from "../core/answers";
 import { actions, back, button, field, fileButton, form, submit, typed } from "../core/controls";
+import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { failedWith, problemText } from "../core/messages";
-import { big, heading, soft, warning, wrong } from "../core/parts";
-import { type Back, BACK, draw, question } from "../core/screen";
+import { big, heading, pageHead, soft, warning, wrong } from "../core/parts";
+import { type Back, BACK, draw, moment, question } from "../core/screen";
+import { session } from "../core/session";
 import { say } from "../core/text";
 import { warningNotes } from "../core/warnings";
+import { abroadCount, abroadFacts, comparedRolls, comparisonCard, type Remedy } from "./comparison";
 import { requestNotes } from "./cut_request";
 import { packParcels } from "./pack";
 import { readOut } from "./parts";
 
 type CodesAnswer = AnswerOf<"parcels-message">;
 
+interface Entered {
+    message: Blob;
+    answer: CodesAnswer;
+}
+
+async function enter(message: Blob, key: Key): Promise<Entered> {
+    return { message, answer: await run("parcels-message", { upload: message }, key) };
+}
+
+function isAccepted(answer: CodesAnswer) {
+    return answer.exit === 0 || (answer.again && failedWith(answer, "nothing-arrived"));
+}
+
 /** The form stays on the screen, so that one wrong digit can be corrected. */
-function askCodes(key: Key) {
-    let answer: CodesAnswer | undefined, busy = false;
-    const verify = async (message: Blob, done: (accepted: CodesAnswer) => void) => {
+function askCodes(key: Key, refusal?: CodesAnswer) {
+    let answer = refusal, busy = false;
+    const verify = async (message: Blob, done: (accepted: Entered) => void) => {
         [answer, busy] = [undefined, true];
         draw();
-        answer = await run("parcels-message", { upload: message }, key);
-        busy = false;
-        return answer.exit === 0 || (answer.again && failedWith(answer, "nothing-arrived"))
-            ? done(answer) : draw();
+        const entered = await enter(message, key);
+        [answer, busy] = [entered.answer, false];
+        return isAccepted(answer) ? done(entered) : draw();
     };
-    return question<CodesAnswer | Back>("parcels-codes", (done) => form("codes-form",
+    return question<Entered | Back>("parcels-codes", (done) => form("codes-form",
         () => busy || verify(new Blob([typed("codes")]), done),
         heading(_("Enter the receiver's message")),
-        big(_("The receiver sees a code of ten digits for each roll that has arrived.")),
+        big(_("Be sure who is speaking. These rolls are left out of later parcels.")),
         field("codes", _("Type the codes, or paste the whole message"),
             { required: true, rows: 4, dir: "ltr", maxlength: 1_000_000 }),
         !busy && fileButton("message", _("Choose the message as a file"),
             ([file]) => verify(file, done)),
         wrong(answer && problemText(answer)),
-        warning(_("Be sure who is speaking. These rolls are left out of later parcels.")),
         busy ? soft(_("One moment.")) : actions(submit(_("Continue")), back(done))));
 }
 
-/** Returns the numbers of the confirmed rolls. */
-export async function enterCodes(key: Key): Promise<string[]> {
-    const answer = await askCodes(key);
-    if (answer === BACK)
-        return [];
-    const { rolls = [], other_codes: others = [], request } = answer;
-    const again = answer.again ?? request?.earlier_parcels;
-    const next = await question<"again" | "done">("parcels-confirmed", (done) => [
-        heading(request && rolls.length === 0 ? _("The editor has asked for originals")
-            : say(_("Rolls confirmed as arrived: %s"), rolls.length)),
+function lostByHand({ again_by_hand: numbers, request }: CodesAnswer) {
+    return numbers ?? request?.earlier_parcels;
+}
+
+function enteredView(key: Key, answer: CodesAnswer,
+    done: (next: "again" | "done" | Remedy) => void) {
+    const { rolls = [], other_codes: others = [], request, abroad } = answer;
+    const whole = abroad?.answer !== "not-whole" && abroad, again = lostByHand(answer);
+    return [
+        pageHead(whole ? abroadCount(whole)
+            : request && rolls.length === 0 ? _("The editor has asked for originals")
+                : say(_("Rolls confirmed as arrived: %s"), rolls.length),
+        whole && abroadFacts(whole), button("done", _("Continue"), () => done("done"), "main")),
+        whole ? comparisonCard(whole, done) : abroad &&
+            warning(_("This message is cut off, changed, or from an older Safelight, so it does not show whether every card is abroad.")),
         requestNotes(request), warningNotes(answer),
         others.length > 0 && big(say(
             _("Codes that this key does not know: %s. Pass the message on to the other senders."),
             others.length)),
-        again && big([_("The receiver still waits for these parcels:"), " ", readOut(again)]),
-        actions(button("done", _("Continue"), () => done("done"), "main"),
-            again && button("again", _("Make lost parcels again"), () => done("again")))]);
-    if (next === "again")
-        await packParcels(key, false, { again });
-    return rolls.map((roll) => roll.number);
+        again && [big(_("The receiver still waits for these parcels:"), " ", readOut(again)),
+            actions(button("again", _("Make lost parcels again"), () => done("again")))],
+        whole && comparedRolls(key, whole, done)];
+}
+
+/** Returns the numbers of the confirmed rolls. After a remedy, the message is compared again. */
+export async function enterCodes(firstKey: Key): Promise<string[]> {
+    let key = firstKey, entered = await askCodes(key);
+    while (entered !== BACK) {
+        const { message, answer } = entered, view = enteredView.bind(undefined, key, answer);
+        const next = await question<"again" | "done" | Remedy>("parcels-confirmed", view);
+        if (next === "again")
+            await packParcels(key, false, { again: lostByHand(answer) });
+        if (typeof next === "string")
+            return answer.rolls?.map((roll) => roll.number) ?? [];
+        await next();
+        key = session.key ?? key;
+        if (await host.allowWriting() === BACK)
+            break;
+        moment();
+        entered = await enter(message, key);
+        if (!isAccepted(entered.answer))
+            entered = await askCodes(key, entered.answer);
+    }
+    return [];
 }

@@ -25,6 +25,8 @@ export interface ParcelsHost {
     storeFolder: string;
     /** Called when `receive` has ended. */
     noteReceived(store: string): Promise<unknown>;
+    /** Called before the user unplugs the disks. The app notes which are connected. */
+    watchDisks?(): Promise<unknown>;
 }
 
 declare module "../core/host" {

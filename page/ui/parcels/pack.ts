@@ -67,7 +67,9 @@ function askToPack(plan: PackAnswer, courier: boolean, budget: number, hasTicked
     const canPack = plan.parcels > 0, failed = plan.exit !== 0;
     return question<PlanChoice>("parcels-plan", (done) => [
         heading(canPack ? _("Ready to pack") : failed ? _("Nothing can be packed yet")
-            : _("There is nothing new to pack")),
+            : plan.all_arrived ? _("Every roll of this key has arrived")
+                : _("There is nothing new to pack")),
+        canPack && plan.all_arrived && big(_("Every roll of this key has arrived")),
         canPack && [budget > 0 && budgetField(plan, budget, (bytes) => done({ budget: bytes })),
             make("p paper", {}, packedFacts(plan)), !courier &&
             big(say(_("Uploading takes about %s at 2 Mbit/s."), uploadTime(plan.bytes))),
@@ -136,7 +138,7 @@ export async function packParcels(key: Key, courier: boolean, order: JobFields):
 function deliverySteps(one: Run, diskSteps: Content) {
     const folder = folderWords(one, PARCEL_FOLDER);
     const call: [Content, Content] = [_("Call the receiver"),
-        _("Then enter their codes here, and make lost parcels again.")];
+        _("Then enter the receiver's message here.")];
     return one.errand === "pack-courier" ? [
         warning(_("A courier must never carry a key or a recovery phrase together with parcels.")),
         numberedSteps([_("Eject the disk, and give it to the courier"), folder], call), diskSteps,

@@ -8,7 +8,7 @@ import { actions } from "../core/controls";
 import { host } from "../core/host";
 import { begin, progressOf, resultOf, runsOf } from "../core/jobs";
 import { trouble } from "../core/messages";
-import { big, heading, listPanel, progressRow, row, tile } from "../core/parts";
+import { big, folded, heading, listPanel, progressRow, row, tile } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
@@ -19,6 +19,8 @@ import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
 
 export const PACKING_JOBS = ["pack-parcels", "pack-courier"];
+
+const ROWS_IN_VIEW = 5;
 
 /** The runs of `receive` whose result has been on the screen. */
 export const readReports = sessionState(() => new Set<number>());
@@ -68,6 +70,12 @@ export function folderWords(one: Run, folder: string) {
 /** Numbers that are read out keep their order in every language. */
 export function readOut(numbers: string) {
     return make("bdi", { dir: "ltr" }, numbers);
+}
+
+export function firstRows(rows: Content[]) {
+    const more = rows.slice(ROWS_IN_VIEW);
+    return [rows.slice(0, ROWS_IN_VIEW),
+        more.length > 0 && folded(_("Show all rolls"), make("div stack", {}, more))];
 }
 
 export function numberedSteps(...steps: [Content, Content][]) {

@@ -28,7 +28,7 @@ import { type DroppedParcels } from "./dropped";
 import {
     acknowledgeRun, folderWords, followRun, numberedSteps, parcelRun, readReports, startParcelRun,
 } from "./parts";
-import { allCodes, reportPanel } from "./report";
+import { messageToCopy, reportPanel } from "./report";
 
 type ReceiveAnswer = AnswerOf<"receive">;
 type AfterReceiving = "more" | "footage" | "save";
@@ -47,7 +47,7 @@ function receivedView(one: Run, answer: ReceiveAnswer, done: (next: AfterReceivi
         return [heading(_("The parcels were not received")),
             wrong(one.stopped ? whoStopped(one) : problemText(answer)),
             warningNotes(answer), details([answer.error]), more(_("Try again"), "main"),
-            allCodes(answer)];
+            rolls?.some((roll) => roll.code) && answer.closing && messageToCopy(answer)];
     const hasFootage = rolls.some((roll) => roll.arrived_packs > 0);
     const isAll = rolls.length > 0 && rolls.every((roll) => roll.state === "arrived");
     const footageFirst = isComplete && hasFootage;

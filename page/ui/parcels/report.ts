@@ -14,52 +14,44 @@ import { sessionState } from "../core/session";
 import { facts, percent, say } from "../core/text";
 import { type ReceivedRoll } from "./answers";
 import { lateParcelRow } from "./arrivals";
-import { readOut } from "./parts";
+import { firstRows, readOut } from "./parts";
 
 const copying = sessionState(() => ({ message: "", worked: false }));
 
 /** The message of `receive`, in the screen's language. `send --arrived` reads it in any. */
-function messageForSender({ series }: AnswerOf<"receive">, rolls: ReceivedRoll[]) {
+function messageForSender({ rolls = [], series, closing }: AnswerOf<"receive">) {
     const line = (text: string, ...values: unknown[]) =>
-        text.replace(/%s/g, () => String(values.shift())) + "\n";
-    return [...rolls.map((roll) => line(roll.opened_by === "nobody"
-        ? _("%s code %s but no key known here opens it: tell the administrator")
-        : _("%s code %s"), roll.number, roll.code)),
-    ...series.map((one) => one.again
-        ? line(_("parcel numbers to send again: %s (series %s)"), one.again, one.series)
-        : one.count_is_last ? line(_("last parcel: %s (series %s)"), one.count, one.series) : ""),
-    ].join("");
+        text.replace(/%s/g, () => String(values.shift()));
+    return [...rolls.map((roll) => roll.code),
+        rolls.some((roll) => roll.code && roll.opened_by === "nobody") &&
+            _("no key known here opens some rolls: tell the administrator"),
+        ...series.map((one) => one.again
+            ? line(_("parcel numbers to send again: %s (series %s)"), one.again, one.series)
+            : one.count_is_last && line(_("last parcel: %s (series %s)"), one.count, one.series)),
+        closing].filter(Boolean).join("\n");
 }
 
-/**
- * The text stays selected, in case the browser refuses to copy it.
- * @param request lines that nobody reads out, and that may be too long for a messenger
- */
-function messageToCopy(id: string, words: string, request = "") {
-    const message = words + request;
+/** The text stays selected, in case the browser refuses to copy it. */
+export function messageToCopy(answer: AnswerOf<"receive">) {
+    const words = messageForSender(answer), request = answer.cut?.request ?? "";
+    const message = words + "\n" + request;
     const copy = () => {
-        getSelection()?.selectAllChildren(part(id));
+        getSelection()?.selectAllChildren(part("message"));
         Object.assign(copying(), { message, worked: document.execCommand("copy") });
         draw();
     };
-    return message && make("div stack parcel-message", {},
-        actions(request && button("save-" + id, _("Save the message as a file"),
-            () => save(message, "message.txt")),
-        button("copy-" + id, _("Copy the message"), copy),
-        make("small", { role: "status" }, copying().message === message &&
+    return make("div stack parcel-message", {},
+        actions(button("copy-message", _("Copy the message"), copy),
+            button("save-message", _("Save the message as a file"),
+                () => save(message, "message.txt")),
+            make("small", { role: "status" }, copying().message === message &&
                 (copying().worked ? _("Copied. Paste it into a message to the sender.")
                     : _("Press Ctrl+C to copy it.")))),
-        make("p paper", { id },
-            words.trim().split(/(\s)/).map((word) =>
-                word.trim() ? make("span", /^[\d,-]+$/.test(word) ? { dir: "ltr" } : {}, word)
-                    : word),
+        make("p paper", { id: "message", tabindex: 0 },
+            words.split(/(\s)/).map((word) => !word.trim() ? word
+                : make("span", /^([\d,-]+$|\[)/.test(word) ? { dir: "ltr" } : {}, word)),
             request && ["\n", _("The cut needs these originals:"), " ",
                 make("code request-lines", { dir: "ltr" }, request)]));
-}
-
-export function newMessage(answer: AnswerOf<"receive">) {
-    const rolls = (answer.rolls ?? []).filter((roll) => roll.in_message);
-    return messageToCopy("message", messageForSender(answer, rolls), answer.cut.request);
 }
 
 function receivedRollRow(roll: ReceivedRoll) {
@@ -78,23 +70,15 @@ function receivedRollRow(roll: ReceivedRoll) {
     }[roll.state], isOrdinary ? "clock" : "alert", isOrdinary ? "" : "warn"));
 }
 
-export function allCodes(answer: AnswerOf<"receive">) {
-    const { rolls = [] } = answer;
-    const arrived = rolls.filter((roll) => roll.state === "arrived").reverse();
-    return arrived.length > 0 && folded(say(_("All codes, with earlier ones: %s"), arrived.length),
-        messageToCopy("all-codes", messageForSender(answer, arrived)),
-        arrived.map(receivedRollRow));
-}
-
 export function reportPanel(answer: AnswerOf<"receive">) {
     const { rolls = [] } = answer, absent = rolls.filter((roll) => roll.state === "absent");
-    return listPanel(_("Send or read this to the sender"), "",
-        newMessage(answer),
+    return listPanel(_("Send this to the sender"), "",
+        messageToCopy(answer),
         answer.series.map((one) => one.again !== "" && lateParcelRow(one.series, one.again)),
-        rolls.filter((roll) => roll.in_message).map(receivedRollRow),
-        rolls.filter((roll) => roll.state !== "arrived" && roll.state !== "absent")
-            .map(receivedRollRow),
+        firstRows(rolls.filter((roll) => roll.state === "arrived" && roll.new)
+            .map(receivedRollRow)),
+        firstRows(rolls.filter((roll) => roll.state !== "arrived" && roll.state !== "absent")
+            .map(receivedRollRow)),
         absent.length > 0 && folded(facts(_("Has not come"), say(_("Rolls: %s"), absent.length)),
-            absent.map(receivedRollRow)),
-        rolls.some((roll) => roll.state === "arrived" && !roll.in_message) && allCodes(answer));
+            absent.map(receivedRollRow)));
 }

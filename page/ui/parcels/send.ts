@@ -157,6 +157,13 @@ function chosenClipList(paths: string[]) {
             button("remove-clip", _("Remove"), remove(path)))));
 }
 
+/** The user may change from a kit to the film's key meanwhile. */
+async function enterMessage(key: Key) {
+    for (const number of await enterCodes(key))
+        sending().chosen.delete(number);
+    goTo("keepers", sendAbroad);
+}
+
 function sendView(key: Key, status: Status) {
     const rolls = status.parcel_rolls;
     const chosen = rolls.filter((roll) => sending().chosen.has(roll.number));
@@ -172,8 +179,7 @@ function sendView(key: Key, status: Status) {
         .then((yes) => yes ? packParcels(key, courier, fields) : undefined));
     return [
         pageHead(_("Send abroad"), _("Parcels are numbered, encrypted files. You upload them, or somebody carries them."),
-            button("arrived", _("Enter the receiver's message"), () => then(enterCodes(key)
-                .then((numbers) => numbers.forEach((one) => sending().chosen.delete(one))))),
+            button("arrived", _("Enter the receiver's message"), () => enterMessage(key)),
             button("again", _("Make lost parcels again"), () => then(packAgain(key, status)))),
         key.memory && warning(_("This key is only in memory. After a lock, it forgets which parcels it has made.")),
         make("div two", {},

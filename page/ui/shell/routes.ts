@@ -4,6 +4,7 @@
 
 import { _ } from "../../common/language";
 import { openCard, showBackup } from "../backup/backup";
+import { unpluggingView } from "../backup/unplugging";
 import { actions, button } from "../core/controls";
 import { goOutside, type Place, type Routes } from "../core/navigation";
 import { session } from "../core/session";
@@ -41,6 +42,6 @@ function otherWaysToOpen() {
 }
 
 export const shellRoutes: Routes = {
-    places: allPlaces, otherWaysToOpen, addDiskSet, updateDisk, showCard: openCard,
+    places: allPlaces, otherWaysToOpen, addDiskSet, updateDisk, showCard: openCard, unpluggingView,
     outside: () => isBackingUpBehindLock() ? showLockScreen() : showStart(),
 };

@@ -116,6 +116,11 @@ export function guidedRun() {
     return run && activeCard(run);
 }
 
+/** It asks for the same unplugging as a guided backup, but has no card (WRAP-4). */
+export function diskReportRun() {
+    return world.runs.find((one) => one.errand === "receive-keepers" && !one.ended);
+}
+
 /** A verdict is no longer current once its card may have been in a camera again. */
 export function isCurrent(one: Run) {
     return !one.superseded || !one.ended;

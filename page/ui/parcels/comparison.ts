@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Shows whether every card is abroad. The program decides that (WRAP-5), and nothing here does.
+
+import { type Content, make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { button, stateCard } from "../core/controls";
+import { host } from "../core/host";
+import { type Key } from "../core/keys";
+import { goTo } from "../core/navigation";
+import { requireMemberKey } from "../core/open_key";
+import { big, listPanel, row, soft, tile } from "../core/parts";
+import { type AbroadCount } from "../core/status";
+import { dateOf, facts, listed, named, say } from "../core/text";
+import { world } from "../core/world";
+import { giveUpUnfinishedRoll } from "../keepers/give_up";
+import { verifyFilm } from "../keepers/runs";
+import { showOpenQuestions } from "../people/open_questions";
+import { type ComparedRoll, type Comparison } from "./answers";
+import { firstRows, readOut } from "./parts";
+
+/** A few screens, after which the same message may get another answer. */
+export type Remedy = () => Promise<unknown>;
+type Choose = (remedy: Remedy) => void;
+
+export function abroadCount({ arrived, cards, own_cards_only: isKit }: AbroadCount) {
+    return say(isKit ? _("Cards abroad from this key: %s of %s") : _("Cards abroad: %s of %s"),
+        arrived, cards);
+}
+
+export function abroadFacts({ spare, time }: AbroadCount) {
+    return facts(say(_("Message of %s"), dateOf(time)),
+        spare > 0 ? _("with a spare copy") : _("without a spare copy"));
+}
+
+function moreDisksButton(choose: Choose) {
+    return button("connect", world.choosesDisks ? _("Choose another disk") : _("Try again"),
+        () => choose(() => host.chooseKeepers(true)));
+}
+
+function memberKeyButton(choose: Choose) {
+    return button("member-key", _("Use the film's key"), () => choose(requireMemberKey));
+}
+
+function obstacleOf({ answer }: Comparison, choose: Choose): [string, Content?] {
+    switch (answer) {
+    case "one-copy":
+        return [_("One dead disk abroad would lose footage.")];
+    case "no-key":
+        return [_("The receiver knows no key for some cards, so tell the administrator.")];
+    case "stale":
+        return [_("This message is not from this week, or a computer's clock is wrong.")];
+    case "own-cards-only":
+        return [_("A kit knows only its own cards."), memberKeyButton(choose)];
+    case "no-disk":
+        return [_("No disk with cards is plugged in, so nothing was compared."),
+            moreDisksButton(choose)];
+    case "journal-incomplete":
+        return [_("Some records cannot be read, so repair the film, and enter the message again."),
+            button("repair", _("Verify and repair"), () => goTo("keepers", verifyFilm))];
+    default:
+        return [_("Some cards are not abroad yet.")];
+    }
+}
+
+function yesCard(abroad: Comparison) {
+    return { title: say(_("Every card on %s is abroad, if the receiver's disks are abroad"),
+        listed(abroad.compared)),
+    text: [big(_("This rests on who sent the message. Before you destroy these disks, call the receiver, who must save the film and play it.")),
+        soft(abroad.read.length > 0 &&
+            [say(_("The receiver has read: %s."), listed(abroad.read)), " "], abroad.unplugged &&
+            _("The spare copy rests on the receiver's claim to have unplugged each disk."))] };
+}
+
+export function comparisonCard(abroad: Comparison, choose: Choose) {
+    const attributes = { id: "abroad", "data-answer": abroad.answer };
+    if (abroad.answer === "all-abroad")
+        return stateCard(attributes, { sign: ["check", "act"], marked: true, ...yesCard(abroad) });
+    const [reason, buttons] = obstacleOf(abroad, choose);
+    return stateCard(attributes, { sign: ["disk", ""], title: _("Keep your disks"), buttons,
+        text: [big(reason),
+            abroad.withdrawn > 0 &&
+                soft(say(_("Rolls that no longer count as abroad: %s."), abroad.withdrawn)),
+            abroad.lost_parcels > 0 && soft(say(
+                _("Lost parcels: %s. The next packing replaces them."), abroad.lost_parcels))] });
+}
+
+function rollName({ name, number }: ComparedRoll) {
+    return name ? named(name) : readOut(number);
+}
+
+function missingRow(key: Key, roll: ComparedRoll, choose: Choose) {
+    const { name, number, reason } = roll;
+    const tool = key.kit ? memberKeyButton(choose) : reason === "unfinished"
+        ? button("give-up-" + number, _("Give up this roll"),
+            () => choose(() => giveUpUnfinishedRoll(key, name ?? number, number)))
+        : button("open-questions", _("See the questions"),
+            () => choose(() => showOpenQuestions(key)));
+    return row(tile("film"), rollName(roll), facts(name && readOut(number),
+        reason === "unfinished" && _("Backup not finished"),
+        reason === "unconfirmed" && _("Unconfirmed or blocked")),
+    reason !== "not-reported" && tool);
+}
+
+/** No row is folded, because the user may destroy the only copy of each. */
+function notComparedPanel({ given_up: givenUp, not_compared: disks }: Comparison, choose: Choose) {
+    return make("div", { id: "not-compared" }, listPanel(_("Not compared"), "",
+        disks.length > 0 && row(tile("disk"), named(listed(disks)),
+            _("Plug in each disk that is here. It may have other cards."), moreDisksButton(choose)),
+        givenUp.map((roll) => row(tile("film"), rollName(roll),
+            facts(roll.name && readOut(roll.number), _("Given up or blocked")))),
+        row(tile("mail"), _("Written testimony and proxy clips"))));
+}
+
+/** The rolls that no parcel will bring come first. */
+export function comparedRolls(key: Key, abroad: Comparison, choose: Choose) {
+    if (abroad.answer === "all-abroad")
+        return notComparedPanel(abroad, choose);
+    const rank = (roll: ComparedRoll) => Number(roll.reason === "not-reported");
+    return abroad.missing.length > 0 && make("div", { id: "not-abroad" },
+        listPanel(_("Not abroad"), "", firstRows([...abroad.missing]
+            .sort((a, b) => rank(a) - rank(b)).map((roll) => missingRow(key, roll, choose)))));
+}
