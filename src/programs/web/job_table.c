@@ -240,7 +240,7 @@ static const struct web_job JOBS[] = {
     { "parcels-codes", 0, { "send", "--arrived", "--", "{each}" } },
     { "parcels-message", 0, { "send", "--arrived", "--", "{upload}" } },
     { "receive-report", 0, { "receive", "--report", "--", "{place}/received" } },
-    { "receive-keepers", WEB_GUIDED, { "receive", "--report" } },
+    { "receive-keepers", WEB_SHARED | WEB_GUIDED, { "receive", "--report" } },
     { "receive", WEB_SHARED, { "receive", "--", "{source}", "{place}/received" } },
     /* Jobs that sign and publish. What the user has written is piped. */
     { "activity", 0, { "check-in", "--dry-run" } },
