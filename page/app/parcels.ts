@@ -17,6 +17,8 @@ import { watchUnplugging } from "./step_watch";
 addJobs({
     "receive": { is: [], words: ["receive", "--", "{source}", "{place}"] },
     "receive-report": { is: [], words: ["receive", "--report", "--", "{place}"] },
+    // A browser cannot bypass the cache (WRAP-4).
+    "receive-keepers": { is: [], words: ["receive", "--report", "--unplug"] },
 });
 
 /** The commands see only the keepers and keys of some folders: see mountFolder(). */

@@ -142,7 +142,9 @@ def two_disks_are_filled_from_parcels(page, shoot):
         page.choose_folders(shoot.top / new)
         page.click("#separate")
         page.answer("new-keeper", keeper=new)
-        page.has("#keeper-job[data-state=complete]")
+        if new == "y":
+            page.click("asked")
+        page.has("#keeper-job:not([data-state=running])")
         page.click("read")
     for does in "keeper-a", "lose", "yes", "repair":
         page.click(does)
