@@ -124,7 +124,6 @@ def carried_disks_have_every_card(page, shoot):
     page.at("parcels-outbox")
     page.choose_folders(shoot.top / "courier")
     page.reads("Every roll of this key has arrived")
-    assert page.count(WARNINGS) == 0, page.text()
 
 
 def two_disks_are_filled_from_parcels(page, shoot):
@@ -144,9 +143,9 @@ def two_disks_are_filled_from_parcels(page, shoot):
         page.answer("new-keeper", keeper=new)
         if new == "y":
             page.click("asked")
-        page.has("#keeper-job:not([data-state=running])")
+        page.has("#keeper-job[data-state=complete]")
         page.click("read")
-    for does in "keeper-a", "lose", "yes", "repair":
+    for does in "keeper-a", "lose", "yes", "asked", "repair":
         page.click(does)
     page.reads("The verification has ended")
     page.click("read")

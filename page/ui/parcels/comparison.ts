@@ -64,7 +64,7 @@ function obstacleOf({ answer }: Comparison, choose: Choose): [string, Content?] 
 }
 
 function yesCard(abroad: Comparison) {
-    return { title: say(_("Every card on %s is abroad, if the receiver's disks are abroad"),
+    return { title: say(_("Every card on “%s” is abroad, if the receiver's disks are abroad"),
         listed(abroad.compared)),
     text: [big(_("This rests on who sent the message. Before you destroy these disks, call the receiver, who must save the film and play it.")),
         soft(abroad.read.length > 0 &&
@@ -97,7 +97,8 @@ function missingRow(key: Key, roll: ComparedRoll, choose: Choose) {
         : button("open-questions", _("See the questions"),
             () => choose(() => showOpenQuestions(key)));
     return row(tile("film"), rollName(roll), facts(name && readOut(number),
-        reason === "unfinished" && _("Backup not finished"),
+        reason === "unfinished" && _("Backup not finished"), reason === "unfinished" &&
+            _("If you still have such a card, keep it, and back it up again."),
         reason === "unconfirmed" && _("Unconfirmed or blocked")),
     reason !== "not-reported" && tool);
 }

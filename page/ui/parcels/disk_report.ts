@@ -36,7 +36,7 @@ function runningView(started: Run, done: (one?: Run) => undefined) {
 }
 
 function resultView(one: Run, answer: AnswerOf<"receive-keepers">, done: () => void) {
-    const { keepers } = answer, close = button("done", _("Done"), done, "main");
+    const { keepers } = answer, close = button("done", _("Done"), done);
     if (!keepers || !answer.closing || answer.code === "missing")
         return [heading(_("The work was not finished")),
             wrong(one.stopped ? whoStopped(one) : problemText(answer)),
@@ -56,7 +56,7 @@ function resultView(one: Run, answer: AnswerOf<"receive-keepers">, done: () => v
             _("One dead disk would lose footage. Connect or add another disk, and make the message again.")),
         warningNotes(answer, ...EXPLAINED),
         big(_("Only the sender can see whether a card is missing.")),
-        make("div two parcel-report", {}, reportPanel(answer), numberedSteps(
+        make("div two parcel-report", {}, reportPanel(answer, "main"), numberedSteps(
             [_("Send the message"), _("It contains no names.")],
             [_("Save the whole film, and play it"),
                 _("Only that shows that your key can decrypt it.")],

@@ -69,7 +69,8 @@ function askToPack(plan: PackAnswer, courier: boolean, budget: number, hasTicked
         heading(canPack ? _("Ready to pack") : failed ? _("Nothing can be packed yet")
             : plan.all_arrived ? _("Every roll of this key has arrived")
                 : _("There is nothing new to pack")),
-        canPack && plan.all_arrived && big(_("Every roll of this key has arrived")),
+        canPack && plan.all_arrived &&
+            big(_("Every roll of this key has arrived. These parcels hold only the film's records.")),
         canPack && [budget > 0 && budgetField(plan, budget, (bytes) => done({ budget: bytes })),
             make("p paper", {}, packedFacts(plan)), !courier &&
             big(say(_("Uploading takes about %s at 2 Mbit/s."), uploadTime(plan.bytes))),

@@ -32,7 +32,7 @@ function messageForSender({ rolls = [], series, closing }: AnswerOf<"receive">) 
 }
 
 /** The text stays selected, in case the browser refuses to copy it. */
-export function messageToCopy(answer: AnswerOf<"receive">) {
+export function messageToCopy(answer: AnswerOf<"receive">, kind = "") {
     const words = messageForSender(answer), request = answer.cut?.request ?? "";
     const message = words + "\n" + request;
     const copy = () => {
@@ -41,7 +41,7 @@ export function messageToCopy(answer: AnswerOf<"receive">) {
         draw();
     };
     return make("div stack parcel-message", {},
-        actions(button("copy-message", _("Copy the message"), copy),
+        actions(button("copy-message", _("Copy the message"), copy, kind),
             button("save-message", _("Save the message as a file"),
                 () => save(message, "message.txt")),
             make("small", { role: "status" }, copying().message === message &&
@@ -70,10 +70,11 @@ function receivedRollRow(roll: ReceivedRoll) {
     }[roll.state], isOrdinary ? "clock" : "alert", isOrdinary ? "" : "warn"));
 }
 
-export function reportPanel(answer: AnswerOf<"receive">) {
+/** @param kind of the button that copies the message */
+export function reportPanel(answer: AnswerOf<"receive">, kind = "") {
     const { rolls = [] } = answer, absent = rolls.filter((roll) => roll.state === "absent");
     return listPanel(_("Send this to the sender"), "",
-        messageToCopy(answer),
+        messageToCopy(answer, kind),
         answer.series.map((one) => one.again !== "" && lateParcelRow(one.series, one.again)),
         firstRows(rolls.filter((roll) => roll.state === "arrived" && roll.new)
             .map(receivedRollRow)),
