@@ -62,9 +62,14 @@ def open_keepers(page, shoot, key, *disks):
     page.place("keepers")
 
 
-def make_message(page, shoot, *disks):
+def make_message(page, shoot, *disks, locks=False):
     """From Keepers. The page sees each disk go and return."""
     page.click("report-disks")
+    if locks:
+        page.at("step-pull-disk")
+        page.click("lock")
+        page.click("on")
+        page.click("[data-step=parcels] [data-does=next-step]")
     for name in disks:
         page.at("step-pull-disk")
         page.look("disks-pull")
@@ -94,7 +99,7 @@ def answers(page, answer):
 
 def stale_disks_lack_a_card_that_is_named(page, shoot):
     open_keepers(page, shoot, "abroad", "stale/b", "stale/c")
-    message = make_message(page, shoot, "stale/b", "stale/c")
+    message = make_message(page, shoot, "stale/b", "stale/c", locks=True)
     enter(page, shoot, "stick", message)
     answers(page, "own-cards-only")
     page.click("member-key")
