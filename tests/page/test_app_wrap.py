@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The shoot ends, and both sides use app.html to learn whether every card is abroad (WRAP-4 to
-WRAP-7). Prints TAP.
+WRAP-6). Prints TAP.
 
 usage: test_app_wrap.py [CASE...]     with SAFELIGHT and SL_SOURCE
 """

@@ -305,6 +305,9 @@ def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
     for name in DISKS:
         laptop.plug(name)
     enter_codes(window, message)
+    window.place("keepers")
+    window.click("report-disks")  # Linux needs no unplugging.
+    window.reads("[AB:", "#at-disks-read #message")
 
 
 def tonights_amount_is_packed_from_the_spool(laptop: Laptop) -> None:
