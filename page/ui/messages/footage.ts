@@ -107,6 +107,8 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("This message reports no roll as arrived. If it asks for parcels, go back and choose “Make lost parcels again”.")],
     "arrival-code-missing": () =>
         [_("This has no code. A code has ten digits, and only the receiver sees it. A roll's number is not enough.")],
+    "no-whole-roll": () => [_("No complete roll was found on these disks.")],
+    "rolls-not-whole": () => [_("Some rolls are not complete on these disks.")],
     "message-old": () =>
         [_("A newer message was entered already, so ask the receiver for a new one.")],
     "message-from-here": () =>
