@@ -113,6 +113,8 @@ half=$(python3 -c 'import json; print(json.load(open(".json"))["abroad"]["missin
 that "  until_it_is_given_up" as maker repair --lost "$half"
 that "  and_the_yes_names_it" answers all-abroad carried.txt \
     "[r.number for r in j.abroad.given_up] == ['$half'] and j.abroad.read == ['b', 'c']"
+that "  and_a_courier_is_not_sent_for_the_carried_disks" yields 0 "not said('keepers-not-packed')" \
+    as maker send --parcels far/away/last --courier
 
 guided() { # GROUPS FILE
     python3 "$SL_SOURCE/tests/story/unplug_disks.py" "$1" "$SAFELIGHT" --home homes/friend \

@@ -7,14 +7,12 @@ import { _ } from "../../common/language";
 import { button, stateCard } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
-import { goTo } from "../core/navigation";
 import { requireMemberKey } from "../core/open_key";
 import { big, listPanel, row, soft, tile } from "../core/parts";
 import { type AbroadCount } from "../core/status";
 import { dateOf, facts, listed, named, say } from "../core/text";
 import { world } from "../core/world";
 import { giveUpUnfinishedRoll } from "../keepers/give_up";
-import { verifyFilm } from "../keepers/runs";
 import { showOpenQuestions } from "../people/open_questions";
 import { type ComparedRoll, type Comparison } from "./answers";
 import { firstRows, readOut } from "./parts";
@@ -56,8 +54,8 @@ function obstacleOf({ answer }: Comparison, choose: Choose): [string, Content?] 
         return [_("No disk with cards is plugged in, so nothing was compared."),
             moreDisksButton(choose)];
     case "journal-incomplete":
-        return [_("Some records cannot be read, so repair the film, and enter the message again."),
-            button("repair", _("Verify and repair"), () => goTo("keepers", verifyFilm))];
+        return [_("These disks lack some records, so plug in a newer disk too."),
+            moreDisksButton(choose)];
     default:
         return [_("Some cards are not abroad yet.")];
     }

@@ -252,8 +252,10 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
         sl_journal_free(SL_TAKE(j));
         SL_TRY(sl_production_sync_journal(sl, prod, false, &j, err));
     }
-    /* No kit needs to write to a full set. */
-    if ((prod->vault->full_sets >> sl_sets_number_of(&prod->vault->keepers[keeper_index]) & 1) == 0)
+    /* No kit needs to write to a full set, or to a keeper that is filled abroad from parcels. */
+    if ((prod->vault->full_sets >> sl_sets_number_of(&prod->vault->keepers[keeper_index]) & 1) ==
+            0 &&
+        !sl_journal_has_received_copy(j))
         SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
     const sl_rc rc = sl_keepers_fill(sl, prod, j, keeper_index, false, ret, err);
     warn_of_unseen_rolls(sl, j, keeper_index, job->replaces, absent);

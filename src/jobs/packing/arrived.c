@@ -239,8 +239,8 @@ static sl_rc accept_loose_codes(struct sl_packing *run, struct sl_arrival_report
         SL_TRY(accept_code(run, report, &code, err));
     if (report->whole.has_closing && result->roll_count == 0 && report->request.count == 0)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("message-foreign"),
-                          _("this message is about another film, or was changed, so nothing was "
-                            "recorded"));
+                          _("this message is about another film, or is cut off or changed, so "
+                            "nothing was recorded"));
     SL_TRY(sl_requests_explain(run, text, &requests, err));
     if (result->lost_parcels != NULL)
         SL_TRY(sl_check_alloc(result->lost_by_hand = strdup(result->lost_parcels), err));

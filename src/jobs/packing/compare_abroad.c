@@ -147,6 +147,7 @@ sl_rc sl_packing_adopt_whole_message(struct sl_packing *run, const struct sl_clo
     SL_TRY(replace_arrivals(run, err));
     run->record.message.time_ms = closing->time_ms;
     run->record.message.spare = closing->spare;
+    run->record.message.keepers = f.read_abroad;
     add_journal_facts(run->source, &f);
     describe_keepers(run->prod.vault, &f, wrap);
     wrap->unplugged = closing->unplugged;

@@ -176,6 +176,7 @@ sl_rc sl_parcel_record_encode_message(const struct sl_parcel_record *r, struct s
 
     sl_writer_u64(&w, (uint64_t)r->message.time_ms);
     sl_writer_u8(&w, r->message.spare);
+    sl_writer_u32(&w, r->message.keepers);
     sl_writer_bytes(&w, r->series.bytes, sizeof r->series.bytes);
     sl_writer_u32(&w, r->message.last_come[0]);
     sl_writer_u32(&w, r->message.last_come[1]);
@@ -189,6 +190,7 @@ void sl_parcel_record_decode_message(struct sl_view in, struct sl_parcel_record 
     struct sl_parcel_series series;
 
     m.spare = sl_cur_u8(&c);
+    m.keepers = sl_cur_u32(&c);
     sl_cur_copy(&c, series.bytes, sizeof series.bytes);
     m.last_come[0] = sl_cur_u32(&c);
     m.last_come[1] = sl_cur_u32(&c);

@@ -98,6 +98,7 @@ struct sl_source {
     bool omits_undecided;    /* a flood may hide unconfirmed rolls */
     struct sl_err newer;     /* why a newer version's rolls are left out; SL_OK: there are none */
     bool must_find_all; /* set by the caller: even a little footage of other keys must be noticed */
+    uint32_t abroad;    /* set by the caller: bit i: keeper i was carried abroad */
     uint32_t damaged;   /* bit i: keeper i returned a damaged shard, and was reported */
     uint32_t tried;     /* bit i: sl_source_get_disk_keeper() has tried to open keeper i */
     struct sl_buf excess_names; /* of the stored entries of a flood, which are not sent */

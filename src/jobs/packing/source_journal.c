@@ -218,7 +218,7 @@ static void warn_of_unseen_rolls(struct sl_source *base, const struct sl_journal
         absent |= j->keepers[i].unreachable ? 1u << i & ~j->vault->lost : 0;
         unreadable |= j->keepers[i].unrecognised > 0 ? 1u << i : 0;
     }
-    absent &= members;
+    absent &= members & ~base->abroad;
     unreadable &= members;
     const bool may_hide_roll = (unsigned)__builtin_popcount(absent | unreadable) > j->vault->need;
     for (size_t i = 0; i < j->keeper_count; i++)

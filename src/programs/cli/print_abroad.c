@@ -140,7 +140,7 @@ static const char *describe_no(enum sl_wrap_answer answer)
     case SL_WRAP_NO_DISK:
         return _("Keep your disks: plug them in, and enter this message again.\n");
     default:
-        return _("Keep your disks: part of the journal cannot be read, so run 'safelight repair', "
+        return _("Keep your disks: they lack part of the journal, so plug in a newer disk too, "
                  "and enter this message again.\n");
     }
 }
