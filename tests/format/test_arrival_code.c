@@ -128,6 +128,11 @@ static void whole_message__is_the_newest_in_a_quoted_mail(void)
     CHECK(is_whole(text, 1001));
     (void)snprintf(text, sizeof text, "85508-68144 a %s b %s", older, newer);
     CHECK(is_whole(text, 1000));
+    (void)snprintf(text, sizeof text, "85508-68144<tel:85508-68144>\nall \\%.*s\\]",
+                   (int)strlen(newer) - 1, newer);
+    CHECK(is_whole(text, 1001));
+    (void)snprintf(text, sizeof text, "<a href=\"tel:8550868144\">85508-68144</a> %s", newer);
+    CHECK(is_whole(text, 1001));
 }
 
 int main(void)

@@ -60,10 +60,14 @@ too_few() {
 that "recover__says_when_too_few_keepers_are_left" too_few
 that "recover__writes_no_file_of_which_nothing_is_left" is "$(find back-3 -type f -size +0)" ""
 
-one_pack_lost() { # three keepers are left, and one of them lacks the third shard of the first roll
-    rm -rf keepers && cp -a all-keepers keepers && rm -rf keepers/1 keepers/2
-    rm "$(find keepers/3 -path '*/f/*' -type f -printf '%T@ %p\n' | sort -n | sed -n '3s/.* //p')"
-    back_to back-4 && return 1
+one_pack_lost() { # three keepers are left, and one of them lacks a shard from the clip's middle
+    for nth in 3 2 4; do # On a busy machine, packs are not written in their order.
+        rm -rf keepers back-4 && cp -a all-keepers keepers && rm -rf keepers/1 keepers/2
+        rm "$(find keepers/3 -path '*/f/*' -type f -printf '%T@ %p\n' | sort -n |
+            sed -n "${nth}s/.* //p")"
+        back_to back-4 && return 1
+        [ ! -e back-4/A001/long.MXF.incomplete ] || break
+    done
     grep -q 'fewer than 3 right shards' .said
 }
 alike() { # A B: both are as long, and most of it is equal, each piece at its place

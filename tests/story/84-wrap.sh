@@ -107,6 +107,11 @@ that "carried_disks__report_what_is_whole" yields 6 \
 that "  but_not_while_they_are_here" yields 5 "said('message-from-here')" \
     as maker send --arrived carried.txt
 only a
+that "  nor_once_they_are_unplugged" yields 5 "said('message-from-here')" \
+    as maker send --arrived carried.txt
+only bc && rm carried.txt
+exits 6 "a_new_message__is_made_abroad" as friend receive --report --out carried.txt
+only a
 that "an_equal_name__excuses_no_unfinished_roll" answers cards-missing carried.txt \
     "[r.reason for r in j.abroad.missing] == ['unfinished']"
 half=$(python3 -c 'import json; print(json.load(open(".json"))["abroad"]["missing"][0]["number"])')
@@ -133,6 +138,30 @@ find keepers/b -type f -size +1M \
 that "damage_abroad__is_found" yields 6 "j.keepers.incomplete == ['b']" \
     as friend receive --report --out damaged.txt
 only a
+{ cat each.txt && sed '$s/.\{12\}$//' damaged.txt; } >chat.txt
+that "  and_hides_no_newer_message_that_is_cut_off" answers not-whole chat.txt
+{ sed '$d' damaged.txt && cat each.txt; } >reply.txt
+that "  also_before_it" answers not-whole reply.txt
 that "  and_takes_the_yes_back" answers one-copy damaged.txt
 that "  for_good" yields 3 "said('message-old')" as maker send --arrived each.txt
+only bc
+find keepers/c -type f -size +1M -delete
+that "damage_on_both_disks__gives_a_message_without_codes" yields 6 \
+    "j.keepers.incomplete == ['b', 'c'] and j.closing" as friend receive --report
+
+# RECEIVED-7
+ungranted_locker() {
+    only def && as stranger init third --need 1 --locker camera --locker sound --no-passphrase \
+        --keeper "$(disk e)" --keeper "$(disk f)" &&
+        for who in editor archivist; do
+            as $who person new --name $who --out $who.card --no-passphrase || return 1
+        done &&
+        as stranger invite editor.card --grant camera && as stranger invite archivist.card &&
+        as archivist person accept archivist.invite --yes &&
+        as stranger offload A001 --to sound --roll S001
+}
+rm -rf homes/stranger
+that "a_locker__is_granted_to_nobody" ungranted_locker
+that "  so_another_locker's_reader_is_no_key" yields 0 "said('no-key-abroad')" \
+    as archivist receive --report
 the_end

@@ -112,7 +112,7 @@ export const FOOTAGE_SENTENCES: Sentences = {
     "message-old": () =>
         [_("A newer message was entered already, so ask the receiver for a new one.")],
     "message-from-here": () =>
-        [_("This message was made from a disk that is plugged in here, so it says nothing about disks abroad.")],
+        [_("This message was made from a disk that is still here, so it does not count.")],
     "message-foreign": () =>
         [_("This message belongs to another film or was changed, so ask for it again as a file.")],
     "cut-request-cut-off": () =>

@@ -44,11 +44,11 @@ function resultView(one: Run, answer: AnswerOf<"receive-keepers">, done: () => v
     const { read, incomplete, unproved, spare } = keepers;
     return [
         pageHead(_("Send this message only if these disks are abroad"),
-            facts(say(_("Disks read: %s"), listed(read)),
+            facts(read.length > 0 && say(_("Disks read: %s"), listed(read)),
                 spare > 0 ? _("with a spare copy") : _("without a spare copy"),
                 keepers.unplugged && _("You confirmed the unplugging.")), close),
         incomplete.length > 0 && warning(say(
-            _("Data is missing or damaged on %s. Click “Verify and repair” under Keepers, and make the message again."),
+            _("Data is missing or damaged on %s. Click “Update a disk” under Keepers, and make the message again."),
             listed(incomplete))),
         unproved.length > 0 && warning(say(
             _("Not unplugged, so not counted: %s. Make the message again."), listed(unproved))),

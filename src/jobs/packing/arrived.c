@@ -288,8 +288,11 @@ static sl_rc accept_text(struct sl_packing *run, struct sl_arrival_report *repor
     char *text = (char *)report->text.at;
     sl_cut_request_hide_digits(text);
     SL_TRY(sl_whole_message_find(production, text, &report->whole, err));
-    const sl_rc rc = report->whole.is_found ? accept_whole_message(run, report, text, err)
-                                            : accept_loose_codes(run, report, text, err);
+    /* A newer message that was cut off may have taken the spare copy back. */
+    const bool is_whole =
+        report->whole.is_found && !(report->whole.has_remnant && report->whole.closing.spare > 0);
+    const sl_rc rc = is_whole ? accept_whole_message(run, report, text, err)
+                              : accept_loose_codes(run, report, text, err);
     const char *lost = run->result->lost_by_hand;
     if (lost != NULL)
         sl_log(run->sl, SL_SAY_INFO,
@@ -319,9 +322,7 @@ sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const 
     }
     for (size_t i = 0; i < report.told.count; i++)
         SL_TRY(accept_told_roll(&run, report.told.at[i], err));
-    SL_TRY(sl_packing_save_parcel_record(&run, err));
-    if (!dry_run && run.record.message.time_ms != 0)
-        SL_TRY(sl_parcel_record_save_message(run.prod.home, run.prod.vault, &run.record, err));
+    SL_TRY(sl_packing_save_arrivals(&run, err));
     ret->has_result = true;
     if (report.request_error.rc != SL_OK)
         return sl_fail_from(err, SL_E_MISSING, &report.request_error);

@@ -47,25 +47,55 @@ static uint32_t find_connected_disks(struct sl_packing *run)
     return disks;
 }
 
+sl_rc sl_packing_save_arrivals(const struct sl_packing *run, struct sl_err *err)
+{
+    const struct sl_recorded_message *known = &run->record.message;
+
+    SL_TRY(sl_packing_save_parcel_record(run, err));
+    if (run->job->dry_run || (known->time_ms == 0 && known->refused_ms == 0))
+        return SL_OK;
+    return sl_parcel_record_save_message(run->prod.home, run->prod.vault, &run->record, err);
+}
+
+/* Unplugging the disk must not make the message true. If it was accepted beside another disk, all
+ * that it said is taken back. */
+static sl_rc remember_refusal(struct sl_packing *run, int64_t time_ms, struct sl_err *err)
+{
+    struct sl_parcel_record *record = &run->record;
+
+    if (record->message.time_ms == time_ms) {
+        record->message.spare = 0;
+        record->message.keepers = 0;
+        for (size_t i = 0; i < record->roll_count; i++)
+            record->rolls[i].has_arrived = record->rolls[i].is_confirmed = false;
+    }
+    record->message.refused_ms = time_ms;
+    return sl_packing_save_arrivals(run, err);
+}
+
 /* A stored time in the future comes from a wrong clock, and must not block all later messages. */
 sl_rc sl_packing_refuse_if_old_or_from_here(struct sl_packing *run,
                                             const struct sl_closing *closing, struct sl_err *err)
 {
     const struct sl_vault *v = run->prod.vault;
-    const uint32_t here = find_connected_disks(run) & find_keepers_of_message(v, closing);
-    const struct sl_keeper_names names = sl_production_list_keeper_names(v, here);
+    const struct sl_recorded_message *known = &run->record.message;
+    const uint32_t counted = find_keepers_of_message(v, closing);
+    const uint32_t here = find_connected_disks(run) & counted;
+    const struct sl_keeper_names names =
+        sl_production_list_keeper_names(v, here != 0 ? here : counted);
     int64_t stored_age = 0;
 
-    SL_TRY(measure_age(run, run->record.message.time_ms, &stored_age, err));
-    if (closing->time_ms < run->record.message.time_ms && stored_age >= -SL_WRAP_CLOCK_ERROR_MAX)
+    SL_TRY(measure_age(run, known->time_ms, &stored_age, err));
+    if (closing->time_ms < known->time_ms && stored_age >= -SL_WRAP_CLOCK_ERROR_MAX)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("message-old"),
                           _("a newer message was entered before, so nothing was recorded"));
-    if (here != 0)
-        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("message-from-here", .keepers = names.text),
-                          _("this message was made from disks that are plugged in here, so nothing "
-                            "was recorded: %s"),
-                          names.text);
-    return SL_OK;
+    if (here == 0 && (counted == 0 || closing->time_ms != known->refused_ms))
+        return SL_OK;
+    SL_TRY(remember_refusal(run, closing->time_ms, err));
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("message-from-here", .keepers = names.text),
+                      _("this message was made from disks that are still here, so it does not "
+                        "count: %s"),
+                      names.text);
 }
 
 /* `is_named` shows which rolls the message has reported. */

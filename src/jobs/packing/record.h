@@ -56,6 +56,7 @@ struct sl_recorded_parcel {
 
 struct sl_recorded_message { /* what the receiver's whole messages said; it has its own file */
     int64_t time_ms;         /* of the latest; 0: there was none */
+    int64_t refused_ms;      /* of the latest that counted a disk which was connected here */
     uint8_t spare;
     uint32_t keepers;      /* bit i: the latest counts keeper i as abroad */
     uint32_t last_come[2]; /* for uploads and for couriers: no parcel up to this label is missing */

@@ -13,7 +13,7 @@
 
 static const struct sl_parcel_file RECORD_FILE = { "record", "safelight/1 parcel record",
                                                    SL_PARCEL_RECORD_BYTES_MAX };
-static const struct sl_parcel_file MESSAGE_FILE = { "message", "safelight/1 latest message", 64 };
+static const struct sl_parcel_file MESSAGE_FILE = { "message", "safelight/1 latest message", 256 };
 
 /* Without the file, `status` shows no count until the next whole message. */
 static sl_rc load_message(struct sl_home *home, const struct sl_vault *v,

@@ -175,6 +175,7 @@ sl_rc sl_parcel_record_encode_message(const struct sl_parcel_record *r, struct s
     struct sl_writer w = sl_writer_to(out, err);
 
     sl_writer_u64(&w, (uint64_t)r->message.time_ms);
+    sl_writer_u64(&w, (uint64_t)r->message.refused_ms);
     sl_writer_u8(&w, r->message.spare);
     sl_writer_u32(&w, r->message.keepers);
     sl_writer_bytes(&w, r->series.bytes, sizeof r->series.bytes);
@@ -189,6 +190,7 @@ void sl_parcel_record_decode_message(struct sl_view in, struct sl_parcel_record 
     struct sl_recorded_message m = { .time_ms = (int64_t)(sl_cur_u64(&c) & INT64_MAX) };
     struct sl_parcel_series series;
 
+    m.refused_ms = (int64_t)(sl_cur_u64(&c) & INT64_MAX);
     m.spare = sl_cur_u8(&c);
     m.keepers = sl_cur_u32(&c);
     sl_cur_copy(&c, series.bytes, sizeof series.bytes);

@@ -149,6 +149,8 @@ sl_rc sl_packing_resolve_names(struct sl_packing *run, struct sl_err *err);
 
 /* ---- compare_abroad.c and lost_parcels.c ---- */
 
+/* Saves the record of parcels, and what is known of whole messages. */
+sl_rc sl_packing_save_arrivals(const struct sl_packing *run, struct sl_err *err);
 sl_rc sl_packing_refuse_if_old_or_from_here(struct sl_packing *run,
                                             const struct sl_closing *closing, struct sl_err *err);
 /* Only the rolls with `is_named` stay arrived. Fills the result's `abroad`. */

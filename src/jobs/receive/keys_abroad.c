@@ -54,6 +54,23 @@ static bool may_member_open(const struct sl_journal *j)
     return any_granted;
 }
 
+/* A report on keepers can end in destroyed disks, so there one likely locker is not enough. */
+static bool has_locker_without_reader(const struct sl_journal *j)
+{
+    const struct sl_vault *v = j->vault;
+
+    for (size_t i = 0; i < v->locker_count; i++)
+        if (v->locker_identities[i] == NULL && !is_granted_to_member(j, &v->lockers[i].id))
+            return true;
+    for (size_t i = 0; i < j->later_lockers.count; i++) {
+        const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
+        if (l->trusted && !holds_key(v, &l->announced.id) &&
+            !is_granted_to_member(j, &l->announced.id))
+            return true;
+    }
+    return false;
+}
+
 /* Trustees need their shares, and the locker's key as it is encrypted to them. While entries are
  * still to come, their acceptances may be among those. */
 static bool can_trustees_open(struct sl_journal *j)
@@ -81,6 +98,8 @@ static enum sl_opened_by find_other_key(const struct sl_receive_run *run)
         return SL_OPENED_BY_UNKNOWN;
     if (can_trustees_open(run->journal))
         return SL_OPENED_BY_TRUSTEES;
+    if (run->job->to == NULL && has_locker_without_reader(run->journal))
+        return SL_OPENED_BY_NOBODY;
     return may_member_open(run->journal) ? SL_OPENED_BY_MEMBER : SL_OPENED_BY_NOBODY;
 }
 

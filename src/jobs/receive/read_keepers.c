@@ -64,7 +64,9 @@ static sl_rc read_roll(struct sl_receive_run *run, const struct sl_unplugged_dis
                                      .lacks_entries = roll.lacks_parts };
     memcpy(to->number, roll.number, sizeof to->number);
     if (!sl_receive_has_code(run, index)) {
-        run->missing_rolls += facts.is_card && facts.is_trusted && !facts.is_given_up;
+        const bool is_missing = facts.is_card && facts.is_trusted && !facts.is_given_up;
+        run->missing_rolls += is_missing;
+        reading->incomplete |= is_missing && facts.is_finished ? copies.incomplete : 0;
         return SL_OK;
     }
     reading->read |= copies.whole;

@@ -240,7 +240,7 @@ static sl_rc report_on_keepers(struct sl_receive_run *run, struct sl_err *err)
     SL_DRY_RUN_IF(run->sl, run->job->dry_run);
 
     SL_TRY(sl_receive_read_keepers(run, err));
-    if (run->result->keepers.read == 0)
+    if (run->result->roll_count == 0) /* A message without a code still withdraws earlier ones. */
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("no-whole-roll"),
                           _("the connected keepers have no whole roll, so there is no message"));
     SL_TRY(sl_receive_find_who_opens_rolls(run, err));

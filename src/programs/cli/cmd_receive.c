@@ -82,7 +82,9 @@ static sl_rc format_ranges(const struct sl_parcel_range *ranges, size_t count, s
 
 static void print_roll(struct sl_cli_out *o, const struct sl_received_roll *roll, const char *code)
 {
-    if (roll->state == SL_ARRIVAL_ARRIVED)
+    if (roll->state == SL_ARRIVAL_ARRIVED && code == NULL)
+        sl_cli_print(o, _("arrived: %s\n"), roll->number);
+    else if (roll->state == SL_ARRIVAL_ARRIVED)
         sl_cli_print(o, _("arrived: %s, code %s\n"), roll->number, code);
     else if (roll->state == SL_ARRIVAL_UNTRUSTED)
         sl_cli_print_wrapped(
@@ -221,12 +223,13 @@ static sl_rc print_rolls(struct sl_cli_out *o, const struct sl_parcels_received 
                 is_shortened = true;
                 continue;
             }
-            print_roll(o, &r->rolls[i], r->reports[i].code);
+            /* The code of a new roll may be read aloud. */
+            print_roll(o, &r->rolls[i], r->reports[i].in_message ? r->reports[i].code : NULL);
             needs_other_key |= r->reports[i].opened_by == SL_OPENED_BY_MEMBER;
             SL_TRY(sl_cli_flush_if_full(o, err));
         }
     }
-    if (count_rolls(r, SL_ARRIVAL_PARTIAL) > 0)
+    if (count_rolls(r, SL_ARRIVAL_PARTIAL) > 0 && r->keepers.incomplete == 0)
         sl_cli_print_wrapped(o, "%s", _("each clip can be restored as soon as it has come\n"));
     if (needs_other_key)
         sl_cli_print_wrapped(o, "%s",

@@ -218,11 +218,13 @@ void sl_cli_show_answer_abroad(struct sl_cli_out *o, struct sl_json_writer *writ
 
 void sl_cli_print_keepers_read(struct sl_cli_out *o, const struct sl_wrap_reading *reading)
 {
-    sl_cli_print_wrapped(o, _("read completely: %s; keepers that may be lost: %u\n"),
-                         list_keepers(&reading->names, reading->read).text, reading->spare);
+    if (reading->read != 0)
+        sl_cli_print_wrapped(o, _("read completely: %s; keepers that may be lost: %u\n"),
+                             list_keepers(&reading->names, reading->read).text, reading->spare);
     if (reading->incomplete != 0)
-        sl_cli_print_wrapped(o, _("data is missing or damaged at %s; run: safelight repair\n"),
-                             list_keepers(&reading->names, reading->incomplete).text);
+        sl_cli_print_wrapped(
+            o, _("data is missing or damaged at %s; for each, run: safelight keeper fill NAME\n"),
+            list_keepers(&reading->names, reading->incomplete).text);
     if (reading->unproved != 0)
         sl_cli_print_wrapped(o,
                              _("the data of %s may have come from a cache, so it is no spare copy; "

@@ -15,6 +15,7 @@
 #define FIXED_BYTES    13u
 #define CHECKSUM_BYTES 4u
 #define BYTES_MAX      (FIXED_BYTES + SL_KEEPERS_MAX * SL_CLOSING_TAG_BYTES + CHECKSUM_BYTES)
+#define LINK_BYTES     (sizeof "tel:+12345-67890" - 1)
 #define LACKS_KEY      1u
 #define UNPLUGGED      2u
 
@@ -102,7 +103,7 @@ struct closing_bytes {
     size_t len;
 };
 
-/* A mail program may break the line, quote it, or add invisible marks. */
+/* A mail program may break the line, quote it, escape it, or add invisible marks. */
 static bool read_letters(const char *text, struct closing_bytes *ret)
 {
     size_t letters = 0;
@@ -110,7 +111,7 @@ static bool read_letters(const char *text, struct closing_bytes *ret)
     *ret = (struct closing_bytes){ 0 };
     for (; *text != ']'; text++) {
         const uint8_t c = (uint8_t)*text;
-        if (c >= 0x80 || (c != '\0' && strchr(" \t\r\n>", c) != NULL))
+        if (c >= 0x80 || (c != '\0' && strchr(" \t\r\n>\\", c) != NULL))
             continue;
         if (c < 'a' || c > 'p' || letters == 2 * sizeof ret->at)
             return false;
@@ -148,10 +149,23 @@ struct message_search {
     const char *text;
     struct sl_buf found; /* a struct found_code for each code since the last closing line */
     size_t begin;        /* where that line is */
+    bool has_remnant;    /* the text has a piece of another message than the best one */
 };
 
+/* Any other message repeats codes of the best one. A telephone number does not. */
+static void note_loose_codes(struct message_search *s, size_t count,
+                             const struct sl_whole_message *best)
+{
+    const struct found_code *found = (const void *)s->found.at;
+
+    for (size_t i = 0; i < count && best->codes.len > 0; i++)
+        s->has_remnant |=
+            bsearch(found[i].text, best->codes.at, best->codes.len / SL_ARRIVAL_CODE_TEXT,
+                    SL_ARRIVAL_CODE_TEXT, compare_codes) != NULL;
+}
+
 /* The codes of a cut-off message may come before those of this one. */
-static sl_rc try_closing(const struct message_search *s, size_t mark, struct sl_whole_message *best,
+static sl_rc try_closing(struct message_search *s, size_t mark, struct sl_whole_message *best,
                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(whole_message)
@@ -161,20 +175,24 @@ static sl_rc try_closing(const struct message_search *s, size_t mark, struct sl_
     struct closing_bytes bytes;
     uint8_t checksum[SL_SHA256_BYTES];
     size_t count = 0;
+    const bool is_readable = read_letters(s->text + mark + strlen(MARK), &bytes) &&
+                             bytes.len >= FIXED_BYTES + CHECKSUM_BYTES;
+    const struct sl_view fields = { bytes.at, is_readable ? bytes.len - CHECKSUM_BYTES : 0 };
+    bool is_whole = is_readable && decode_fields(fields, &m.closing, &count) && count <= available;
 
-    if (!read_letters(s->text + mark + strlen(MARK), &bytes) ||
-        bytes.len < FIXED_BYTES + CHECKSUM_BYTES)
-        return SL_OK;
-    const struct sl_view fields = { bytes.at, bytes.len - CHECKSUM_BYTES };
-    if (!decode_fields(fields, &m.closing, &count) || count > available)
-        return SL_OK;
-    for (size_t i = available - count; i < available; i++)
+    for (size_t i = available - count; is_whole && i < available; i++)
         SL_TRY(sl_buf_put(&m.codes,
                           (struct sl_view){ (const uint8_t *)found[i].text, sizeof found[i].text },
                           err));
-    compute_checksum(s->production, fields, &m.codes, checksum);
-    if (memcmp(checksum, bytes.at + fields.len, CHECKSUM_BYTES) != 0 ||
-        (best->is_found && m.closing.time_ms <= best->closing.time_ms))
+    if (is_whole)
+        compute_checksum(s->production, fields, &m.codes, checksum);
+    if (!is_whole || memcmp(checksum, bytes.at + fields.len, CHECKSUM_BYTES) != 0) {
+        /* A mail may have the best message again, as HTML that spoils its codes. */
+        s->has_remnant |= !is_readable || m.closing.time_ms != best->closing.time_ms;
+        return SL_OK;
+    }
+    note_loose_codes(s, available - count, best);
+    if (best->is_found && m.closing.time_ms <= best->closing.time_ms)
         return SL_OK;
     if (count < available)
         m.begin = found[available - count - 1].end;
@@ -184,37 +202,55 @@ static sl_rc try_closing(const struct message_search *s, size_t mark, struct sl_
     return SL_OK;
 }
 
+/* A mail program may take a code for a telephone number, and repeat it in a link. */
+static bool is_link(const char *text, size_t end)
+{
+    const size_t len = end < LINK_BYTES ? end : LINK_BYTES;
+
+    return memmem(text + end - len, len, "tel:", strlen("tel:")) != NULL;
+}
+
 static sl_rc search_text(struct message_search *s, struct sl_whole_message *ret, struct sl_err *err)
 {
     struct sl_typed_arrival_code code;
     size_t offset = 0;
     bool has_code = sl_arrival_code_find_next(s->text, &offset, &code);
 
-    for (const char *at = s->text; (at = strstr(at, MARK)) != NULL; at++) {
-        const size_t mark = (size_t)(at - s->text);
-        for (; has_code && offset <= mark;
+    s->begin = 0;
+    s->has_remnant = false;
+    for (const char *at = s->text;; at++) {
+        at = strstr(at, MARK);
+        const size_t mark = at != NULL ? (size_t)(at - s->text) : SIZE_MAX;
+        for (s->found.len = 0; has_code && offset <= mark;
              has_code = sl_arrival_code_find_next(s->text, &offset, &code)) {
             struct found_code found = { .end = offset };
             memcpy(found.text, code.text, sizeof found.text);
-            if (!code.is_mistyped)
+            if (!code.is_mistyped && !is_link(s->text, offset))
                 SL_TRY(sl_buf_put(&s->found,
                                   (struct sl_view){ (const uint8_t *)&found, sizeof found }, err));
         }
+        if (at == NULL)
+            break;
         SL_TRY(try_closing(s, mark, ret, err));
-        s->found.len = 0;
         s->begin = mark;
     }
+    note_loose_codes(s, s->found.len / sizeof(struct found_code), ret);
     return SL_OK;
 }
 
 sl_rc sl_whole_message_find(const uint8_t production[SL_PRODUCTION_BYTES], const char *text,
                             struct sl_whole_message *ret, struct sl_err *err)
 {
-    struct message_search search = { production, text, sl_buf_upto(SIZE_MAX / 2), 0 };
+    struct message_search search = { .production = production,
+                                     .text = text,
+                                     .found = sl_buf_upto(SIZE_MAX / 2) };
 
     *ret = (struct sl_whole_message){ 0 };
-    const sl_rc rc = search_text(&search, ret, err);
+    sl_rc rc = search_text(&search, ret, err);
+    if (rc == SL_OK && ret->is_found) /* Only now can the rest be compared with the best. */
+        rc = search_text(&search, ret, err);
     ret->has_closing = strstr(text, MARK) != NULL;
+    ret->has_remnant = search.has_remnant;
     sl_buf_clear(&search.found);
     return rc;
 }

@@ -31,6 +31,7 @@ sl_rc sl_closing_format(const uint8_t production[SL_PRODUCTION_BYTES], const str
 struct sl_whole_message {
     bool is_found;
     bool has_closing; /* the text has a closing line, though perhaps no valid one */
+    bool has_remnant; /* it also has a piece of another message, which may be newer */
     struct sl_closing closing;
     struct sl_buf codes; /* as for sl_closing_format() */
     size_t begin, end;   /* its place in the text */
