@@ -154,7 +154,7 @@ ungranted_locker() {
     only def && as stranger init third --need 1 --locker camera --locker sound --no-passphrase \
         --keeper "$(disk e)" --keeper "$(disk f)" &&
         for who in editor archivist; do
-            as $who person new --name $who --out $who.card --no-passphrase || return 1
+            as "$who" person new --name "$who" --out "$who.card" --no-passphrase || return 1
         done &&
         as stranger invite editor.card --grant camera && as stranger invite archivist.card &&
         as archivist person accept archivist.invite --yes &&
