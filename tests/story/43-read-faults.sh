@@ -53,7 +53,7 @@ first_batch() {
         as maker send --parcels second/member && rm -r keepers && as far receive first received
 }
 that "the_first_parcels__arrive" first_batch
-survives receive . "$SAFELIGHT" --home homes/far receive second received
+survives receive --mask 'AB:[a-p]+' . "$SAFELIGHT" --home homes/far receive second received
 
 # --- a server for two films, and a third that is revoked
 export folder=0123456789abcdef0123456789abcdef

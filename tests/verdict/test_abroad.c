@@ -7,7 +7,7 @@
 
 #include "check.h"
 
-#define DAY (24 * 60 * 60)
+#define DAY (INT64_C(24) * 60 * 60)
 
 static const enum sl_wrap_answer ANSWERS[] = {
     SL_WRAP_NOT_WHOLE, SL_WRAP_CARDS_MISSING,  SL_WRAP_CARDS_MISSING, SL_WRAP_CARDS_MISSING,

@@ -24,7 +24,7 @@ static void find_new_rolls(struct sl_receive_run *run)
 {
     SL_AUTO_CLEAR(last_result) last = { 0 };
     const struct sl_parcels_received *result = run->result;
-    bool is_any_new = false;
+    bool is_any_new = false, is_any_recent = false;
 
     sl_last_result_load(run->sl, &run->prod, &last);
     for (size_t i = 0; i < result->roll_count; i++) {
@@ -38,7 +38,11 @@ static void find_new_rolls(struct sl_receive_run *run)
         report->in_message =
             report->is_new || sl_last_result_is_recent(&last, run->prod.vault, &roll);
         is_any_new |= report->is_new;
+        is_any_recent |= report->in_message;
     }
+    /* The result of an earlier release does not say which rolls came last. */
+    for (size_t i = 0; i < result->roll_count && !is_any_recent; i++)
+        result->reports[i].in_message = sl_receive_has_code(run, i);
     for (size_t i = 0; i < result->roll_count && is_any_new && last.late_count == 0; i++)
         result->reports[i].in_message = result->reports[i].is_new;
 }

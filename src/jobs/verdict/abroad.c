@@ -4,7 +4,7 @@
  */
 #include "verdict/abroad.h"
 
-#define MESSAGE_AGE_MAX (7 * 24 * 60 * 60)
+#define MESSAGE_AGE_MAX (INT64_C(7) * 24 * 60 * 60)
 
 enum sl_wrap_state sl_verdict_classify_roll_abroad(const struct sl_wrap_roll_facts *roll)
 {

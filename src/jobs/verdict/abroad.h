@@ -37,4 +37,4 @@ struct sl_wrap_facts {
 enum sl_wrap_answer sl_verdict_decide_abroad(const struct sl_wrap_facts *f);
 
 /* A clock that is further ahead than this is wrong, and not only in another time zone. */
-#define SL_WRAP_CLOCK_ERROR_MAX (24 * 60 * 60)
+#define SL_WRAP_CLOCK_ERROR_MAX (INT64_C(24) * 60 * 60)

@@ -196,9 +196,9 @@ static sl_rc try_closing(struct message_search *s, size_t mark, struct sl_whole_
         return SL_OK;
     if (count < available)
         m.begin = found[available - count - 1].end;
-    const struct sl_whole_message older = *best;
+    sl_whole_message_clear(best);
     *best = m;
-    m = older;
+    m.codes = (struct sl_buf){ 0 };
     return SL_OK;
 }
 
