@@ -127,7 +127,7 @@ static void offload__asks_keepers_whether_they_are_what_they_were(void)
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
     CHECK(world_said(&w, "starts again from the beginning"));
     again_comes_back(&w, "camera/A001~2", "card");
-    CHECK_EQ(world_restore(&w, NULL, "camera/A001", "none", NULL), SL_E_BROKEN);
+    CHECK_EQ(world_restore(&w, NULL, "camera/A001~1", "none", NULL), SL_E_BROKEN);
     CHECK(world_said(&w, "'A001~2' is another offload"));
     world_end(&w);
 }

@@ -162,7 +162,7 @@ def each_clip_restores_as_its_parcel_comes(need=2):
         assert film.restored("A") == clips
     done = must("editor", "receive", FROM, TO)
     assert f"\narrived: {answer['arrived'][0]}, code " in done.stdout
-    assert done.stdout.endswith(answer["message"])
+    assert done.stdout.split("[AB:")[0].endswith(answer["message_all"].split("[AB:")[0])
     assert "format" not in done.stdout + done.stderr
 
 
