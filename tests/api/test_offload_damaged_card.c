@@ -162,34 +162,12 @@ static void rescued_files__do_not_take_the_names_of_others(void)
     world_end(&w);
 }
 
-static sl_rc take_whole(void *who, const char *asked, const char *whole, bool *take,
-                        struct sl_err *err)
+/* Of two rolls of one card, the name brings the one that has all (PART-30). */
+static void brings_the_whole_one(struct world *w)
 {
-    (void)err;
-    CHECK(strcmp(asked, "A001") == 0);
-    (void)snprintf(who, 32, "%s", whole);
-    *take = true;
-    return SL_OK;
-}
-
-/* Of two rolls of one card a person who names the first is offered the one that has all. */
-static void offers_the_whole_one(struct world *w)
-{
-    char named[32] = "";
-    struct sl_restored r;
-    struct sl *sl = world_start(w, NULL);
-    const struct sl_restore job = { .at = world_at(w, "abroad"),
-                                    .what = "camera/A001",
-                                    .dest = world_path(w, "whole"),
-                                    .one_thread = true,
-                                    .whole = take_whole,
-                                    .who = named };
-
-    CHECK_EQ(world_finish(w, sl, sl_restore_tree(sl, &job, &r, &w->err)), SL_OK);
-    CHECK(strncmp(named, "A001~", 5) == 0);
+    CHECK_EQ(world_restore(w, NULL, "camera/A001", "whole", NULL), SL_OK);
     CHECK(world_same(w, "card", "whole"));
-    CHECK_EQ(world_restore(w, NULL, "camera/A001", "first", NULL), SL_OK);
-    CHECK(world_said(w, "the complete roll is: camera/A001~"));
+    CHECK_EQ(world_restore(w, NULL, "camera/A001~1", "first", NULL), SL_OK);
     CHECK(world_is_there(w, "first/CLIP/C0002.partly.MP4"));
 }
 
@@ -208,7 +186,7 @@ static void offload__in_a_better_reader_is_safe(void)
     places[0].file = NULL;
     os.later_s++; /* two rolls of one second may have either of the two names */
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_OK);
-    offers_the_whole_one(&w);
+    brings_the_whole_one(&w);
     world_end(&w);
 }
 
@@ -225,7 +203,7 @@ static void unreadable_area__does_not_make_a_roll_misread(void)
     os.later_s++;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_OK);
     CHECK(world_said(&w, "the card differs from the data"));
-    offers_the_whole_one(&w);
+    brings_the_whole_one(&w);
     world_end(&w);
 }
 

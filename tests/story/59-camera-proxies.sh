@@ -65,7 +65,7 @@ with_proxy_rolls() {
     HOME="$work/.person"
     shoot E CLIP/C0007.MXF SUB/C0007S03.MP4 && sleep 1 && shoot E CLIP/C0008.MXF &&
         brings "E~2/CLIP/Proxy/C0007.MP4" camera/E 'camera/E~2' &&
-        brings E/CLIP/Proxy/C0007.MP4 camera/E
+        brings E/CLIP/Proxy/C0007.MP4 'camera/E~1'
 }
 that "  also_if_each_offload_has_a_proxy_roll" with_proxy_rolls
 

@@ -103,8 +103,11 @@ void sl_hidden_rolls_warn_of_newer_version(struct sl *sl, const struct sl_produc
                                            const struct sl_journal *j)
 {
     const uint32_t keepers = sl_hidden_rolls_find_at_keepers(prod, j, SL_HIDING_SETS_OPEN).keepers;
+    const uint32_t current =
+        sl_sets_disks(prod->vault->keepers, j->keeper_count, 1u << sl_disk_sets_read(j).current);
 
-    if (keepers == 0)
+    /* One disk is the usual source of one card, so there must be a sign of later work. */
+    if (keepers == 0 || (j->missing == 0 && (current & sl_disk_sets_answering_keepers(j)) != 0))
         return;
     const struct sl_keeper_names names = sl_production_list_keeper_names(prod->vault, keepers);
     sl_warn(sl, SL_TAG("later-rolls-unlisted", .keepers = names.text),
