@@ -65,7 +65,7 @@ static void find_whole_message(const uint8_t *data, size_t size)
         sl_buf_put(&codes, (struct sl_view){ (const uint8_t *)code, sizeof code }, NULL) != SL_OK ||
         sl_closing_format(production, &closing, &codes, line, NULL) != SL_OK)
         abort();
-    (void)snprintf(text, capacity, "%.*s\n%s\nthat is all %s", (int)size,
+    (void)snprintf(text, capacity, "%.*s\ncodes\n%s\nthat is all %s", (int)size,
                    size > 0 ? (const char *)data : "", code, line);
     if (sl_whole_message_find(production, text, &found, NULL) != SL_OK || !found.is_found ||
         found.codes.len != sizeof code || found.begin > found.end || found.end > strlen(text))

@@ -24,7 +24,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if ((add_result_file(&reader, sl_buf_view(&file), NULL) == SL_OK) != (size % ROW_BYTES == 0))
         abort();
     for (size_t at = 0; at < last.rolls.len; at += ROW_BYTES)
-        if (last.rolls.at[at] > SL_ARRIVAL_ARRIVED)
+        if (last.rolls.at[at] > SL_ARRIVAL_ARRIVED && last.rolls.at[at] != RECENT_ROLL)
             abort();
     for (size_t i = 0; i < last.late_count; i++)
         if (strspn(last.late[i].series, "0123456789abcdef") != strlen(last.late[i].series))
