@@ -115,8 +115,6 @@ def carried_disks_have_every_card(page, shoot):
     open_keepers(page, shoot, "abroad", "b", "c")
     message = make_message(page, shoot, "b", "c")
     page.look("disks-read")
-    enter(page, shoot, "home", message, "b")
-    page.reads("plugged in here", ".wrong")
     enter(page, shoot, "home", message[:-9])
     page.reads("cut off", ".warning, .wrong")
     assert page.count("#abroad") == 0
@@ -129,6 +127,8 @@ def carried_disks_have_every_card(page, shoot):
     page.at("parcels-outbox")
     page.choose_folders(shoot.top / "courier")
     page.reads("Every roll of this key has arrived")
+    enter(page, shoot, "home", message, "b")
+    page.reads("still here", ".wrong")
 
 
 def two_disks_are_filled_from_parcels(page, shoot):
