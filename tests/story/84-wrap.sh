@@ -101,6 +101,7 @@ that "  and_its_name_is_used_again" shoot one.kit B001
 update() { only abc && crew send; }
 that "  and_the_disks_are_updated" update
 only bc
+exits 6 "a_message__is_made_on_set" as friend receive --report --out early.txt
 that "carried_disks__report_what_is_whole" yields 6 \
     "j.keepers.spare == 1 and sum(hasattr(r, 'code') for r in j.rolls) == 5" \
     as friend receive --report --out carried.txt
@@ -109,6 +110,8 @@ that "  but_not_while_they_are_here" yields 5 "said('message-from-here')" \
 only a
 that "  nor_once_they_are_unplugged" yields 5 "said('message-from-here')" \
     as maker send --arrived carried.txt
+that "  and_neither_does_an_earlier_one" yields 3 "said('message-old')" \
+    as maker send --arrived early.txt
 only bc && rm carried.txt
 exits 6 "a_new_message__is_made_abroad" as friend receive --report --out carried.txt
 only a

@@ -83,10 +83,12 @@ sl_rc sl_packing_refuse_if_old_or_from_here(struct sl_packing *run,
     const uint32_t here = find_connected_disks(run) & counted;
     const struct sl_keeper_names names =
         sl_production_list_keeper_names(v, here != 0 ? here : counted);
+    /* Only one refusal is remembered, so it also stops the messages before it. */
+    const int64_t latest = known->time_ms > known->refused_ms ? known->time_ms : known->refused_ms;
     int64_t stored_age = 0;
 
-    SL_TRY(measure_age(run, known->time_ms, &stored_age, err));
-    if (closing->time_ms < known->time_ms && stored_age >= -SL_WRAP_CLOCK_ERROR_MAX)
+    SL_TRY(measure_age(run, latest, &stored_age, err));
+    if (closing->time_ms < latest && stored_age >= -SL_WRAP_CLOCK_ERROR_MAX)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("message-old"),
                           _("a newer message was entered before, so nothing was recorded"));
     if (here == 0 && (counted == 0 || closing->time_ms != known->refused_ms))
