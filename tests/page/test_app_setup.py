@@ -10,7 +10,7 @@ import tempfile
 
 import app
 from app_screens import AppUser, run_cases
-from backup_screens import back_up, unplugged
+from backup_screens import name_card, prove, unplugged
 from laptop import until
 from people_screens import PASSPHRASE
 from setup_screens import choose_passphrase, choose_passphrases, name_disks, write_phrase
@@ -19,6 +19,12 @@ from test_app_people import Film
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
 DISKS = ("Silver", "Black", "Small")
+
+# A button that moves takes the click from under the pointer, or gives it to another answer.
+WATCH_YES = """window.placesOfYes = new Set(); new MutationObserver(() => {
+    const yes = document.querySelector('.card-question [data-does=yes]');
+    yes && placesOfYes.add(Math.round(yes.getBoundingClientRect().top + scrollY));
+}).observe(document.body, {subtree: true, childList: true, attributes: true}); 0"""
 
 
 def begin_alone(film, owner):
@@ -57,7 +63,13 @@ def alone_from_nothing_to_the_first_verdict(film):
     assert user.text("#places").split("\n") == ["Home", "Back up", "Keepers"]
     with unplugged(key):
         user.click("on")
-        back_up(user, film.top / "card", "A001", disks)
+        user.at("card")
+        user.run(WATCH_YES)
+        user.list_folder(film.top / "card")
+        user.has(".proxy-space")  # The clip has turned out to need no proxy clip.
+        assert user.run("placesOfYes.size") == 1
+        name_card(user, film.top / "card", "A001")
+        prove(user, film.top / "card", disks)
     print(f"# clicks: {user.clicks}")
     assert user.clicks <= 30
     assert (kit / "film.kit").exists() and not list(kit.glob("**/identity.*"))

@@ -101,14 +101,17 @@ function unsupportedNote({ unsupported = [] }: Partial<ProxyEstimate> = {}) {
 export function proxyChoice(path: string, identity: unknown, hasClips: boolean) {
     const state = estimateOnce(path, identity), { estimate } = state;
     const onchange = ({ target }: { target: HTMLInputElement }) => setWantsProxies(target.checked);
-    if (!(estimate ? hasWork(estimate) : hasClips))
+    const isNeeded = estimate ? hasWork(estimate) : hasClips;
+    if (!isNeeded && !hasClips)
         return unsupportedNote(estimate);
-    if (!isAvailable(estimate))
+    if (isNeeded && !isAvailable(estimate))
         return make("p proxy-choice", {},
             make("b", {}, _("Proxy clips for sending abroad cannot be made here")),
             small(host.backup.proxyRemedy()));
-    return [make("label check proxy-choice", {},
+    // After a wrong guess the box keeps its place, or "Yes" would move from under the pointer.
+    return [make(isNeeded ? "label check proxy-choice" : "label check proxy-space", {},
         make("input", { type: "checkbox", autocomplete: "off", checked: wantsProxies(), onchange }),
         make("span", {}, make("b", {}, _("Also make small proxy clips to send abroad")),
-            small(costText(state)))), unsupportedNote(estimate)];
+            small(costText(isNeeded ? state : { identity, ended: false })))),
+    unsupportedNote(estimate)];
 }
