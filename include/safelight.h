@@ -387,6 +387,7 @@ sl_rc sl_clear_rest(struct sl *sl, const char *card, sl_clear_ask *ask, void *wh
  * something is still waiting. */
 struct sl_sent {
     uint64_t objects, bytes, waiting;
+    bool card_lacks_verdict; /* an offload with this key has not said "safe to format" yet */
 };
 sl_rc sl_send_spool(struct sl *sl, const struct sl_home_at *at, struct sl_sent *ret,
                     struct sl_err *err);

@@ -101,8 +101,9 @@ struct sl_send_disk {
 struct sl_disk_loaded {
     uint64_t objects, bytes, waiting; /* objects and bytes on the disk; objects that were waiting */
     bool full;
-    char folder[4200];  /* on the disk */
-    char keepers[4200]; /* destination of its contents, as the keeper's owner types it */
+    char folder[4200];       /* on the disk */
+    char keepers[4200];      /* destination of its contents, as the keeper's owner types it */
+    bool card_lacks_verdict; /* as in struct sl_sent */
 };
 sl_rc sl_send_to_disk(struct sl *sl, const struct sl_send_disk *job, struct sl_disk_loaded *ret,
                       struct sl_err *err);
@@ -151,6 +152,7 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
 struct sl_plugged_home {
     const char *path;       /* for --home; any bytes, not escaped */
     const char *production; /* for --production, if that home knows several */
+    bool has_passphrase;    /* it does not open without one */
 };
 typedef sl_rc sl_plugged_home_each(void *who, const struct sl_plugged_home *one,
                                    struct sl_err *err);

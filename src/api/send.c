@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "context/production.h"
 #include "home/lost_keepers.h"
+#include "home/state.h"
 #include "keeper/login_guard.h"
 #include "status/rotation_report.h"
 #include "transfer/samples.h"
@@ -221,48 +222,65 @@ static sl_rc update_disks(struct sl *sl, const struct sl_send *job, struct sl_pr
     return sl_update_disks(&args, job->updated != NULL ? job->updated : &unused, err);
 }
 
+/* Resume state that cannot be read may be that of such a card. */
+static bool has_card_without_verdict(const struct sl_production *prod)
+{
+    unsigned count = 0;
+
+    return sl_state_count_resume_files(prod->home, prod->vault, &count, NULL) != SL_OK || count > 0;
+}
+
 /* The disks come before the spool, because a server may take all night. The spool may also hold the
  * beginning of a roll whose end needs an update. */
-sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, struct sl_err *err)
+static sl_rc update_and_upload(struct sl *sl, const struct sl_send *job, struct sl_production *prod,
+                               struct sl_sent *ret, struct sl_err *err)
 {
-    SL_DRY_RUN_IF(sl, job->dry_run);
-    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_err failure = { 0 }, unread = { 0 };
 
-    *ret = (struct sl_sent){ 0 };
-    if (job->updated != NULL)
-        job->updated->count = 0;
-    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (!job->dry_run)
-        sl_login_guard_allow_retry(prod.login_guard);
+        sl_login_guard_allow_retry(prod->login_guard);
     if (job->newer != NULL)
-        SL_TRY(use_keepers_of_new_kit(sl, &job->at, job->newer, &prod, err));
+        SL_TRY(use_keepers_of_new_kit(sl, &job->at, job->newer, prod, err));
     /* Loading the journal sends the waiting entries, so that they arrive before the footage. */
-    if (prod.vault->person != NULL && prod.vault->journal_identity != NULL && !job->dry_run &&
-        sl_production_sync_journal(sl, &prod, false, &j, &unread) == SL_E_SYSTEM)
+    if (prod->vault->person != NULL && prod->vault->journal_identity != NULL && !job->dry_run &&
+        sl_production_sync_journal(sl, prod, false, &j, &unread) == SL_E_SYSTEM)
         sl_warn(sl, SL_CAUSE(&unread), "%s", unread.text);
     sl_journal_free(SL_TAKE(j));
-    sl_production_wipe_reading_keys(&prod, -1);
-    sl_rc updated = update_disks(sl, job, &prod, &failure);
+    sl_production_wipe_reading_keys(prod, -1);
+    sl_rc updated = update_disks(sl, job, prod, &failure);
     if (updated == SL_E_CANCELLED)
         return sl_fail_from(err, updated, &failure);
     const sl_rc sent =
-        job->dry_run ? count_spool(&prod, ret, err) : upload_spool(sl, job, &prod, ret, err);
+        job->dry_run ? count_spool(prod, ret, err) : upload_spool(sl, job, prod, ret, err);
     if (sent != SL_E_CANCELLED && ret->objects > 0) {
         struct sl_err cause = { 0 };
-        if (update_disks(sl, job, &prod, &cause) != SL_OK) {
+        if (update_disks(sl, job, prod, &cause) != SL_OK) {
             failure = cause;
             updated = cause.rc;
         }
     }
     if (job->rotation != NULL && (sent == SL_OK || sent == SL_E_RETRY))
-        SL_TRY(sl_status_report_rotation(sl, &prod, job->rotation, err));
+        SL_TRY(sl_status_report_rotation(sl, prod, job->rotation, err));
     if (updated == SL_OK)
         return sent;
     if (sent != SL_OK && err != NULL)
         sl_warn(sl, SL_CAUSE(err), "%s", err->text);
     return sl_fail_from(err, updated, &failure);
+}
+
+sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, struct sl_err *err)
+{
+    SL_DRY_RUN_IF(sl, job->dry_run);
+    SL_AUTO_CLEAR(production) prod = { 0 };
+
+    *ret = (struct sl_sent){ 0 };
+    if (job->updated != NULL)
+        job->updated->count = 0;
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    const sl_rc rc = update_and_upload(sl, job, &prod, ret, err);
+    ret->card_lacks_verdict = has_card_without_verdict(&prod);
+    return rc;
 }
 
 sl_rc sl_send_to_disk(struct sl *sl, const struct sl_send_disk *job, struct sl_disk_loaded *ret,
@@ -276,6 +294,8 @@ sl_rc sl_send_to_disk(struct sl *sl, const struct sl_send_disk *job, struct sl_d
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     SL_TRY(sl_production_find_keeper(prod.vault, job->keeper, &keeper_index, err));
     SL_TRY(sl_spool_open(prod.home, prod.vault, &spool, err));
-    return sl_spool_export_to_disk(spool, &prod.reporter, &prod.vault->keepers[keeper_index],
-                                   job->disk, ret, err);
+    const sl_rc rc = sl_spool_export_to_disk(
+        spool, &prod.reporter, &prod.vault->keepers[keeper_index], job->disk, ret, err);
+    ret->card_lacks_verdict = has_card_without_verdict(&prod);
+    return rc;
 }

@@ -76,9 +76,8 @@ that "  in_four_lines" lines_at_most 4
 
 # --- a forgotten swap, and data that waits for the disk that is away
 that "offload__counts_the_older_card_too" says "A raid here would destroy 2." shoot A003
-that "send__takes_three_lines" prints 6 "Tonight: take 'red' away, and bring 'blue'
-safelight: data waits until a disk is plugged in again (away: 'blue')
-do not format: no card was checked" crew send
+that "send__takes_two_lines" prints 6 "Tonight: take 'red' away, and bring 'blue'
+safelight: data waits until a disk is plugged in again (away: 'blue')" crew send
 that "json__keeps_the_whole_error" yields 6 "'--new-kit' in j.error" crew send
 pull red && plug blue && crew send >/dev/null 2>&1
 that "status__says_what_the_good_news_rests_on" \

@@ -168,7 +168,7 @@ that "status__ends_with_the_order" \
     ends 0 "safe to format: camera/Q1, if 5 disks are what you said" status Q1
 that "report__ends_with_the_order" \
     ends 0 "safe to format: Q1, if 5 disks are what you said" report Q1
-that "send__judges_no_card" ends 0 "$nothing" send
+that "send__judges_no_card" eval 'leaves 0 abroad send && ! grep "safe to format" .heard'
 full() { # no room for what is said: then it is not safe either
     "$SAFELIGHT" --home "$work/abroad" status Q1 >/dev/full 2>.heard
     is $? 1 && last .heard "do not format: camera/Q1"

@@ -91,6 +91,13 @@ static void print_copy_from_disk_command(struct sl_cli *c, const struct sl_disk_
                  is_absolute ? sl_shell_quoted(result->keepers).text : result->keepers);
 }
 
+/* Somebody who sends the rest of a card may take success for a verdict. */
+static void end_with_do_not_format_if(struct sl_cli *c, bool card_lacks_verdict)
+{
+    if (card_lacks_verdict)
+        sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
+}
+
 static sl_rc copy_spool_to_disk(struct sl_cli *c, const char *option_value, struct sl_err *err)
 {
     struct sl_disk_loaded result;
@@ -105,7 +112,9 @@ static sl_rc copy_spool_to_disk(struct sl_cli *c, const char *option_value, stru
                                "lab=/media/ana/STICK"));
     (void)snprintf(keeper, sizeof keeper, "%.*s", (int)(equals_sign - option_value), option_value);
     const struct sl_send_disk job = { .at = c->at, .keeper = keeper, .disk = equals_sign + 1 };
-    SL_TRY(sl_send_to_disk(c->sl, &job, &result, err));
+    const sl_rc rc = sl_send_to_disk(c->sl, &job, &result, err);
+    end_with_do_not_format_if(c, result.card_lacks_verdict);
+    SL_TRY(rc);
     sl_cli_erase_progress(&c->out);
     if (result.waiting == 0)
         sl_cli_print(&c->out, _("no data is waiting for keeper '%s'\n"), keeper);
@@ -120,7 +129,7 @@ static sl_rc copy_spool_to_disk(struct sl_cli *c, const char *option_value, stru
     return SL_OK;
 }
 
-static void print_spool_result(struct sl_cli *c, const struct sl_sent *sent, bool is_brief)
+static void print_spool_result(struct sl_cli *c, const struct sl_sent *sent)
 {
     sl_cli_print(&c->out, N_("sent: %llu object, %s", "sent: %llu objects, %s", sent->objects),
                  (unsigned long long)sent->objects, sl_amount_format_bytes(sent->bytes).text);
@@ -128,7 +137,7 @@ static void print_spool_result(struct sl_cli *c, const struct sl_sent *sent, boo
         &c->out, /* The error message names the keepers for which objects are still waiting. */
         N_("; still waiting: %llu object\n", "; still waiting: %llu objects\n", sent->waiting),
         (unsigned long long)sent->waiting);
-    if (!is_brief || sent->objects > 0)
+    if (sent->card_lacks_verdict)
         sl_cli_print_wrapped(
             &c->out, "%s",
             _("sending the waiting data does not tell whether a card can be formatted: run "
@@ -178,6 +187,7 @@ static sl_rc run_send(struct sl_cli *c, struct sl_send job, struct sl_err *err)
     job.updated = &updated;
     job.rotation = &rotation;
     const sl_rc rc = sl_send_as(c->sl, &job, &sent, err);
+    end_with_do_not_format_if(c, sent.card_lacks_verdict);
     if (rc != SL_OK && rc != SL_E_RETRY && rotation.disk_count == 0)
         return rc;
     sl_cli_erase_progress(&c->out);
@@ -197,11 +207,9 @@ static sl_rc run_send(struct sl_cli *c, struct sl_send job, struct sl_err *err)
                                     updated.count > 0 ? find_updated_disks(&updated, &rotation)
                                                       : UINT32_MAX);
     print_advice(c, &rotation);
-    /* The daily update concerns cards that are already formatted, so it ends without a verdict. */
-    if (rc == SL_OK && updated.count > 0 && sent.objects + sent.waiting == 0)
-        c->out.ends_with_verdict = false;
-    else if (!is_brief || sent.objects > 0 || (rc == SL_OK && has_server))
-        print_spool_result(c, &sent, is_brief);
+    const bool only_updated = rc == SL_OK && updated.count > 0 && sent.objects + sent.waiting == 0;
+    if (!only_updated && (!is_brief || sent.objects > 0 || (rc == SL_OK && has_server)))
+        print_spool_result(c, &sent);
     if (is_brief && waits_for_disk)
         sl_cli_rotation_blame_absent_disks(&rotation, err);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
@@ -236,11 +244,9 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
     };
 
     c->accepts_kit = true;
-    const sl_rc parsed = sl_cli_parse_options(c, options, err);
+    SL_TRY(sl_cli_parse_options(c, options, err));
     job.dry_run = parcels.dry_run;
-    /* Parcels are made after the verdict, and must not seem to contradict it. */
     if (sl_cli_has_parcel_option(&parcels) || (job.dry_run && disk != NULL)) {
-        SL_TRY(parsed);
         SL_TRY(
             sl_cli_check_option_allowed(job.disks_only, false, "--disks-only", "--parcels", err));
         if (disk != NULL || job.stay || job.newer != NULL)
@@ -249,8 +255,6 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
                 _("the options for parcels cannot be used with --disk, --stay or --new-kit"));
         return sl_cli_send_parcels(c, &parcels, err);
     }
-    sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
-    SL_TRY(parsed);
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     if (disk != NULL && (job.stay || job.newer != NULL))
         return sl_fail(
