@@ -32,7 +32,7 @@ def follow_readme(laptop, mkfs):
     for disk, stick in zip(disks, sticks):
         laptop.connect_only(disk, stick)
         laptop.terminal.run("safelight restore camera/A001 restored", {
-            r"number of the key folder to use[^:]*:": "1", r"passphrase[^:]*:": KEY_PASSPHRASE})
+            r"passphrase[^:]*:": KEY_PASSPHRASE})
         assert_restored(laptop, card)
     return result.last_line
 

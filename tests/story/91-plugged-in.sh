@@ -198,14 +198,15 @@ that "ls__says_the_whole_command" \
     heard "safelight --home /media/ana/STICK/safelight --quiet ls camera"
 that "ls__of_another_home_does_so_too" \
     says "safelight --home /media/ana/STICK/safelight ls" "$SAFELIGHT" ls --home "$work/new2"
-that "ls__asks_for_the_home_once_though_there_is_a_copy" \
-    asked 0 80 "" "$far" -- "$SAFELIGHT" ls camera
+that "ls__asks_only_for_the_passphrase_though_there_is_a_copy" \
+    asked 0 80 "$far" -- "$SAFELIGHT" ls camera
+that "ls__names_the_home" hears "/media/ana/STICK/safelight"
 that "ls__finds_the_roll" heard "A004"
 unplug STICK
-back() { asked 0 80 "" "$far" -- "$SAFELIGHT" restore camera/A004 back-4 && same card back-4; }
+back() { asked 0 80 "$far" -- "$SAFELIGHT" restore camera/A004 back-4 && same card back-4; }
 that "restore__needs_one_of_the_two_sticks" back
 no_copy_advised() { ! hears "home abroad --out"; }
-that "status__knows_that_there_is_another" asked 0 80 "" "$far" -- "$SAFELIGHT" status
+that "status__knows_that_there_is_another" asked 0 80 "$far" -- "$SAFELIGHT" status
 that "status__does_not_call_it_the_only_key" no_copy_advised
 unplug SPARE
 that "ls__without_a_stick" leaves 3 "$SAFELIGHT" ls
@@ -265,4 +266,6 @@ numbers_a_long_name() {
         says "$(letters 29)-2" on_stick kit list
 }
 that "init__shortens_a_numbered_kit_name_between_characters" numbers_a_long_name
+export SAFELIGHT_HOME="$work/new2"
+that "ls__asks_before_it_uses_a_home_without_a_passphrase" asked 130 80 ^C -- "$SAFELIGHT" ls
 the_end

@@ -26,7 +26,8 @@ struct home_search {
     const struct sl_os *os;
     sl_plugged_home_each *callback;
     void *ctx;
-    const char *path; /* the key folder that is being inspected */
+    const char *path;
+    struct sl_home *home; /* the key folder that is being inspected */
     struct {
         char path[SL_PATH_MAX + 1u], production[SL_ALIAS_MAX + 1u];
     } reported[HOMES_MAX];
@@ -56,7 +57,9 @@ static sl_rc report_production_once(void *ctx, const char *alias, struct sl_err 
         (void)snprintf(search->reported[search->count++].production,
                        sizeof search->reported[0].production, "%s", alias);
     }
-    return search->callback(search->ctx, &(struct sl_plugged_home){ search->path, alias }, err);
+    struct sl_plugged_home found = { .path = search->path, .production = alias };
+    (void)sl_home_is_vault_encrypted(search->home, alias, &found.has_passphrase, NULL);
+    return search->callback(search->ctx, &found, err);
 }
 
 /* One faulty disk must not hide the keys on the others, so this only warns. */
@@ -78,6 +81,7 @@ static sl_rc report_home_productions(struct home_search *search, const char *pat
         return SL_OK;
     }
     search->path = path;
+    search->home = home;
     return sl_home_list_productions(home, report_production_once, search, err);
 }
 

@@ -22,6 +22,7 @@ struct key_menu {
     } * items;
     size_t capacity;
     unsigned count;
+    bool lacks_passphrase; /* one of the key folders has none */
 };
 
 static void key_menu_clear(struct key_menu *menu)
@@ -77,12 +78,31 @@ static sl_rc add_home_to_menu(void *ctx, const struct sl_plugged_home *home, str
 
     if (production_filter != NULL && strcmp(production_filter, home->production) != 0)
         return SL_OK;
-    SL_TRY(add_menu_item(menu, home->path, home->production, err));
-    if (sl_cli_can_ask(&menu->cli->out) && !menu->cli->home_given)
-        sl_cli_print_wrapped_stderr(
-            &menu->cli->out, _("%u. the key folder of production '%s', in '%s'\n"), menu->count,
-            sl_cli_escape(home->production).text, sl_cli_escape(home->path).text);
-    return SL_OK;
+    menu->lacks_passphrase |= !home->has_passphrase;
+    return add_menu_item(menu, home->path, home->production, err);
+}
+
+/* A key folder may be a stranger's, but then it does not open with the user's passphrase. */
+static sl_rc choose_home(struct key_menu *menu, unsigned *ret, struct sl_err *err)
+{
+    struct sl_cli_out *o = &menu->cli->out;
+
+    if (menu->count == 1 && !menu->lacks_passphrase) {
+        sl_cli_print_wrapped_stderr(o, _("using the key folder of production '%s', in '%s'\n"),
+                                    sl_cli_escape(menu->items[0].production).text,
+                                    sl_cli_escape(menu->items[0].path).text);
+        *ret = 0;
+        return SL_OK;
+    }
+    for (unsigned i = 0; i < menu->count; i++)
+        sl_cli_print_wrapped_stderr(o, _("%u. the key folder of production '%s', in '%s'\n"), i + 1,
+                                    sl_cli_escape(menu->items[i].production).text,
+                                    sl_cli_escape(menu->items[i].path).text);
+    return ask_menu_choice(
+        menu,
+        _("this machine cannot read any production; type the number of the key folder to "
+          "use (Ctrl-C cancels)"),
+        ret, err);
 }
 
 /* Recognises --home and its abbreviations. Sets *value_follows if the path is the next argument. */
@@ -168,11 +188,7 @@ sl_rc sl_cli_retry_with_plugged_home(struct sl_cli *c, const struct sl_cli_comma
         return err->rc;
     if (c->home_given || !sl_cli_can_ask(&c->out))
         return fail_with_suggested_commands(&homes, err);
-    SL_TRY(ask_menu_choice(
-        &homes,
-        _("this machine cannot read any production; type the number of the key folder to "
-          "use (Ctrl-C cancels)"),
-        &choice, err));
+    SL_TRY(choose_home(&homes, &choice, err));
     (void)snprintf(c->home, sizeof c->home, "%s", homes.items[choice].path);
     (void)snprintf(c->production, sizeof c->production, "%s", homes.items[choice].production);
     c->at.production = c->production;

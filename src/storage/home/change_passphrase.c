@@ -161,15 +161,25 @@ struct encryption_scan {
     bool any_encrypted;
 };
 
-static sl_rc detect_encrypted_vault(void *ctx, const char *alias, struct sl_err *err)
+sl_rc sl_home_is_vault_encrypted(struct sl_home *h, const char *alias, bool *ret,
+                                 struct sl_err *err)
 {
-    struct encryption_scan *scan = ctx;
     char path[SL_HOME_SUBPATH_MAX];
     bool is_plaintext = false;
 
     (void)snprintf(path, sizeof path, "productions/%s/vault.txt", alias);
-    SL_TRY(sl_home_has_file(scan->home, path, &is_plaintext, err));
-    scan->any_encrypted |= !is_plaintext;
+    SL_TRY(sl_home_has_file(h, path, &is_plaintext, err));
+    *ret = !is_plaintext;
+    return SL_OK;
+}
+
+static sl_rc detect_encrypted_vault(void *ctx, const char *alias, struct sl_err *err)
+{
+    struct encryption_scan *scan = ctx;
+    bool is_encrypted = false;
+
+    SL_TRY(sl_home_is_vault_encrypted(scan->home, alias, &is_encrypted, err));
+    scan->any_encrypted |= is_encrypted;
     return SL_OK;
 }
 

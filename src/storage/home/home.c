@@ -365,8 +365,13 @@ sl_rc sl_home_load_vault_no_prompt(struct sl_home *h, const char *alias,
                                    struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
-    char path[SL_HOME_SUBPATH_MAX];
+    char path[SL_HOME_SUBPATH_MAX], only[SL_ALIAS_MAX + 1];
 
+    if (alias == NULL) {
+        SL_TRY(find_only_production(h, only, err));
+        alias = only;
+    }
+    SL_TRY(sl_alias_check(sl_view_of(alias), _("production"), err));
     build_production_path(path, alias, "vault.txt");
     sl_rc rc = sl_home_read_plaintext(h, path, &text, err);
     if (rc == SL_E_MISSING && passphrase != NULL) {
