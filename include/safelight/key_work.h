@@ -55,6 +55,7 @@ enum sl_access_subject {
     SL_ACCESS_KIT,
     SL_ACCESS_REVOCATION,
     SL_ACCESS_ROLLS,
+    SL_ACCESS_TESTIMONY, /* only for blocked work: testimony, a statement or a review */
 };
 enum sl_access_state { SL_ACCESS_UNCONFIRMED, SL_ACCESS_TRUSTED, SL_ACCESS_BLOCKED };
 

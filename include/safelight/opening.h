@@ -24,7 +24,7 @@ struct sl_locker_line {
     bool later;        /* it was created after setup */
     bool untrusted;    /* `motion settle` cancelled its entry; it can still be unlocked and read */
     bool writable;     /* this home can offload to it */
-    bool waiting;      /* it becomes writable once enough keepers have its encrypted key */
+    bool waiting;      /* it becomes writable once a keeper has its encrypted key */
     const char *first; /* for a replacement: the first locker of its chain; otherwise NULL */
     const char *replaced_by; /* its newest replacement, or NULL */
     bool paused;             /* a replacement of it, or by it, is undecided: no kit or page */
@@ -54,7 +54,7 @@ struct sl_locker_made {
     unsigned proved, missing, keepers;
 };
 /* Running it again continues, and creates nothing twice. Reason codes (err->kind):
- * "locker-unproved" with SL_E_RETRY: too few keepers have the locker yet, and *ret is filled;
+ * "locker-unproved" with SL_E_RETRY: no keeper has the locker yet, and *ret is filled;
  * "name-taken" and "locker-limit" with SL_E_REFUSED. */
 sl_rc sl_new_locker(struct sl *sl, const struct sl_locker_new *job, struct sl_locker_made *ret,
                     struct sl_err *err);

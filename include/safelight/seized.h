@@ -106,7 +106,8 @@ struct sl_seized_done {
     unsigned keeper_count;
     char keepers[32][65]; /* the servers: the thief may know their credentials */
     unsigned silent_count;
-    char silent[32][65]; /* the keepers that did not answer, and are not marked lost */
+    char silent[32][65];   /* the keepers that did not answer, and are not marked lost */
+    bool servers_answered; /* all of them: the silent disks need not have the revocation */
 };
 void sl_seized_done_clear(struct sl_seized_done *done);
 

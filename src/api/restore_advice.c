@@ -18,6 +18,7 @@
 #include "select/hidden_rolls.h"
 #include "select/plug_in.h"
 #include "select/proxies.h"
+#include "select/untrusted_rolls.h"
 #include "transfer/ledger_seen.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/spool.h"
@@ -294,6 +295,9 @@ sl_rc sl_restore_advice_require_every_roll(struct sl *sl, const struct sl_produc
     if (rc == SL_OK && !sl_journal_is_only_from_parcels(selection->journal) &&
         sl_missing_parts_may_hide_roll(selection->journal))
         return sl_restore_advice_fail_entries_missing(err);
+    /* Rolls that are known to be left out have an error of their own. */
+    if (rc == SL_OK && selection->unconfirmed == 0)
+        return sl_left_out_fail_if_dropped(selection->journal, job->revoked, err);
     return rc;
 }
 

@@ -328,6 +328,7 @@ static sl_rc fail_if_rolls_may_be_unlisted(const struct film_restore *run, struc
     /* A server that has just become known was not counted, and may have the other copy. */
     if (result->unread != 0 && run->prod->has_deferred_keepers)
         return sl_keepers_check_none_deferred(run->prod, err);
+    SL_TRY(sl_left_out_fail_if_dropped(run->selection->journal, run->job->revoked, err));
     if (result->roll_count == 0)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
                           _("there is no roll that this key folder can read"));

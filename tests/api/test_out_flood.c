@@ -65,6 +65,18 @@ static void flood__leaves_every_roll_and_is_counted(void)
     }
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(world_is_there(&w, "back/a"));
+
+    /* ASK-7: the dropped sessions may be an unconfirmed kit's, until the administrator says no. */
+    CHECK_EQ(world_restore(&w, NULL, "camera", "all", NULL), SL_E_RETRY);
+    CHECK(strstr(w.err.text, "--reject-unknown") != NULL && world_is_there(&w, "all/A001/a"));
+    struct sl_home_at at = world_at(&w, "abroad");
+    struct sl *sl = world_start(&w, NULL);
+    struct sl_kit_decided decided;
+    CHECK_EQ(
+        world_finish(&w, sl,
+                     sl_kit_decide(sl, &at, NULL, SL_DECISION_REJECT_UNKNOWN, &decided, &w.err)),
+        SL_OK);
+    CHECK_EQ(world_restore(&w, NULL, "camera", "all", NULL), SL_OK);
     world_end(&w);
 }
 

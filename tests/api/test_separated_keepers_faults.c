@@ -66,9 +66,9 @@ static sl_rc replace_locker(struct world *w, const struct sl_os *os)
     return w->rc;
 }
 
-static void is_ready_at_the_second_keeper(struct world *w)
+static void is_ready_at_either_keeper(struct world *w)
 {
-    CHECK_EQ(replace_locker(w, NULL), SL_E_RETRY);
+    CHECK_EQ(replace_locker(w, NULL), SL_OK);
     CHECK(strstr(w->heard, "cannot read") == NULL);
     world_hide(w, 1, true);
     world_hide(w, 2, false);
@@ -76,7 +76,7 @@ static void is_ready_at_the_second_keeper(struct world *w)
     CHECK_EQ(world_revoke(w, NULL), SL_E_REFUSED); /* it is still known to be revoked */
 }
 
-static void new_locker__forgets_neither_a_proof_nor_a_revocation(void)
+static void new_locker__forgets_neither_itself_nor_a_revocation(void)
 {
     struct world w;
 
@@ -87,8 +87,7 @@ static void new_locker__forgets_neither_a_proof_nor_a_revocation(void)
     folder_remove(world_path(&w, "abroad/productions/film/spool"));
     world_hide(&w, 3, true);
     world_hide(&w, 1, false);
-    at_every_write((struct attempt){ .w = &w, .run = replace_locker },
-                   is_ready_at_the_second_keeper);
+    at_every_write((struct attempt){ .w = &w, .run = replace_locker }, is_ready_at_either_keeper);
 }
 
 static sl_rc offload(struct world *w, const struct sl_os *os)
@@ -149,7 +148,7 @@ static void misread_roll__is_refused_after_the_next_run(void)
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(new_locker__forgets_neither_a_proof_nor_a_revocation),
+        CASE(new_locker__forgets_neither_itself_nor_a_revocation),
         CASE(misread_roll__is_refused_after_the_next_run),
     };
 

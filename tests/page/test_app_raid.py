@@ -228,7 +228,7 @@ def doubtful_rolls_are_labelled_and_can_be_saved(top):
 
 
 def an_arrested_editor_reads_no_future_card(top):
-    """One disk is too few for a new locker. The key has seen the rolls that are now missing."""
+    """One disk is enough for a new locker. The key has seen the rolls that are now missing."""
     film = Film(top)
     film.invite_editor()
     film.native("status")
@@ -238,12 +238,11 @@ def an_arrested_editor_reads_no_future_card(top):
         report_taken(page, "a", "b", "ed")
         page.click("asked")
         page.click("yes")
+        page.at("seizure-steps")
+        page.click("read")
         page.reads("The film had records that these disks lack.")
         add_disk(page, film.empty("oak"))
         page.click("later")
-        page.click("protect")
-        page.at("seizure-steps")
-        page.click("read")
         make_kit(page, film.empty("second"))
         page.place("home")
         page.has("#raid-reminder")

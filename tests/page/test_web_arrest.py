@@ -74,6 +74,8 @@ def a_seized_kit_keeps_its_work_and_is_closed(laptop: Laptop) -> None:
     back_up(laptop, "A002")
     window.place("keepers")
     window.click("open-questions")
+    window.reads(laptop.say("", "status")["revoked_rolls"][0]["number"], "[data-about=rolls]")
+    look(window, "open-questions")
     reply(window, "rolls", "no")
     window.click("save-answers")
     window.click("earlier-no")
@@ -99,6 +101,12 @@ def a_seized_kit_keeps_its_work_and_is_closed(laptop: Laptop) -> None:
     window.at("open-questions")
     testify(laptop, "by the thief again")
     assert not undecided(laptop)
+    window.click("earlier-no")
+    reply(window, "testimony", "yes")
+    look(window, "earlier-no")
+    window.click("save-answers")
+    window.at("earlier-no")
+    assert questions(laptop, "--rejected") == ["testimony"]
 
 
 def a_bad_answer_file_revokes_nothing(laptop: Laptop) -> None:

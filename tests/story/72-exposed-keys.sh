@@ -103,13 +103,9 @@ that "  and_for_cards" writes_to notes-2 fay notes B002
 that "  which_the_thief_does_not_read" is "$(as ed record list 2>&1 | grep -c 'three days')" 1
 
 rm -r keepers/1 keepers/2
-that "seized__names_the_keepers_to_connect" \
-    fails 6 "connect 1 of these keepers: 'k1', 'k2'" as maker seized fay --only sound
-again() { as maker seized fay --only sound; }
-two_are_lost() { as maker keeper lost k1 && as maker keeper lost k2 && again; }
-that "  or_says_how_many_to_add" fails 6 "add 1 more: safelight keeper add" two_are_lost
-adds() { as maker keeper add "k4=$work/keepers/4,device=4" && again; }
-that "  which_helps" adds
+that "seized__needs_only_one_keeper" \
+    fails 0 "new kits write to 'sound-2'" as maker seized fay --only sound
+that "  but_names_those_that_need_the_revocation" heard "more keepers know of it: 'k1', 'k2'"
 
 # --- the only disk that survives has missed the seizure, but has a later roll
 after_the_seizure() { as maker seized ed && kit maker camera later; }
@@ -121,10 +117,10 @@ misses_it() {
 that "the_story__has_one_disk_left" misses_it
 that "the_roll__brings_the_revocation" \
     refused contact-revoked copy hand-over camera-2/C001 --to cards/ed.card --out out
-that "  and_the_other_replacements" fails 6 "locker 'notes-2'" as copy record page --out out
-that "another_seizure__waits_for_a_disk" fails 6 "connect 1 of" as maker seized fay --only camera
+that "  and_the_other_replacements" fails 0 "'notes-2'" as copy record page --out new.html
+that "another_seizure__succeeds_there" as maker seized fay --only camera
 mv disk1 keepers/1
-that "the_next_card__uses_that_disk_for_the_replacement" writes_to camera-3 maker camera C002
+that "the_next_card__uses_the_replacement" writes_to camera-3 maker camera C002
 
 # --- with trustees, and two key folders of the administrator
 begin_again() {

@@ -96,9 +96,7 @@ that "  and_confirms_no_locked_locker" fails 5 "is locked" as fay unlock camera-
 that "  nor_a_former_administrators" refused not-writable fay unlock camera-2 --write
 that "the_key__arrives" opens fay camera-4 ana bo
 that "  and_redirects_nothing" fay_is_warned A003 replacement-unconfirmed "'reza'"
-that "one_keeper__proves_too_little" \
-    without '1 2' fails 6 "connect another keeper" as fay unlock camera-4 --write
-that "  until_a_second_was_read" without '2 3' as fay unlock camera-4 --write
+that "one_keeper__is_enough_to_confirm" without '1 2' as fay unlock camera-4 --write
 that "testimony__follows" fails 0 "writing to 'camera-4'" as fay record add text.txt
 closes_and_offloads() {
     as fay locker close camera-4 && yields 0 "not said('locker-exposed') and

@@ -65,12 +65,11 @@ that "none_of_this__wrote_anything" is "$(objects)" "$before"
 
 # --- the seizure, with a keeper away
 mv keepers/2 away
-that "seized__waits_for_keepers" reports 6 lockers "replacement state" \
-    "camera-2 waiting, sound-2 waiting" maker seized ed
-that "seized__has_revoked_the_key_already" is "$(field revoked .json)" true
-exits 6 "kit__waits_too" as maker kit camera --out early.kit --new-no-passphrase
+that "seized__waits_for_no_keeper" reports 0 lockers "replacement state" \
+    "camera-2 replaced, sound-2 replaced" maker seized ed
+that "seized__has_revoked_the_key" is "$(field revoked .json)" true
 mv away keepers/2
-that "seized__continues" reports 0 lockers "locker replacement state again" \
+that "seized__can_be_repeated" reports 0 lockers "locker replacement state again" \
     "camera camera-2 replaced True, sound sound-2 replaced True" maker seized ed
 before=$(objects)
 as maker seized ed >.printed 2>&1

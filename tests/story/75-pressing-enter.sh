@@ -92,8 +92,8 @@ that "  and_shows_no_id" eval '! grep -E "[0-9a-f]{32}" .typed'
 that the_revocations__stand blocked reza "maker mina"
 exits 5 "  at_the_unconfirmed_disks" as maker kit camera --out late.kit --new-no-passphrase
 that the_rest__is_unconfirmed questions "$open" reza confirm
-that "  but_keeps_its_rolls" yields 0 \
-    "sorted(r.author for r in j.rolls) == ['one', 'two'] and not j.revoked_rolls" as reza status
+that "  and_so_are_its_rolls" yields 0 \
+    "not j.rolls and len(j.revoked_rolls) == 2" as reza status
 that the_trusted_disks__are_needed warns reza maker
 that "  but_the_advice_is_to_confirm" yields 0 "j.health.next == 'decide'" as reza status
 that "  also_in_seized" yields 6 "said('keepers-unconfirmed')" as reza seized maker
@@ -110,7 +110,7 @@ that a_member__cannot_reply eval '! replies ana confirm spy=yes'
 
 that yes__is_written_to_the_disks_that_it_confirms \
     replies reza confirm a2=yes fay=yes two=yes spy=no one=no
-that "  so_a_trustee_there_has_no_question" questions "" ana confirm
+that "  so_a_trustee_there_has_one_question_left" questions rolls:one ana confirm
 that "  and_the_first_set_is_closed_again" is_calm reza
 that the_spy__is_nobody yields 0 "'spy' not in [p.alias for p in j.people]" as reza person list
 that a_no__can_be_changed replies reza "confirm --rejected" one=yes

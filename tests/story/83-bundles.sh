@@ -51,9 +51,8 @@ that "the_office__has_one_disk" prepare
 sed -i '/^bundle /d' old.kit
 exits 2 "a_kit_of_version_3__needs_its_bundle" as set status --kit old.kit # VAULT-10
 sed -i '1s/3/1/' old.kit
-exits 6 "a_new_locker__waits_for_a_second_keeper" as admin locker new --instead-of camera
+that "a_new_locker__needs_one_keeper" as admin locker new --instead-of camera # LATER-6
 only b
-that "the_second_keeper__may_come_on_another_day" as admin locker new --instead-of camera # LATER-6
 that "a_kit__is_made_for_it" as admin kit camera --out new.kit --new-no-passphrase
 that "another_kit__is_made" as admin kit camera --out witness.kit --new-no-passphrase
 on_set() {

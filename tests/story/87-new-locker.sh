@@ -63,9 +63,14 @@ seized_home_reads_nothing() {
         [ -z "$(find loot -path '*A002*')" ] && ! as thief ls -r | grep A002
 }
 
-waits_for_keepers() { # LOCKER-5; $1: which half of the story
-    only_keepers 1 2
-    that "$1__two_of_five_keepers_are_too_few" \
+refuse_entries() { # at the first keeper, which can still be read
+    only_keepers 1 && for n in $(seq 0 255); do
+        folder=$(echo keepers/1/*/s)/$(printf %02x "$n") && echo "$folder"
+    done >.folders && xargs mkdir -p <.folders && xargs chmod a-w <.folders
+}
+waits_for_keepers() { # LATER-6; $1: which half of the story
+    refuse_entries
+    that "$1__a_keeper_must_store_it" \
         refused 6 locker-unproved maker locker new --instead-of camera
     that "$1__no_kit_until_then" \
         refused 6 locker-unproved maker kit camera --out new.kit --new-no-passphrase
@@ -76,8 +81,8 @@ waits_for_keepers() { # LOCKER-5; $1: which half of the story
     that "$1__the_old_name_still_offloads" \
         yields 0 "said('locker-exposed', \"'camera'\")" \
         as maker offload B001 --roll B001 --to camera --dry-run
-    only_keepers 2 3
-    that "$1__a_third_keeper_on_another_day_completes_it" \
+    xargs chmod u+w <.folders && only_keepers 2
+    that "$1__one_keeper_on_another_day_completes_it" \
         fails 0 "'camera-2' already replaces 'camera'" as maker locker new --instead-of camera
     that "$1__the_kit_takes_the_replacement" fails 0 "this kit writes to 'camera-2'" \
         as maker kit camera --out new.kit --new-no-passphrase
@@ -107,8 +112,8 @@ edit_covers_both() {
 }
 vault_is_unchanged() { ! grep -q camera-2 homes/*/productions/*/vault.txt; }
 both_replace() {
-    only_keepers 1 2 && ! as maker locker new --instead-of camera-2 &&
-        only_keepers 3 4 && ! as copy locker new --instead-of camera-2 && only_keepers 1 2 3 4 5 &&
+    only_keepers 1 2 && as maker locker new --instead-of camera-2 &&
+        only_keepers 3 4 && as copy locker new --instead-of camera-2 && only_keepers 1 2 3 4 5 &&
         as maker locker new --instead-of camera-2 && as copy locker new --instead-of camera-2 &&
         offloads maker C001 && offloads copy D001
 }

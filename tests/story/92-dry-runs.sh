@@ -36,9 +36,9 @@ set_up() { # The server refuses the right to add entries at first.
         invited dd && invited eve && as eve person accept cards/eve.invite &&
         echo 'We show the film.' >text.txt
 }
-fall_behind() { # Only the first disk gets a request, and a locker that needs a second keeper.
+fall_behind() { # Only the first disk gets a request, and a new locker.
     keep stop && mv keepers/2 away && request=$(asks maker camera "the mix") &&
-        leaves 6 as maker locker new --instead-of camera &&
+        as maker locker new --instead-of camera &&
         mv away keepers/2 && rm srv/root/invited/*/entry && keep start
 }
 that "the_story__has_a_production" set_up

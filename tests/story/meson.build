@@ -167,6 +167,7 @@ foreach story, suites : {
   '74-threat-table': ['long'],
   '75-new-administrator': ['main'],
   '75-pressing-enter': ['long'],
+  '75-successor-abroad': ['long'],
   '76-new-trustees': ['main'],
   '77-recovery-after-raid': ['long'],
   '78-appointed-administrator': ['long'],

@@ -87,7 +87,7 @@ export type ListedKeeper = Pick<Keeper, "name" | "kind" | "away" | "lost" | "cou
 /** The program makes all questions about the work of a blocked or unknown key. */
 export interface Question {
     id: string;
-    about: "keeper" | "person" | "kit" | "revocation" | "rolls";
+    about: "keeper" | "person" | "kit" | "revocation" | "rolls" | "testimony";
     name: string;
     key: string;
     lines: Message[];

@@ -42,6 +42,8 @@ export const KEEPERS_SENTENCES: Sentences = {
     "keeper-stalled": () => [_("No data is reaching %s. Safelight is still trying."), "keeper"],
     "keeper-login-failed": () =>
         [_("The credentials for %s do not work. Get new ones from its operator or the administrator."), "keeper"],
+    "no-write-credentials": () =>
+        [_("This kit cannot write to %s. Enter that server's credentials under Keepers, and make the kit again."), "keeper"],
     "credentials-unchanged": () =>
         [_("The new credentials for %s failed the test. Nothing was changed."), "keeper"],
     "credentials-shared": () =>

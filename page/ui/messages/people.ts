@@ -189,12 +189,14 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("%s was blocked. Is that key still in safe hands, and needed?"), "name"],
     "ask-same-name": () =>
         [_("Two keys have this name, so one may be a thief's. Do not say yes: invite the person again, or make a new kit.")],
-    "ask-rolls": () =>
-        [_("More rolls came from %s. Did %s stay out of the thief's reach?"), "name", "keepers"],
     "ask-rolls-unknown": () => [_("Are these rolls from an unknown key your crew's?")],
     "ask-rolls-crew": () => [_("Are these rolls from %s your crew's?"), "name"],
-    "ask-roll-names": () =>
-        [_("Rolls: %s (%s in all). Say yes if your crew recognises them all. Say no only if they are not your crew's."), "roll", "count"],
+    "ask-roll": () => [_("Roll %s %s"), "roll", "name"],
+    "ask-roll-damaged": () => [_("a damaged roll without a number")],
+    "ask-roll-check": () =>
+        [_("A thief can copy a name. Say yes only if your crew has each number, or you have watched each roll.")],
+    "ask-testimony": () =>
+        [_("Is this work by %s genuine? A yes gives no consent to export it."), "name"],
     "question-changed": () =>
         [_("A question has changed meanwhile, so your answer to it was not used. See Open questions, under People.")],
     "block-not-spread": () =>

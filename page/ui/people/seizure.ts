@@ -11,7 +11,6 @@ import { actions, back, button, choice } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key, type Locker } from "../core/keys";
-import { failedWith } from "../core/messages";
 import { big, heading, pageHead, row, small, soft, tile, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { type Keeper, loadStatus } from "../core/status";
@@ -19,7 +18,6 @@ import { lockerContents } from "../core/terms";
 import { facts, listed, named, say } from "../core/text";
 import { changeCredentials } from "../keepers/credentials";
 import { startRaidPath } from "../raid/path";
-import { hasTooFewDisks } from "../raid/state";
 import {
     type Holder, type ListedKit, type ListedPerson, type OldKits, type Seizure,
 } from "./answers";
@@ -192,8 +190,7 @@ async function replaceByVote(plan: Seizure, key: Key) {
 /** The path after a raid adds the disks first, and then offers the new lockers and the kit. */
 async function showStepsWithinRaid(answer: Seizure, holders: Holders, key: Key) {
     if (answer.exit !== 0)
-        return !(answer.revoked && failedWith(answer, "locker-unproved") &&
-            hasTooFewDisks(await loadStatus(key))) && seizureFailed(answer);
+        return seizureFailed(answer);
     const steps = answer.steps.filter(({ step }) => step !== "new-kit");
     return (steps.length > 0 || revocationNotes(answer)) &&
         showSteps({ ...answer, steps }, holders, key);

@@ -132,7 +132,6 @@ function disksStep(state: Aftermath): RaidStep {
             : action("later", _("Later"), () => Object.assign(report, { postponesDisks: true }))] };
 }
 
-/** A revoked person's lockers can be replaced only once there are enough disks (LATER-6). */
 function kitStep(state: Aftermath): RaidStep {
     const { status, people, report } = state, { current, outdated } = sortKits(state);
     const step = { name: "kit", title: _("Make a new kit") };

@@ -262,6 +262,26 @@ sl_rc sl_credentials_copy_write_only(const struct sl_vault *from, struct sl_vaul
     return SL_OK;
 }
 
+void sl_credentials_warn_if_none_for_writing(struct sl *sl, const struct sl_vault *v)
+{
+    for (size_t i = 0; i < v->keeper_count; i++) {
+        SL_AUTO_FREE(secret) *for_writing = NULL;
+        const char *name = v->keepers[i].alias;
+        bool has_roles = false;
+        if (v->credentials[i] != NULL && (v->lost >> i & 1) == 0 &&
+            sl_credentials_for_role(v->credentials[i], SL_ACCESS_WRITE, &for_writing, &has_roles,
+                                    NULL) == SL_OK &&
+            has_roles &&
+            sl_credentials_have_only_member_rights(sl_secret_expose(v->credentials[i])))
+            sl_warn(sl, SL_TAG("no-write-credentials", .keeper = name),
+                    _("this kit cannot write to keeper '%s': you have only a member's credentials\n"
+                      "  get the others from its owner, and run: safelight keeper move %s --access "
+                      "FILE\n"
+                      "  then make the kit again"),
+                    name, sl_shell_quoted(name).text);
+    }
+}
+
 void sl_credentials_warn_if_same_for_all_roles(struct sl *sl, const struct sl_vault *v)
 {
     for (size_t i = 0; i < v->keeper_count; i++) {

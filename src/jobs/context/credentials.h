@@ -45,6 +45,9 @@ void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info 
 sl_rc sl_credentials_copy_write_only(const struct sl_vault *from, struct sl_vault *to,
                                      struct sl_err *err);
 
+/* For a new kit. An administrator whom the trustees appointed has only a member's credentials. */
+void sl_credentials_warn_if_none_for_writing(struct sl *sl, const struct sl_vault *v);
+
 /* Warns about keepers that have only one set of credentials, because anyone who takes a machine on
  * set then has the administrator's access there. */
 void sl_credentials_warn_if_same_for_all_roles(struct sl *sl, const struct sl_vault *v);

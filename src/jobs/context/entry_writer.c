@@ -17,6 +17,7 @@
 #include "home/lost_keepers.h"
 #include "journal/bundle.h"
 #include "journal/mail.h"
+#include "journal/news_count.h"
 #include "journal/remembered.h"
 #include "keeper/received.h"
 #include "transfer/connector.h"
@@ -53,6 +54,7 @@ struct sl_entry_writer {
     uint32_t in_received; /* bit mask of the keepers whose received copy has all entries */
     uint32_t stored;      /* bit mask of the keepers that took all entries */
     uint32_t access_kind; /* of a recovery record, a revocation, or a grant to another person */
+    bool adds_keeper;     /* the older disks must learn of it (ARREST-7) */
     bool by_mail;         /* no keeper is reachable, and the entries go into a reply file */
     struct sl_entry_set written; /* entries that the home will remember once a keeper has them */
     struct sl_buf bundle; /* the author's bundle, stored with a testimony or a recovery record */
@@ -285,6 +287,7 @@ sl_rc sl_entry_writer_add(struct sl_entry_writer *writer, const struct sl_entry_
                        salted = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_entry_args args = { .kind = content->kind, .file_key = content->file_key };
 
+    writer->adds_keeper |= content->kind == SL_ENTRY_KEEPER;
     if (content->kind == SL_ENTRY_RECOVERY_RECORD || content->kind == SL_ENTRY_REVOKED ||
         is_grant_to_other_person(writer->vault, content))
         writer->access_kind = content->kind;
@@ -431,6 +434,28 @@ void sl_entry_writer_warn_unreachable(const struct sl *sl, const struct sl_vault
     report_unreachable(sl, SL_SAY_WARNING, v->keepers[keeper_index].alias, cause);
 }
 
+static enum sl_level level_for_keeper_that_lacks_entries(const struct sl_entry_writer *writer,
+                                                         size_t keeper, sl_rc rc,
+                                                         const struct sl_err *cause)
+{
+    const struct sl_vault *v = writer->vault;
+
+    if (rc != SL_E_RETRY)
+        return SL_SAY_WARNING;
+    /* A keeper is being filled from parcels, so the old keepers are in another country. */
+    if (sl_received_copy_read_policy(v) == SL_RECEIVED_ALWAYS &&
+        sl_received_settings_of(v)->announced)
+        return SL_SAY_DETAIL;
+    if (sl_keeper_is_server_url(v->keepers[keeper].url))
+        return SL_SAY_WARNING;
+    /* Readers of the disks ask the servers too (AWAY-3), unless they do not know of one yet. */
+    if ((writer->stored & sl_news_count_servers(v)) != 0 && !writer->adds_keeper &&
+        sl_meaning_has_kind(&cause->meaning, "disk-gone"))
+        return SL_SAY_DETAIL;
+    /* During a shoot, one disk is always elsewhere (SHOOT-4). */
+    return __builtin_popcount(writer->stored) > v->need ? SL_SAY_INFO : SL_SAY_WARNING;
+}
+
 /* Sends to all keepers in parallel, or one after another if all are local folders, which never
  * cause a long wait. Returns whether at least one keeper stored every entry. */
 static bool send_to_all_keepers(struct sl_entry_writer *writer)
@@ -465,19 +490,9 @@ static bool send_to_all_keepers(struct sl_entry_writer *writer)
             writer->refusal = results.cause[i];
             continue;
         }
-        /* During a shoot, one disk is always elsewhere (SHOOT-4). */
-        const struct sl_keeper_info *k = &writer->vault->keepers[i];
-        const bool is_normal = rc == SL_E_RETRY && !sl_keeper_is_server_url(k->url) &&
-                               __builtin_popcount(stored) > writer->vault->need;
-        /* A keeper is being filled from parcels, so the old keepers are in another country. */
-        const bool is_abroad = rc == SL_E_RETRY &&
-                               sl_received_copy_read_policy(writer->vault) == SL_RECEIVED_ALWAYS &&
-                               sl_received_settings_of(writer->vault)->announced;
         report_unreachable(writer->sl,
-                           is_abroad   ? SL_SAY_DETAIL
-                           : is_normal ? SL_SAY_INFO
-                                       : SL_SAY_WARNING,
-                           k->alias, &results.cause[i]);
+                           level_for_keeper_that_lacks_entries(writer, i, rc, &results.cause[i]),
+                           writer->vault->keepers[i].alias, &results.cause[i]);
         any_spooled = true;
     }
     if (any_spooled)

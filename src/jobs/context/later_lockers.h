@@ -42,17 +42,16 @@ sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journ
 bool sl_later_locker_is_writable(const struct sl_vault *v, int locker);
 /* Returns the newest writable locker in the chain of replacements that begins at `chain_root`, if
  * its depth is greater than `above_depth`; otherwise -1. With `only_ready`, only a locker that has
- * reached enough keepers counts. */
+ * reached a keeper counts. */
 int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_id *chain_root,
                                      uint32_t above_depth, bool only_ready);
 
 struct sl_later_locker_copies {
-    uint32_t holders;  /* bit i: keeper i counts in `verified` */
     unsigned verified; /* keepers that have the locker's entries */
     unsigned missing;  /* keepers that lack them or did not answer, and are not marked lost */
     bool unsent;       /* one of the latter is reachable */
 };
-/* Counts the copies of a later locker's entries, and marks it ready for good once there are enough
+/* Counts the copies of a later locker's entries, and marks it ready for good once a keeper has them
  * (LATER-6). */
 sl_rc sl_later_locker_verify_mark_ready(struct sl_production *prod, struct sl_journal *j,
                                         int locker, struct sl_later_locker_copies *ret,
@@ -61,13 +60,11 @@ sl_rc sl_later_locker_verify_mark_ready(struct sl_production *prod, struct sl_jo
  * lockers to the reachable keepers, and verifies them. After a failure, a locker goes on
  * waiting. */
 void sl_later_lockers_replicate_own_mark_ready(struct sl_production *prod, struct sl_journal *j);
-/* Returns SL_E_RETRY, with the reason code "locker-unproved" and advice. `j` may be NULL.
- * `next_command` has the arguments of the command that finishes the work; NULL means `locker
- * new`. */
-sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journal *j, int locker,
-                                     const char *next_command, struct sl_err *err);
+/* Returns SL_E_RETRY, with the reason code "locker-unproved" and advice. `j` may be NULL. */
+sl_rc sl_later_locker_fail_not_ready(const struct sl_vault *v, const struct sl_journal *j,
+                                     int locker, struct sl_err *err);
 /* Moves *locker on to its successor at the same depth, if this home may write to that one
- * (sl_exposure_find_replacement()). With `only_ready`, the successor must have reached enough
- * keepers. */
+ * (sl_exposure_find_replacement()). With `only_ready`, the successor must have reached a
+ * keeper. */
 sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool only_ready, int *locker,
                                        struct sl_err *err);

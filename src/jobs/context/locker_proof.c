@@ -1,18 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Decides when a locker that was created after setup can be used: once k + 1 keepers have returned
- * its entries (LATER-6). They need not be connected together, so the key folder records which of
- * them have done so.
+ * Decides when a locker that was created after setup can be used: once one keeper has returned its
+ * entries (LATER-6). Each roll's bundle takes them to the others.
  */
-#include <stdio.h>
-
 #include "base/message.h"
-#include "context/keeper_notes.h"
 #include "context/later_lockers.h"
 #include "context/set_state.h"
 #include "home/later_lockers.h"
 #include "home/lost_keepers.h"
-#include "home/secret_files.h"
 #include "journal/answered.h"
 #include "journal/later_lockers.h"
 #include "transfer/received_reads.h"
@@ -20,8 +15,7 @@
 static struct sl_later_locker_copies count_locker_copies(const struct sl_journal *j,
                                                          uint32_t holders)
 {
-    struct sl_later_locker_copies copies = { .holders = holders,
-                                             .verified = (unsigned)__builtin_popcount(holders) };
+    struct sl_later_locker_copies copies = { .verified = (unsigned)__builtin_popcount(holders) };
 
     for (size_t i = 0; i < j->keeper_count; i++) {
         const bool missing =
@@ -38,24 +32,14 @@ static sl_rc update_readiness(struct sl_production *prod, struct sl_journal *j, 
 {
     const struct sl *sl = prod->reporter.ctx;
     struct sl_later_locker *l = &prod->vault->later[locker];
-    char id[SL_ID_TEXT], name[SL_SECRET_FILE_NAME_MAX + 1];
     uint32_t copies = 0;
 
     SL_TRY(sl_journal_keepers_with_locker_entries(j, &l->announced.id, !l->ready, &copies, err));
     if (!l->ready && replicate && !sl_context_is_dry_run(sl))
         SL_TRY(sl_journal_replicate_locker_entries(j, &l->announced.id, &copies, err));
-    sl_id_text(&l->announced.id, id);
-    (void)snprintf(name, sizeof name, "e-%s", id);
-    const uint32_t saved = sl_keeper_notes_load(prod, name);
-    copies &= saved | ~sl_received_keepers_with_copy_in_use(prod->vault);
-    for (size_t i = 0; i < j->keeper_count; i++)
-        if (!sl_journal_keeper_answered(&j->keepers[i]) && !sl_vault_keeper_is_lost(prod->vault, i))
-            copies |= saved & (1u << i);
-    *ret = count_locker_copies(j, copies);
-    if (l->ready)
+    *ret = count_locker_copies(j, copies & ~sl_received_keepers_with_copy_in_use(prod->vault));
+    if (l->ready || ret->verified == 0)
         return SL_OK;
-    if (ret->verified <= prod->vault->need)
-        return copies != saved ? sl_keeper_notes_save(prod, name, copies, err) : SL_OK;
     l->ready = true;
     const sl_rc rc = sl_later_locker_save(prod->home, prod->vault, locker, err);
     /* The locker is ready only once that is saved, because the next command must choose the same

@@ -13,7 +13,6 @@
 #include "context/member_lockers.h"
 #include "context/recipients.h"
 #include "home/later_lockers.h"
-#include "home/lost_keepers.h"
 #include "home/setup_hold.h"
 #include "journal/decisions.h"
 #include "journal/later_lockers.h"
@@ -56,56 +55,26 @@ int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_i
     return newest;
 }
 
-/* ---- Refusing a new locker whose entries too few keepers have stored (LATER-6) ---- */
+/* ---- Refusing a new locker whose entries no keeper has stored (LATER-6) ---- */
 
-sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journal *j, int locker,
-                                     const char *next_command, struct sl_err *err)
+sl_rc sl_later_locker_fail_not_ready(const struct sl_vault *v, const struct sl_journal *j,
+                                     int locker, struct sl_err *err)
 {
-    const struct sl_vault *v = prod->vault;
     const char *name = v->lockers[locker].alias;
-    const uint32_t remaining = (uint32_t)((UINT64_C(1) << v->keeper_count) - 1) & ~v->lost;
-    const int needed = (int)v->need + 1, to_add = needed - __builtin_popcount(remaining);
-    char default_command[sizeof "locker new " + sizeof sl_shell_quoted(name).text];
-    struct sl_later_locker_copies copies = { 0 };
 
-    (void)snprintf(default_command, sizeof default_command, "locker new %s",
-                   sl_shell_quoted(name).text);
-    if (next_command == NULL)
-        next_command = default_command;
-    if (j != NULL)
-        SL_TRY(sl_later_locker_verify_mark_ready(prod, j, locker, &copies, err));
-    const int to_connect = needed - (int)copies.verified;
-    if (v->role != SL_ROLE_ADMIN)
-        (void)sl_fail_as(err, SL_E_RETRY, SL_TAG("too-few-reachable"),
-                         _("locker '%s' cannot be used yet: this key folder has seen its encrypted "
-                           "key at too few keepers\n"
-                           "  connect another keeper and try again, or ask the administrator for a "
-                           "new kit or page"),
-                         name);
-    else if (sl_decision_is_keeper_undecided(j))
+    if (j != NULL && sl_decision_is_keeper_undecided(j))
         (void)sl_fail_as(err, SL_E_RETRY, SL_TAG("keepers-unconfirmed"),
-                         _("locker '%s' cannot be used yet: too few trusted keepers have its "
-                           "encrypted key\n"
-                           "  first say which keepers are yours: safelight confirm\n"
-                           "  then run: safelight %s"),
-                         name, next_command);
-    else if (to_add > 0)
-        (void)sl_fail_as(
-            err, SL_E_RETRY, SL_TAG("too-few-keepers"),
-            _("locker '%s' cannot be used yet: %d keepers must have its encrypted key, "
-              "and too few are left\n"
-              "  add %d more: safelight keeper add NAME=PLACE\n"
-              "  then, with all keepers connected, run: safelight %s"),
-            name, needed, to_add, next_command);
+                         _("locker '%s' cannot be used yet: no trusted keeper has its key\n"
+                           "  the administrator answers with: safelight confirm"),
+                         name);
     else
-        (void)sl_fail_as(
-            err, SL_E_RETRY, SL_TAG("too-few-reachable"),
-            _("locker '%s' cannot be used yet: too few keepers have its encrypted key\n"
-              "  connect %d of these keepers: %s\n"
-              "  or add as many new ones: safelight keeper add NAME=PLACE\n"
-              "  then run: safelight %s"),
-            name, to_connect > 0 ? to_connect : 1,
-            sl_production_list_keeper_names(v, remaining & ~copies.holders).text, next_command);
+        (void)sl_fail_as(err, SL_E_RETRY, SL_TAG("too-few-reachable"),
+                         v->later[locker].created_here
+                             ? _("locker '%s' cannot be used yet: no keeper has its key\n"
+                                 "  connect a keeper, and repeat the command that made the locker")
+                             : _("locker '%s' cannot be used yet: no keeper has its key\n"
+                                 "  connect a keeper, and try again"),
+                         name);
     return sl_set_error_kind(err, SL_E_RETRY, "locker-unproved");
 }
 
@@ -179,7 +148,7 @@ sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool only_ready, in
     return SL_OK;
 }
 
-/* Finds the newest writable replacement of a locker. *ret may be a locker that too few keepers have
+/* Finds the newest writable replacement of a locker. *ret may be a locker that no keeper has
  * yet, unless `ready` is set and there is an alternative. */
 static sl_rc find_newest_replacement(const struct sl_production_state *s, int locker,
                                      bool prefer_ready, int *ret, struct sl_err *err)
@@ -216,7 +185,7 @@ static sl_rc require_locker_ready_unexposed(struct sl *sl, const struct sl_produ
     const struct sl_vault *v = s->prod->vault;
 
     if (is_waiting_for_copies(v, locker) && sl_later_locker_is_writable(v, locker))
-        return sl_later_locker_fail_not_ready(s->prod, s->known, locker, NULL, err);
+        return sl_later_locker_fail_not_ready(v, s->known, locker, err);
     return sl_recipient_check_not_exposed(sl, s, locker, err);
 }
 
@@ -274,8 +243,8 @@ sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_sta
     }
     if (find_newest_locker_by_name(s, name, true, ret, NULL) != SL_OK ||
         is_waiting_for_copies(v, *ret))
-        return sl_later_locker_fail_not_ready(s->prod, s->known, newest, NULL, err);
-    (void)sl_later_locker_fail_not_ready(s->prod, s->known, newest, NULL, &cause);
+        return sl_later_locker_fail_not_ready(v, s->known, newest, err);
+    (void)sl_later_locker_fail_not_ready(v, s->known, newest, &cause);
     (void)sl_fail_as(
         warning, SL_E_RETRY, SL_TAG("locker-exposed", .cause = &cause),
         _("the replacement locker is not ready, so Safelight is still writing to '%s', "

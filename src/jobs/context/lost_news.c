@@ -256,7 +256,7 @@ sl_rc sl_lost_news_start_unconfirmed(struct sl_home *home, const struct sl_vault
 
 /* ---- Finding the doubt ---- */
 
-/* `seized` succeeds with k + 1 keepers (LATER-6). */
+/* So many keepers can hold a whole roll, and with it the news of a seizure. */
 static bool can_hide_seizure(const struct sl_vault *v, uint32_t unread)
 {
     return __builtin_popcount(unread) > v->need;
@@ -304,8 +304,10 @@ struct sl_lost_news sl_lost_news_find(const struct sl_production *prod, const st
         /* The ordinary count of the keepers that answer covers one that is merely away. */
         if (has(r.answering | r.uncounted | h.confirmed, i) || changed == 0)
             continue;
-        doubt.seizure |= can_hide_seizure(v, unread) ? unread : 0;
-        doubt.withdrawal |= find_hiding_peers(v, i, peers, changed, unread);
+        /* Whoever runs `seized` is told to reach as many keepers as a withdrawal does (ASK-4). */
+        const uint32_t hiding = find_hiding_peers(v, i, peers, changed, unread);
+        doubt.seizure |= can_hide_seizure(v, unread) ? unread : hiding;
+        doubt.withdrawal |= hiding;
         doubt.must_ask |=
             can_hide_seizure(v, lost) || find_hiding_peers(v, i, peers, changed, lost) != 0;
     }

@@ -143,6 +143,6 @@ sl_rc sl_locker_confirm_replacement(struct sl *sl, const struct sl_home_at *at, 
     v->later[locker].requested = true; /* It stays in use after `locker close`. */
     SL_TRY(sl_later_locker_verify_mark_ready(&prod, j, locker, &copies, err));
     if (!v->later[locker].ready)
-        return sl_later_locker_fail_not_ready(&prod, j, locker, NULL, err);
+        return sl_later_locker_fail_not_ready(v, j, locker, err);
     return drop_other_confirmations(&prod, locker, err);
 }

@@ -171,9 +171,8 @@ static void warn_once_of_unencrypted_swap(struct sl *sl)
 static sl_rc load_vault_from_home(const struct sl_home_at *at, const struct sl_secret *passphrase,
                                   struct sl_production *ret, struct sl_err *err)
 {
-    if (passphrase != NULL && at->production != NULL &&
-        sl_home_load_vault_no_prompt(ret->home, at->production, passphrase, &ret->vault, NULL) ==
-            SL_OK)
+    if (passphrase != NULL && sl_home_load_vault_no_prompt(ret->home, at->production, passphrase,
+                                                           &ret->vault, NULL) == SL_OK)
         return sl_secret_copy(sl_secret_expose(passphrase), &ret->passphrase, err);
     return sl_home_load_vault(ret->home, at->production, &at->from, &ret->passphrase, &ret->vault,
                               err);
@@ -385,11 +384,13 @@ static uint64_t count_untrusted_without_revocation(const struct sl_journal *j)
     return count;
 }
 
-/* Work that has an answer, or needs none, stays untrusted for ever, and is no news (ASK-1). */
-static bool needs_attention(const struct sl_journal *j)
+/* Work that has an answer, or needs none, stays untrusted for ever, and is no news (ASK-1). Only
+ * the administrator can answer, and a command that leaves out work tells everybody itself. */
+static bool needs_attention(const struct sl_production *prod, const struct sl_journal *j)
 {
     const sl_kind_set access =
         SL_KIND(AUTHOR) | SL_KIND(KEEPER) | SL_KIND(MOVED) | SL_KIND(REVOKED);
+    const bool reminds = prod->vault->role == SL_ROLE_ADMIN && !prod->asks_questions;
     uint64_t rolls = 0;
 
     for (size_t i = 0; i < j->entry_count; i++) {
@@ -397,19 +398,22 @@ static bool needs_attention(const struct sl_journal *j)
         if (e.trust == SL_TRUST_YES || e.unread || e.newer || !sl_entry_kind_is_known(e.kind))
             continue;
         if (!sl_decision_is_by_untrusted_key(&e) ||
-            (e.decision == SL_UNDECIDED && (access >> e.kind & 1) != 0))
+            (reminds && e.decision == SL_UNDECIDED && (access >> e.kind & 1) != 0))
             return true;
     }
-    return sl_decision_count_undecided_rolls(j, &rolls, &(size_t){ 0 }, NULL) != SL_OK || rolls > 0;
+    return reminds &&
+           (sl_decision_count_undecided_rolls(j, &rolls, &(size_t){ 0 }, NULL) != SL_OK ||
+            rolls > 0);
 }
 
 /* Every command that loads the journal warns about entries that keepers hide or that somebody
  * forged, whatever else the command does. */
-static void warn_of_journal_anomalies(struct sl *sl, const struct sl_journal *j)
+static void warn_of_journal_anomalies(struct sl *sl, const struct sl_production *prod,
+                                      const struct sl_journal *j)
 {
     if (j->untrusted > 0)
         sl_log_as(
-            sl, needs_attention(j) ? SL_SAY_WARNING : SL_SAY_DETAIL,
+            sl, needs_attention(prod, j) ? SL_SAY_WARNING : SL_SAY_DETAIL,
             SL_TAG("journal-untrusted", .count = SL_NUMBER(count_untrusted_without_revocation(j))),
             N_("%ju journal entry is not trusted, and may need an answer: safelight confirm",
                "%ju journal entries are not trusted, and may need an answer: safelight confirm",
@@ -522,6 +526,9 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
         return rc;
     if (!options.mail_fallback)
         sl_received_warn_why_copy_unused(sl, prod);
+    /* A server's refusal has its own advice. */
+    if (sl_meaning_is_refusal(&err->meaning))
+        return rc;
     const struct sl_err cause = *err;
     return sl_fail_as(err, rc, SL_CAUSE(&cause, .code = options.mail_fallback ? cause.kind : NULL),
                       _("%s\n"
@@ -573,7 +580,7 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
     sl_lost_news_note_reading(prod, j);
     /* The load may have just brought a revocation to a disk that was away. */
     (void)sl_access_copies_update_revocations(prod->home, j);
-    warn_of_journal_anomalies(sl, j);
+    warn_of_journal_anomalies(sl, prod, j);
     if (!prod->expects_missing_entries)
         warn_of_unstored_entries(sl, j);
     SL_TRY(sl_journal_io_status(j, err));

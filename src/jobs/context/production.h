@@ -35,6 +35,7 @@ struct sl_production { /* an unlocked production in its home */
     struct sl_id deferred[SL_KEEPERS_MAX];
     size_t deferred_count, omitted_count;
     bool expects_missing_entries; /* the command copies them from disk to disk, so do not warn */
+    bool asks_questions;          /* the command takes office, or shows the open questions itself */
 };
 
 /* Opens the home and the production (or kit) named by `at`, with every locker that was unlocked or

@@ -14,6 +14,7 @@
 #include "context/set_state.h"
 #include "journal/disk_sets.h"
 #include "journal/later_lockers.h"
+#include "journal/news_count.h"
 #include "journal/remembered.h"
 #include "journal/unread.h"
 
@@ -200,8 +201,8 @@ struct sl_keeper_names sl_production_list_keeper_names(const struct sl_vault *v,
     return names;
 }
 
-/* `safelight seized` succeeds once k + 1 keepers have the new lockers. So this home can miss a
- * seizure only if more than k keepers are unreachable. */
+/* Whoever runs `safelight seized` is told to take the news to most of the counted keepers (ASK-4).
+ * Without a server, that may take days, so more than k silent disks are a doubt too. */
 void sl_production_warn_unreachable(struct sl *sl, const struct sl_production_state *s)
 {
     const struct sl_vault *v = s->prod->vault;
@@ -209,9 +210,13 @@ void sl_production_warn_unreachable(struct sl *sl, const struct sl_production_st
 
     if (sl_lost_news_warn_of_seizure(sl, s->prod, s->known))
         return;
-    if ((unsigned)__builtin_popcount(unreachable) > v->need)
+    const struct sl_news_count read =
+        sl_news_count_keepers(v, s->known, ~s->unreachable, SL_NEWS_HALF);
+    const uint32_t silent = read.at_servers ? unreachable & sl_news_count_servers(v) : unreachable;
+    if (read.enough ? !read.at_servers && (unsigned)__builtin_popcount(silent) > v->need
+                    : silent != 0)
         sl_warn(sl, SL_TAG("news-may-be-missing"),
                 _("this key folder may not know of a recent seizure, because these keepers did "
                   "not answer: %s"),
-                sl_production_list_keeper_names(v, unreachable).text);
+                sl_production_list_keeper_names(v, silent).text);
 }

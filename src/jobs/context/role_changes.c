@@ -31,7 +31,7 @@ static void save_own_role_as_admin(struct sl *sl, struct sl_production *prod)
                 cause.text);
         return;
     }
-    sl_log(sl, SL_SAY_INFO,
+    sl_log(sl, prod->asks_questions ? SL_SAY_DETAIL : SL_SAY_INFO,
            _("the trustees have made you the administrator of '%s'\n"
              "  to take office, and block the previous key: safelight motion settle"),
            prod->vault->alias);

@@ -301,6 +301,7 @@ static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, sl_kind_set
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &run.prod, err));
     for (size_t i = 0; !all_unknown && (i == 0 || i < job->id_count); i++)
         SL_TRY(check_id(job->id_count > 0 ? job->ids[i] : "", err));
+    run.prod.asks_questions = true;
     SL_TRY(sl_production_sync_journal(sl, &run.prod, true, &run.j, err));
     /* The journal may have just shown that this administrator was replaced. */
     SL_TRY(sl_production_require_admin(run.prod.vault, err));

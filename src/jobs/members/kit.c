@@ -287,6 +287,7 @@ static sl_rc build_kit_vault(struct kit_run *run, struct sl_err *err)
 {
     SL_TRY(sl_keepers_check_none_deferred(run->prod, err));
     sl_moved_keepers_set_untested_paths(run->prod->vault, run->journal);
+    sl_credentials_warn_if_none_for_writing(run->sl, run->prod->vault);
     SL_TRY(sl_vault_new(&run->kit, err));
     SL_TRY(sl_members_build_capture_vault(run->prod->vault, KIT_ALIAS, run->lockers.names,
                                           run->lockers.count, run->kit, err));

@@ -251,7 +251,7 @@ static sl_rc establish_locker(struct sl *sl, struct sl_production *prod, struct 
         sl_warn(sl, SL_TAG("eject-disks"),
                 _("Windows may have read the locker's encrypted key from its cache: eject each "
                   "keeper's disk before you unplug it"));
-    return l->ready ? SL_OK : sl_later_locker_fail_not_ready(prod, *j, locker, NULL, err);
+    return l->ready ? SL_OK : sl_later_locker_fail_not_ready(prod->vault, *j, locker, err);
 }
 
 /* ---- Creating or replacing a locker ---- */

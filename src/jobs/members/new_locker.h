@@ -14,7 +14,7 @@ sl_rc sl_new_locker_lock_home(struct sl *sl, const struct sl_home_at *at, struct
 
 /* Creates a replacement of the locker `old`, unless sl_new_locker_find_reusable_replacement() finds
  * one, which is then only completed. `prod` is the administrator's. *j is loaded again, so pointers
- * into it become invalid. SL_E_RETRY with the reason code "locker-unproved": too few keepers have
+ * into it become invalid. SL_E_RETRY with the reason code "locker-unproved": no keeper has
  * the new locker yet (LATER-6), and *ret is filled. */
 sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl_journal **j,
                             const struct sl_id *old, struct sl_locker_made *ret,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Words the questions about keepers, keys and rolls. All names in them may be a thief's choice.
+ * Words the questions about keepers, keys, rolls and testimony. A thief may have chosen every name.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,13 +8,12 @@
 
 #include "base/hex.h"
 #include "base/utf8.h"
-#include "context/production_state.h"
+#include "context/production.h"
 #include "journal/answered.h"
 #include "members/questions.h"
 #include "members/work_list.h"
 
-#define ROLL_NAMES_MAX 5u
-#define KEY_DIGITS     16u
+#define KEY_DIGITS 16u
 
 SL_PRINTF(4, 5)
 static sl_rc add_line(struct sl_access_question *q, struct sl_err *err, const struct sl_tag *tag,
@@ -150,46 +149,53 @@ sl_rc sl_question_ask_about_act(struct sl_journal *j, const struct sl_key_act *a
 
 /* ---- rolls ---- */
 
-/* A stolen key reaches every server, wherever that is. And the rolls of a key that is not revoked
- * but unknown may be older than the arrest. The disks then prove nothing. */
-static sl_rc add_roll_question(const struct sl_journal *j, const struct sl_journal_entry *part,
-                               struct sl_access_question *q, struct sl_err *err)
+static sl_rc add_roll_line(const struct sl_journal *j, const struct sl_key_work_item *item,
+                           struct sl_access_question *q, struct sl_err *err)
 {
-    const struct sl_keeper_names keepers = sl_production_list_keeper_names(j->vault, part->held_by);
-    bool asks_about_disks = part->trust == SL_TRUST_REVOKED && part->held_by != 0;
-
-    for (size_t i = 0; i < j->keeper_count; i++)
-        if ((part->held_by >> i & 1) != 0 && sl_keeper_is_server_url(j->keepers[i].info->url))
-            asks_about_disks = false;
-    if (q->name[0] == '\0')
-        return add_line(q, err, SL_TAG("ask-rolls-unknown"), "%s",
-                        _("Are these rolls from an unknown key your crew's?"));
-    if (!asks_about_disks)
-        return add_line(q, err, SL_TAG("ask-rolls-crew", .name = q->name),
-                        _("Are these rolls from '%s' your crew's?"), q->name);
-    return add_line(q, err, SL_TAG("ask-rolls", .name = q->name, .keepers = keepers.text),
-                    _("More rolls came from '%s'. Did %s stay out of the thief's reach?"), q->name,
-                    keepers.text);
+    if (item->last->roll == SIZE_MAX)
+        return add_line(q, err, SL_TAG("ask-roll-damaged"), "  %s",
+                        _("a damaged roll without a number"));
+    const struct sl_roll roll = sl_journal_roll_at(j, item->last->roll);
+    const struct sl_printable_name name = sl_printable(roll.locker < 0 ? "" : roll.name);
+    return add_line(q, err, SL_TAG("ask-roll", .roll = roll.number, .name = name.text), "  %s%s%s",
+                    roll.number, name.text[0] != '\0' ? " " : "", name.text);
 }
 
+/* Where a roll is stored proves nothing, because a repair copies it to safe disks too. Nor does
+ * its name, which a thief chooses. */
 sl_rc sl_question_ask_about_rolls(const struct sl_journal *j, const struct sl_key_work *work,
                                   struct sl_work_list *list, size_t question, struct sl_err *err)
 {
     struct sl_access_question *q = &list->questions[question];
-    char names[120] = "";
-    uintmax_t count = 0;
 
-    for (size_t i = q->first_item; i < list->count; i++) {
-        if (list->items[i].question != question + 1 || ++count > ROLL_NAMES_MAX ||
-            work->items[i].last->roll == SIZE_MAX)
-            continue;
-        const struct sl_roll roll = sl_journal_roll_at(j, work->items[i].last->roll);
-        append_name(names, sizeof names,
-                    sl_printable(roll.locker < 0 ? roll.number : roll.name).text);
+    if (q->name[0] == '\0')
+        SL_TRY(add_line(q, err, SL_TAG("ask-rolls-unknown"), "%s",
+                        _("Are these rolls from an unknown key your crew's?")));
+    else
+        SL_TRY(add_line(q, err, SL_TAG("ask-rolls-crew", .name = q->name),
+                        _("Are these rolls from '%s' your crew's?"), q->name));
+    for (size_t i = q->first_item; i < list->count; i++)
+        if (list->items[i].question == question + 1)
+            SL_TRY(add_roll_line(j, &work->items[i], q, err));
+    return add_line(q, err, SL_TAG("ask-roll-check"), "  %s",
+                    _("A thief can copy a name. Say yes only if your crew has each number, or you "
+                      "have watched each roll (restore --revoked)."));
+}
+
+/* ---- testimony ---- */
+
+sl_rc sl_question_ask_about_testimony(const struct sl_work_item *item, struct sl_access_question *q,
+                                      struct sl_err *err)
+{
+    const char *name = q->name[0] != '\0' ? q->name : _("unknown key");
+
+    if (q->line_count == 0)
+        SL_TRY(add_line(q, err, SL_TAG("ask-testimony", .name = name),
+                        _("Is this work by '%s' genuine? A yes gives no consent to export it."),
+                        name));
+    for (size_t i = 0; i < item->act_count; i++) {
+        SL_TRY(add_line(q, err, NULL, "  %s", item->acts[i].text));
+        q->lines[q->line_count - 1].meaning = item->acts[i].meaning;
     }
-    SL_TRY(add_roll_question(j, &work->items[q->first_item].last->entry, q, err));
-    return add_line(q, err, SL_TAG("ask-roll-names", .roll = names, .count = SL_NUMBER(count)),
-                    _("  Rolls: %s (%ju in all). Say yes if your crew recognises them all. Say no "
-                      "only if they are not your crew's."),
-                    names, count);
+    return SL_OK;
 }

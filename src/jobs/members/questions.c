@@ -31,21 +31,49 @@ static void start_question(struct grouping *g, size_t item)
     g->list->items[item].question = ++g->list->question_count;
 }
 
-/* ---- rolls ---- */
+/* ---- rolls and testimony ---- */
+
+static struct sl_key_invitation find_author(const struct grouping *g, size_t index)
+{
+    const size_t session = g->work->items[index].last->entry.session;
+
+    return sl_key_work_find_invitation(g->j, sl_journal_session_at(g->j, session).summary.author);
+}
+
+static const char *author_name(const struct grouping *g, size_t index)
+{
+    const char *who = g->list->items[index].who;
+    const struct sl_author_body *author = who[0] == '\0' ? find_author(g, index).author : NULL;
+
+    return author != NULL ? author->alias : who;
+}
 
 /* All unknown keys without a name count as one, because a thief can make any number of them. */
+static const char *author_key(const struct grouping *g, size_t index)
+{
+    return author_name(g, index)[0] != '\0' ? g->list->items[index].key : "";
+}
+
+static struct sl_access_question *start_question_about_author(struct grouping *g, size_t index,
+                                                              enum sl_access_subject about)
+{
+    start_question(g, index);
+    struct sl_access_question *q = &g->list->questions[g->list->question_count - 1];
+    q->about = about;
+    (void)snprintf(q->name, sizeof q->name, "%.200s", sl_printable(author_name(g, index)).text);
+    (void)snprintf(q->key, sizeof q->key, "%s", author_key(g, index));
+    return q;
+}
+
 static void group_roll(struct grouping *g, size_t index)
 {
     const struct sl_journal_entry *part = &g->work->items[index].last->entry;
-    const struct sl_journal_session s = sl_journal_session_at(g->j, part->session);
-    const struct sl_key_invitation known = sl_key_work_find_invitation(g->j, s.summary.author);
     struct sl_work_item *item = &g->list->items[index];
-    const char *name =
-        item->who[0] == '\0' && known.author != NULL ? known.author->alias : item->who;
-    const char *key = name[0] != '\0' ? item->key : "";
+    const char *key = author_key(g, index);
 
     /* The question about the key comes first, and a yes there makes its rolls trusted. */
-    if (part->trust == SL_TRUST_YES || (known.undecided && part->decision == SL_UNDECIDED))
+    if (part->trust == SL_TRUST_YES ||
+        (find_author(g, index).undecided && part->decision == SL_UNDECIDED))
         return;
     for (size_t i = 0; i < g->list->question_count; i++) {
         const struct sl_access_question *q = &g->list->questions[i];
@@ -55,11 +83,25 @@ static void group_roll(struct grouping *g, size_t index)
             return;
         }
     }
-    start_question(g, index);
-    struct sl_access_question *q = &g->list->questions[item->question - 1];
-    q->about = SL_ACCESS_ROLLS;
-    (void)snprintf(q->name, sizeof q->name, "%.200s", sl_printable(name).text);
-    (void)snprintf(q->key, sizeof q->key, "%s", key);
+    (void)start_question_about_author(g, index, SL_ACCESS_ROLLS);
+}
+
+/* A reviewer confirms unconfirmed testimony (ASK-5), but only the administrator can lift a No.
+ * Items that this key folder cannot read look alike, so each key's share a question. */
+static sl_rc group_blocked_testimony(struct grouping *g, size_t index, struct sl_err *err)
+{
+    struct sl_work_item *item = &g->list->items[index];
+    const char *key = author_key(g, index);
+
+    for (size_t i = 0; item->kind == SL_WORK_ENCRYPTED && i < g->list->question_count; i++) {
+        struct sl_access_question *q = &g->list->questions[i];
+        if (g->list->items[q->first_item].kind == SL_WORK_ENCRYPTED && strcmp(q->key, key) == 0) {
+            item->question = i + 1;
+            return sl_question_ask_about_testimony(item, q, err);
+        }
+    }
+    return sl_question_ask_about_testimony(
+        item, start_question_about_author(g, index, SL_ACCESS_TESTIMONY), err);
 }
 
 /* ---- other items ---- */
@@ -200,7 +242,7 @@ static sl_rc sort_by_subject(struct sl_work_list *list, struct sl_err *err)
         free(numbers);
         return sl_fail_memory(err);
     }
-    for (unsigned about = SL_ACCESS_KEEPER; about <= SL_ACCESS_ROLLS; about++)
+    for (unsigned about = SL_ACCESS_KEEPER; about <= SL_ACCESS_TESTIMONY; about++)
         for (size_t i = 0; i < list->question_count; i++)
             if (list->questions[i].about == about) {
                 sorted[count++] = list->questions[i];
@@ -228,6 +270,8 @@ sl_rc sl_questions_add(struct sl_journal *j, const struct sl_key_work *work,
             group_roll(&g, i);
         else if (list->items[i].kind <= SL_WORK_DECISION)
             SL_TRY(group_item(&g, i, err));
+        else if (list->items[i].kind >= SL_WORK_CONSENT && list->items[i].suggested == SL_WORK_NO)
+            SL_TRY(group_blocked_testimony(&g, i, err));
     }
     for (size_t i = 0; i < list->count; i++)
         if (list->items[i].question == 0 && list->items[i].kind <= SL_WORK_DECISION)

@@ -20,3 +20,6 @@ sl_rc sl_question_ask_about_act(struct sl_journal *j, const struct sl_key_act *a
 /* Adds the lines for the question with this index, whose items are rolls. */
 sl_rc sl_question_ask_about_rolls(const struct sl_journal *j, const struct sl_key_work *work,
                                   struct sl_work_list *list, size_t question, struct sl_err *err);
+/* Adds the lines for one item of blocked testimony. */
+sl_rc sl_question_ask_about_testimony(const struct sl_work_item *item, struct sl_access_question *q,
+                                      struct sl_err *err);

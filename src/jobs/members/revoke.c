@@ -136,52 +136,6 @@ static sl_rc add_rejections(struct revocation *r, struct sl_err *err)
     return SL_OK;
 }
 
-static bool has_testimony(const struct sl_journal *j, size_t session)
-{
-    struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
-    struct sl_journal_entry e;
-
-    while (sl_journal_walk_next(&w, &e))
-        if (e.kind == SL_ENTRY_TESTIMONY)
-            return true;
-    return false;
-}
-
-/* The sessions count as those of a revoked kit (DEED-33), so they give no access. A reviewer
- * confirms the key's testimony (ASK-5). */
-static sl_rc keep_rolls_of_key(struct revocation *r, const uint8_t *key, struct sl_err *err)
-{
-    memcpy(r->body->key, key, sizeof r->body->key);
-    for (size_t i = 0; i < r->j->session_count; i++) {
-        const struct sl_journal_session s = sl_journal_session_at(r->j, i);
-        if (!s.trusted || s.revoked || memcmp(s.summary.author, key, SL_SIGN_PUBLIC_BYTES) != 0 ||
-            has_testimony(r->j, i) || (!s.resumes && !sl_disk_sets_session_has_roll(r->j, i)))
-            continue;
-        if (r->body->count == SL_REVOKED_SESSIONS_MAX)
-            SL_TRY(sl_decision_writer_add_sessions(&r->writer, SL_ENTRY_TRUSTED, r->body, err));
-        SL_TRY(sl_journal_add_session_to_trust(
-            r->j, i, sl_journal_count_entries_before_gap(r->j, i), r->body, err));
-    }
-    return r->body->count > 0
-               ? sl_decision_writer_add_sessions(&r->writer, SL_ENTRY_TRUSTED, r->body, err)
-               : SL_OK;
-}
-
-static sl_rc keep_rolls_of_unconfirmed_keys(struct revocation *r, struct sl_err *err)
-{
-    SL_AUTO_CLEAR(key_work) acts = { 0 };
-
-    for (size_t i = 0; i < r->work.count; i++)
-        if (r->answers.items[i].answer == SL_WORK_UNSURE)
-            SL_TRY(sl_key_work_add_effective_acts(r->j, &r->work.items[i], &acts, err));
-    for (size_t i = 0; i < acts.act_count; i++) {
-        const struct sl_author_body *added = sl_journal_author_added_by(r->j, &acts.acts[i].entry);
-        if (added != NULL && sl_key_work_changes_access(r->j, &acts.acts[i]))
-            SL_TRY(keep_rolls_of_key(r, added->key, err));
-    }
-    return sl_decision_writer_send(&r->writer, err);
-}
-
 static sl_rc get_answers(struct revocation *r, const struct sl_revoke_args *args,
                          struct sl_err *err)
 {
@@ -222,7 +176,6 @@ sl_rc sl_revoke_keys(struct sl *sl, struct sl_production *prod, struct sl_journa
     /* The decisions get sessions of their own, so that a successor can cancel them alone. */
     SL_TRY(sl_decision_writer_send(&r.writer, err));
     ret->lacking = r.writer.lacking;
-    SL_TRY(keep_rolls_of_unconfirmed_keys(&r, err));
     for (size_t i = 0; ret->closed && i < args->keys.count; i++)
         SL_TRY(
             sl_decision_writer_add(&r.writer, SL_DECISION_REJECT_KEY, args->keys.at[i], NULL, err));

@@ -15,6 +15,7 @@
 #include "context/later_lockers.h"
 #include "home/lost_keepers.h"
 #include "journal/later_lockers.h"
+#include "journal/news_count.h"
 #include "journal/roles.h"
 #include "members/new_locker.h"
 #include "members/old_kits.h"
@@ -81,7 +82,9 @@ static void list_remote_or_unreachable_keepers(const struct sl_production_state 
                                                struct sl_seized_done *result)
 {
     const struct sl_vault *v = state->prod->vault;
+    const uint32_t servers = sl_news_count_servers(v);
 
+    result->servers_answered = servers != 0 && (servers & state->unreachable) == 0;
     for (size_t i = 0; i < v->keeper_count; i++) {
         const char *alias = v->keepers[i].alias;
         if (sl_vault_keeper_is_lost(v, i))
@@ -211,35 +214,17 @@ static void warn_of_undecided_kits(const struct seizure *s)
     }
 }
 
-/* Writes the arguments that repeat this job. Returns false if they do not fit. */
-static bool format_retry_command(const struct sl_seized *job, char *ret, size_t size)
-{
-    size_t used = (size_t)snprintf(ret, size, "seized %s", sl_shell_quoted(job->name).text);
-
-    for (size_t i = 0; i < job->only_count && used < size; i++)
-        used += (size_t)snprintf(ret + used, size - used, " --only %s",
-                                 sl_shell_quoted(job->only[i]).text);
-    for (size_t i = 0; i < job->locker_count && used < size; i++)
-        used += (size_t)snprintf(ret + used, size - used, " --locker %s",
-                                 sl_shell_quoted(job->lockers[i]).text);
-    return used < size;
-}
-
-/* A replacement that too few keepers have stored must not delay the other replacements, so this
+/* A replacement that no keeper has stored must not delay the other replacements, so this
  * error comes last. */
 static sl_rc fail_if_replacement_pending(struct seizure *s, struct sl_err *err)
 {
     const struct sl_vault *v = s->prod.vault;
-    /* The buffer is small, because the command must fit into an error message. */
-    char retry_command[120];
-    const bool fits = format_retry_command(s->job, retry_command, sizeof retry_command);
 
     for (size_t i = 0; i < s->result->locker_count && !s->job->dry_run; i++) {
         const struct sl_seized_locker *l = &s->result->lockers[i];
         if (l->state == SL_SEIZED_WAITING)
-            return sl_later_locker_fail_not_ready(&s->prod, s->journal,
-                                                  sl_vault_find_locker(v, l->replacement),
-                                                  fits ? retry_command : NULL, err);
+            return sl_later_locker_fail_not_ready(v, s->journal,
+                                                  sl_vault_find_locker(v, l->replacement), err);
     }
     return SL_OK;
 }

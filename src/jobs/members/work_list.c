@@ -320,6 +320,7 @@ static sl_rc load_and_list(struct sl *sl, const struct sl_home_at *at, bool reje
 
     *ret = (struct sl_work_list){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
+    prod.asks_questions = true;
     SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     if (reader != NULL) {
         reader->administrator = sl_production_require_admin(prod.vault, NULL) == SL_OK;

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #include "base/message.h"
+#include "journal/key_work.h"
 #include "members/revoked_rolls.h"
 
 #define BLOCKED_NAMES_MAX 10u /* A thief's flood must not fill the screen for ever. */
@@ -113,4 +114,24 @@ sl_rc sl_left_out_fail_if_unconfirmed(size_t unconfirmed, struct sl_err *err)
                         "  to get them too, add --revoked\n"
                         "  to trust them, the administrator runs: safelight confirm"),
                       unconfirmed);
+}
+
+/* A key that cannot be closed counts only with --revoked. Otherwise a thief could make every later
+ * restore fail. */
+sl_rc sl_left_out_fail_if_dropped(const struct sl_journal *j, bool with_revoked, struct sl_err *err)
+{
+    struct sl_flooding_key key;
+
+    SL_TRY(sl_key_work_find_flooding_key(j, true, &key, err));
+    if (!key.can_close && !(key.exists && with_revoked))
+        return SL_OK;
+    (void)sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("journal-too-large"),
+        _("there is too much unconfirmed work to read it all, so rolls may be missing"));
+    if (!key.can_close)
+        return SL_E_RETRY;
+    return sl_advise(err, SL_E_RETRY, NULL,
+                     _("the administrator answers with: safelight confirm\n"
+                       "  and then blocks the rest: safelight confirm %s%s"),
+                     key.id, key.id[0] != '\0' ? " --reject-all" : "--reject-unknown");
 }

@@ -27,3 +27,6 @@ void sl_left_out_warn(struct sl *sl, const struct sl_journal *j,
                       const struct sl_left_out *left_out);
 /* Returns SL_E_RETRY unless the number is zero. Call it after everything else has succeeded. */
 sl_rc sl_left_out_fail_if_unconfirmed(size_t unconfirmed, struct sl_err *err);
+/* Returns SL_E_RETRY if the limit on sessions may have dropped unconfirmed rolls (ASK-7). */
+sl_rc sl_left_out_fail_if_dropped(const struct sl_journal *j, bool with_revoked,
+                                  struct sl_err *err);

@@ -196,9 +196,9 @@ static sl_rc explain_incomplete_journal(struct sl_testimony_record *record,
 static sl_rc explain_flood(struct sl *sl, const struct sl_journal *j, char ret[REASON_TEXT],
                            struct sl_err *err)
 {
-    struct sl_flooding_reviewer found;
+    struct sl_flooding_key found;
 
-    SL_TRY(sl_key_work_find_flooding_reviewer(j, &found, err));
+    SL_TRY(sl_key_work_find_flooding_key(j, false, &found, err));
     if (found.can_close)
         (void)snprintf(
             ret, REASON_TEXT,

@@ -148,6 +148,7 @@ sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
 
     *ret = (struct sl_order_settled){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &takeover.prod, err));
+    takeover.prod.asks_questions = true;
     SL_TRY(sl_production_sync_journal(sl, &takeover.prod, true, &takeover.journal, err));
     SL_TRY(find_replaced_admins(&takeover, err));
     if (takeover.revoke.keys.count == 0)

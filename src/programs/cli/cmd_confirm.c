@@ -5,6 +5,8 @@
  */
 #include "cli/cmd_confirm.h"
 
+#include <safelight/plugged.h>
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -357,6 +359,7 @@ sl_rc sl_cli_confirm_run(struct sl_cli *c, const struct sl_cli_confirm_args *arg
                                       : args->reject       ? SL_DECISION_REJECT
                                                            : SL_DECISION_ACCEPT;
 
+    sl_keep_passphrase(c->sl); /* Each round of questions opens the key folder again. */
     SL_TRY(sl_cli_replies_check_options(&args->reply, err));
     if (args->reject + args->reject_all + args->reject_unknown > 1)
         return sl_fail(err, SL_E_USAGE,

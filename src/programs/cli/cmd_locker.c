@@ -17,7 +17,7 @@ const char *sl_cmd_locker_help(void)
              "       safelight locker close LOCKER\n"
              "\n"
              "new creates a locker with its own key; only the administrator can. Make its kits\n"
-             "in the same key folder. If too few keepers answer, run the command again.\n"
+             "in the same key folder. If no keeper answers, run the command again.\n"
              "\n"
              "grant encrypts a locker's key to the contact file CONTACT of a person who has\n"
              "already been invited. The locker must be unlocked on this machine. The person\n"
@@ -53,7 +53,7 @@ static void print_locker_state(struct sl_cli_out *o, const struct sl_locker_line
     if (locker->replaced_by != NULL)
         sl_cli_print(o, _("    replaced by '%s'\n"), sl_cli_escape(locker->replaced_by).text);
     if (locker->waiting)
-        sl_cli_print(o, "%s", _("    not usable yet: too few keepers have its encrypted key\n"));
+        sl_cli_print(o, "%s", _("    not usable yet: no keeper has its encrypted key\n"));
     if (locker->confirm_with != NULL)
         sl_cli_print_wrapped(o,
                              _("    call the administrator '%s'. If they created this locker, "

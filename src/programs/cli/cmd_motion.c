@@ -3,6 +3,8 @@
  * safelight motion: motions by which the trustees replace the administrator or themselves, when
  * someone is lost or arrested.
  */
+#include <safelight/plugged.h>
+
 #include <stdio.h>
 #include <string.h>
 
@@ -412,6 +414,7 @@ static sl_rc revoke_previous_admin(struct sl_cli *c, const struct sl_cli_work_op
     const struct sl_order_settle job = { .at = c->at, .dry_run = dry_run, .question = &question };
     struct sl_order_settled result = { 0 };
 
+    sl_keep_passphrase(c->sl); /* Each round of questions opens the key folder again. */
     sl_rc rc = sl_order_settle(c->sl, &job, &result, err);
     if (!t.question.asked)
         SL_TRY(write_runs_json(t.question.writer, NULL, 0, err));

@@ -33,7 +33,7 @@ const char *sl_cmd_seized_help(void)
              "administrator can be replaced only by a vote: the command then says how.\n"
              "\n"
              "It is safe to run the command again: it continues, and creates nothing twice.\n"
-             "Exit 6 means that too few keepers are reachable.\n"
+             "Exit 6 means that no keeper is reachable.\n"
              "\n"
              "      --locker LOCKER  also replace this locker, for example if the person\n"
              "                       had a copy of its key\n"
@@ -268,11 +268,11 @@ static void advise_revoking_old_kits(struct step_list *steps, const struct sl_se
 }
 
 /* The unreachable keepers may lack the revocation. A key folder that reaches only those keepers
- * would continue to trust the seized key. */
+ * would continue to trust the seized key. With servers, it must reach those (AWAY-3). */
 static void advise_on_unreachable_keepers(struct step_list *steps,
                                           const struct sl_seized_done *result)
 {
-    if (result->silent_count == 0 || !result->revoked)
+    if (result->silent_count == 0 || !result->revoked || result->servers_answered)
         return;
     print_step_heading(
         steps, "connect",

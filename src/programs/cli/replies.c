@@ -135,6 +135,7 @@ static sl_rc ask_question(struct sl_cli *c, bool is_first, bool enter_is_final,
 static sl_rc add_subject(struct sl_buf *names, const struct sl_access_question *q,
                          struct sl_err *err)
 {
+    const char *name = q->name[0] != '\0' ? q->name : _("unknown key");
     char text[sizeof q->name + 100];
 
     if (names->len == 0)
@@ -146,8 +147,9 @@ static sl_rc add_subject(struct sl_buf *names, const struct sl_access_question *
     if (names->len >= NAMES_BYTES)
         (void)snprintf(text, sizeof text, "...");
     else if (q->about == SL_ACCESS_ROLLS)
-        (void)snprintf(text, sizeof text, _("more rolls from %s"),
-                       q->name[0] != '\0' ? q->name : _("unknown key"));
+        (void)snprintf(text, sizeof text, _("rolls from %s"), name);
+    else if (q->about == SL_ACCESS_TESTIMONY)
+        (void)snprintf(text, sizeof text, _("testimony from %s"), name);
     else
         (void)snprintf(text, sizeof text, "%s", q->name);
     return sl_buf_put(names, sl_view_of(text), err);
@@ -185,6 +187,8 @@ static void print_unconfirmed(struct sl_cli *c, const struct sl_buf *names, bool
         sl_cli_format_suggested_command(c, "confirm", "", command);
     sl_cli_print_wrapped(&c->out, _("Unconfirmed: %.*s.\n"), (int)names->len,
                          (const char *)names->at);
+    if (strcmp(c->command, "confirm") == 0 || strcmp(c->command, "kit") == 0)
+        return; /* It has just asked. */
     sl_cli_print(&c->out,
                  administrator ? _("  To answer: %s\n")
                                : _("  The administrator answers with: %s\n"),
@@ -233,7 +237,8 @@ sl_rc sl_cli_replies_print_subjects(struct sl_cli *c, const struct sl_work_list 
 
 void sl_cli_replies_json(struct sl_json_writer *writer, const struct sl_work_list *list)
 {
-    static const char *const SUBJECTS[] = { "keeper", "person", "kit", "revocation", "rolls" };
+    static const char *const SUBJECTS[] = { "keeper",     "person", "kit",
+                                            "revocation", "rolls",  "testimony" };
     static const char *const REPLIES[] = { "none", "yes", "no" };
     static const char *const STATES[] = { "unconfirmed", "trusted", "blocked" };
 

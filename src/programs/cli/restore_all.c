@@ -19,7 +19,7 @@ static struct outcome_names names_of_outcome(enum sl_roll_outcome outcome)
         [SL_ROLL_REJECTED] = { "rejected", _("left out: it is blocked") },
         [SL_ROLL_TESTIMONY] = { "testimony", _("left out: use 'safelight testimony export'") },
         [SL_ROLL_PENDING] = { "pending", _("still to restore") },
-        [SL_ROLL_LOCKED] = { "locked", _("locked: see 'safelight unlock'") },
+        [SL_ROLL_LOCKED] = { "locked", _("locked: see 'safelight locker list'") },
         [SL_ROLL_UNTRUSTED] = { "untrusted", _("unconfirmed: to get it too, add --revoked") },
         [SL_ROLL_MISREAD] = { "misread", _("misread: offload its card again") },
         [SL_ROLL_ELSEWHERE] = { "elsewhere", _("connect its keepers:") },

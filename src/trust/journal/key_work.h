@@ -70,15 +70,14 @@ sl_rc sl_key_work_add_effective_acts(struct sl_journal *j, const struct sl_key_w
 /* Returns whether the entry would be an act, or a part of a roll, if its key were in doubt. */
 bool sl_key_work_is_act(const struct sl_journal *j, const struct sl_journal_entry *e);
 
-struct sl_flooding_reviewer {
+struct sl_flooding_key {
     bool exists;
     bool can_close; /* false if no act of the key was kept, so that no ID names it */
     char id[SL_DECISION_ID_DIGITS + 1]; /* of an act; "" for all unknown keys */
 };
-/* Looks for a revoked or unknown key that is neither a kit nor closed, and has lost sessions to the
- * flood limit. */
-sl_rc sl_key_work_find_flooding_reviewer(const struct sl_journal *j,
-                                         struct sl_flooding_reviewer *ret, struct sl_err *err);
+/* Looks for a revoked or unknown key that is not closed, and lost sessions to the flood limit. */
+sl_rc sl_key_work_find_flooding_key(const struct sl_journal *j, bool with_kits,
+                                    struct sl_flooding_key *ret, struct sl_err *err);
 
 /* ---- which work raises a question (key_work_access.c) ---- */
 

@@ -127,7 +127,7 @@ sl_rc sl_key_work_find_withdrawals(struct sl_journal *j, struct sl_key_work *wor
     return SL_OK;
 }
 
-/* ---- withdrawals that a flood may hide ---- */
+/* ---- withdrawals and rolls that a flood may hide ---- */
 
 static bool are_unknown_keys_closed(const struct sl_journal *j)
 {
@@ -140,7 +140,8 @@ static bool are_unknown_keys_closed(const struct sl_journal *j)
 }
 
 struct flood_search {
-    struct sl_flooding_reviewer found;
+    struct sl_flooding_key found;
+    bool with_kits;
     uint8_t previous_key[SL_SIGN_PUBLIC_BYTES]; /* saves a search for each session of one flood */
 };
 
@@ -148,13 +149,13 @@ static void examine_flooding_key(const struct sl_journal *j,
                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                                  struct flood_search *search)
 {
-    struct sl_flooding_reviewer *found = &search->found;
+    struct sl_flooding_key *found = &search->found;
     char alias[SL_ALIAS_MAX + 1];
 
     if (found->can_close || sl_journal_same_key(key, search->previous_key))
         return;
     const enum sl_role role = sl_journal_role_of(j, key, alias);
-    if (role == SL_ROLE_CAPTURE || sl_decision_is_key_closed(j, key) ||
+    if ((role == SL_ROLE_CAPTURE && !search->with_kits) || sl_decision_is_key_closed(j, key) ||
         (role == 0 ? are_unknown_keys_closed(j) : !sl_journal_is_key_revoked(j, key)))
         return;
     memcpy(search->previous_key, key, sizeof search->previous_key);
@@ -171,10 +172,10 @@ static void examine_flooding_key(const struct sl_journal *j,
     }
 }
 
-sl_rc sl_key_work_find_flooding_reviewer(const struct sl_journal *j,
-                                         struct sl_flooding_reviewer *ret, struct sl_err *err)
+sl_rc sl_key_work_find_flooding_key(const struct sl_journal *j, bool with_kits,
+                                    struct sl_flooding_key *ret, struct sl_err *err)
 {
-    struct flood_search search = { 0 };
+    struct flood_search search = { .with_kits = with_kits };
 
     for (size_t i = 0; j->dropped_sessions > 0 && i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);

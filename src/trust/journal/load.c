@@ -122,10 +122,16 @@ static sl_rc fail_no_keeper_reachable(const struct sl_journal *j, struct sl_err 
             continue;
         (void)sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable"),
                          _("none of the %zu keepers is reachable"), j->keeper_count);
-        return sl_advise(
-            err, SL_E_RETRY,
-            SL_TAG("keeper-failed", .keeper = k->info->alias, .cause = &k->first_error),
-            _("keeper '%s': %s"), k->info->alias, k->first_error.text);
+        const struct sl_tag *tag =
+            SL_TAG("keeper-failed", .keeper = k->info->alias, .cause = &k->first_error);
+        if (!sl_meaning_has_kind(&k->first_error.meaning, "server-refuses"))
+            return sl_advise(err, SL_E_RETRY, tag, _("keeper '%s': %s"), k->info->alias,
+                             k->first_error.text);
+        return sl_advise(err, SL_E_RETRY, tag,
+                         _("keeper '%s': %s\n"
+                           "  if its password or key was changed, get the new one, and run:\n"
+                           "  safelight keeper move %s --access FILE"),
+                         k->info->alias, k->first_error.text, sl_shell_quoted(k->info->alias).text);
     }
     /* The first keeper is only an example, so its missing disk is not given as the cause. */
     const struct sl_err *first = &j->keepers[0].first_error;
