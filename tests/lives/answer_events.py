@@ -15,6 +15,9 @@ ROUNDS = 4  # An answer can raise new questions.
 def all_asked(life, due, questions):
     missing = due.difference(*(question.records for question in questions))
     life.expect(not missing, "question-missing", f"nobody is asked about {sorted(missing)}")
+    for question in questions:
+        life.expect(not question.hides_rolls(), "roll-not-shown",
+                    f"{len(question.items)} rolls in {[line['text'] for line in question.lines]}")
 
 
 def all_listed(life, view, report):
@@ -138,13 +141,6 @@ def unasked_answers(life, home, view, replies):
     return answers
 
 
-def kept_rolls(model, view, answers):
-    """An unconfirmed person or kit keeps its present rolls (ASK-3)."""
-    return {record: {YES} if model.trust.in_force(record, view.seen) else {YES, UNSURE}
-            for record, work in model.trust.work.items()
-            if work.topic == "roll" and answers.get(("named", work.key)) == {UNSURE}}
-
-
 def record_takeover(life, name, view, policy, result, replies):
     model, home = life.model, life.model.homes[name]
     former, decisions = model.administrator, {}
@@ -155,9 +151,8 @@ def record_takeover(life, name, view, policy, result, replies):
             (answers if model.trust.work[record].key == former else decisions)[record] = given
     else:
         model.said_yes |= {record for record, given in answers.items() if YES in given}
-    rolls = kept_rolls(model, view, answers)
     record_revocation(life, name, former, view, answers, result, topic="")
-    record_decisions(life, name, result, decisions | rolls)
+    record_decisions(life, name, result, decisions)
     model.trust.former_administrators.add(former)
     model.trust.administrator = home.key
 

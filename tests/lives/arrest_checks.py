@@ -307,7 +307,7 @@ def resume(life, home, person):
                 return life.tolerate("pause")
             if work.topic == "seizure" and work.forged and YES in standing:
                 return tolerate_forgery(life, record, view)
-        require(len(view.writable) > model.need and model.view(model.trustees[0]).seen >= {
+        require(view.writable and model.view(model.trustees[0]).seen >= {
             one.record for one in model.trust.decisions})
         require(model.can_write_to(home, model.newest_camera, view))
         kit = life.run(home, "kit", "camera", "--out", "resumed.kit", "--new-no-passphrase")

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The invariants that take commands of their own. None of them leaves a trace in the life."""
+import dataclasses
 import re
 
 from life import content, event, require
@@ -202,6 +203,9 @@ def no_seized_key(life, view, lockers, what, result):
                    or model.stored_at(("grant", home.key, locker))]
         if home.key in view.all("seized"):
             life.expect(not exposed, "seized-key-reused", f"{what} has a key that {name} holds")
+        elif home.key in unheeded and exposed and not model.hears_news(name, dataclasses.replace(
+                view, writable=model.stored_at(("seized", home.key)))):
+            life.tolerate("unspread-seizure")
         elif home.key in unheeded and exposed:
             life.tolerate("warned-kit")
             life.expect(re.search("seiz|arrest", result.messages), "kit-unwarned",

@@ -22,6 +22,19 @@ def forge(home, acts):
     return " ".join(f"forge:{home},{act}" for act in acts.split())
 
 
+def rolls_around(thief, reader, answers):
+    """The thief stores a roll before and after each answer, and the reader looks for them."""
+    return f"forge:{thief},roll " + " ".join(f"{answer} forge:{thief},roll distrust:{reader}"
+                                             for answer in answers.split())
+
+
+def succession(thief, settle="settle:reza", confirm="confirm:reza,careful", voters=("ana", "bo")):
+    """Reza takes office and answers, while a thief with that kit goes on storing rolls."""
+    votes = " ".join(f"vote:{voter}" for voter in voters)
+    return (f"steal:admin steal:{thief} propose:reza {votes} "
+            + rolls_around(thief, "reza", f"{settle} seized:reza,admin {confirm}"))
+
+
 def opening(need, disks, trustees):
     """A copy abroad, two members, a kit and a witness page. All stories share these snapshots."""
     return (f"init:{need},{disks}{',trustees' if trustees else ''} phrase:admin copy:admin,abroad "
@@ -98,6 +111,9 @@ ARRESTS_WITHOUT_TRUSTEES = (
         "revoke:admin,ed all export:reza annotate:reza,t0 export:abroad",)),
     ("seized:admin,cam", forge("cam", "roll testimony"), (
         "distrust:ed confirm:admin distrust:ed close:admin,cam forge:cam,roll advice:admin",)),
+    ("", "offload:cam,R1", tuple(
+        f"steal:cam {rolls_around('cam', 'ed', f'seized:admin,cam {answers}')} restore:ed"
+        for answers in ("all confirm:admin,mine", "confirm:admin,enter confirm:admin,careful"))),
     ("", "offload:cam,R1 testify:cam,t1 consent:ed,t1", (
         "seized:admin,cam all export:ed restore:ed repair:ed dead:{first} confirm:admin "
         "restore:ed read:ed export:ed",)),
@@ -143,6 +159,8 @@ ARRESTS_WITH_TRUSTEES = (
     ("signers:admin", "invite:admin,mo accept:mo state:mo,s1 letter:mo,l1", (
         f"steal:admin {ELECTION} all hear:reza sign:cy decide:reza sign:cy",)),
     ("steal:admin", REVOKE_ALL, ("quorum",)),
+    (unlock("admin"), "offload:cam,R1", (
+        f"{succession('cam')} kit:reza,k1 all offload:k1,R2 spy:admin restore:reza",)),
     (f"offload:cam,R0 steal:admin only:ab {ELECTION}", REVOKE_ALL + " forge:admin,locker", (
         "quorum restore:ed close:reza,admin forge:admin,locker resume:reza,ed",)),
     ("", "add:admin,x offload:admin,R1", (
@@ -161,6 +179,14 @@ ARRESTS_WITH_SETS = (
     ("new_set:admin,def,k1,in_advance", "offload:k1,R1 only:de offload:k1,R2", (
         "only:f seized:admin,k1 all restore:reza restore_all:reza confirm:admin restore:reza",)),
 )
+# The successor reaches only server v. The crew has the disks too.
+FINISH_ABROAD = "access:reza,v kit:reza,k1 only:abv offload:k1,R2 only:v spy:admin restore:reza,v"
+SUCCESSORS_ABROAD = (
+    f"{succession('cam')} {FINISH_ABROAD}",
+    f"{succession('cam', 'settle:reza,careful')} {FINISH_ABROAD} advice:reza distrust:reza",
+    f"steal:admin forge:admin,kit,kz {succession('kz')} {FINISH_ABROAD}",
+    f"steal:admin {ELECTION} seized:reza,admin {FINISH_ABROAD} confirm:reza restore:reza,v",
+)
 TABLES = ((PLANS, False, WITHOUT_TRUSTEES), (PLANS, True, WITH_TRUSTEES),
           (PLANS[:1], False, ARRESTS_WITHOUT_TRUSTEES), (PLANS[:1], True, ARRESTS_WITH_TRUSTEES),
           (PLANS[:1], True, ARRESTS_WITH_SETS))
@@ -178,6 +204,10 @@ def with_each_policy(story):
 
 
 def stories():
+    start = opening(1, "abc", True).replace("init:1,abc", "setup:1,abc,v")
+    for later in SUCCESSORS_ABROAD:
+        story = f"{start} {unlock('admin')} only:abv offload:cam,R1 only:v {later}".split()
+        yield from map(list, dict.fromkeys(with_each_policy(story)))
     for plans, trustees, table in TABLES:
         for need, disks in plans:
             start = opening(need, disks, trustees)

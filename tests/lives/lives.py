@@ -44,7 +44,7 @@ from life import EVENTS, Impossible, Life
 from machine import Machine
 
 LIVES, MIXED_LIVES = 200, 100
-SHORT_LIVES, SHORT_MIXED_LIVES, SHORT_SPLITS = 2, 1, 2
+SHORT_LIVES, SHORT_MIXED_LIVES, SHORT_SPLITS = 1, 1, 2
 BATCH = 60  # stories that one job plays in a row
 
 
@@ -237,6 +237,8 @@ def main():
         report(counts["checked: card-lost"] > 0, "lives__have_safe_cards_to_restore")
     if can_mix and wrap_stories.PERFECT_WRAP.split() in [story for story, _ in stories]:
         report(counts["checked: yes-loses-card"] > 0, "lives__have_a_wrap_with_a_yes")
+    if can_mix and mixed_stories.SUCCESSOR_ABROAD.split() in [story for story, _ in stories]:
+        report(counts["kits of a successor abroad"] > 0, "lives__have_a_successor_abroad")
     for name, count in sorted(counts.items()):
         print(f"# {count:6} {name}")
     print_faults(options, faults)

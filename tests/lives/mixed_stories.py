@@ -2,12 +2,13 @@
 """Makes the story of a mixed life: sets, servers, arrests, silence and parcels in any order.
 
 People work on set, abroad, at a cupboard, or with everything. The key folder `abroad` is older
-than every later set, and seldom reads before the audit. A wrap ends each life.
+than every later set, and seldom reads before the audit. A wrap or a succession ends each
+life.
 """
 import itertools
 
-from enumeration import HANDOVER, NEW_TRUSTEES, unlock
-from random_stories import Dice
+from enumeration import FINISH_ABROAD, HANDOVER, NEW_TRUSTEES, succession, unlock
+from random_stories import POLICIES, Dice, answer
 from wrap_stories import Wrap
 
 # k, the disks of a set, the servers, and whether there are trustees. Each has its own opening.
@@ -31,6 +32,9 @@ def opening(need, disks, servers, trustees):
 
 # Stories that have found a fault. The short form plays all of them.
 DISKS = "setup:1,abc copy:admin,abroad "
+SUCCESSOR_ABROAD = (
+    f"setup:1,abc,v,trustees invite:admin,reza accept:reza kit:admin,cam {unlock('admin')} "
+    f"{unlock('reza')} only:v {succession('cam', 'settle:reza,enter')} {FINISH_ABROAD}")
 REGRESSIONS = (
     DISKS + "offload:admin,R0 only:ab new_set:admin,def,k1 only:de offload:k1,R1 "
     "only:ce restore_all:abroad only:c restore_all:abroad",
@@ -43,6 +47,7 @@ REGRESSIONS = (
     f"{NEW_TRUSTEES} {HANDOVER} old_share:cy",
     "setup:1,abc,v kit:admin,cam only:ab offload:cam,R0 steal:cam only:v forge:cam,roll "
     "table:admin",
+    SUCCESSOR_ABROAD,
 )
 
 
@@ -174,6 +179,23 @@ class MixedDice(Dice):
         self.add(f"receive:{receiver} watch:{receiver},{roll} telephone:{sender} "
                  f"table:{sender} all status:{receiver}", 0)
 
+    def successor(self):
+        """The administrator and a kit are seized, and her successor reaches only the servers."""
+        self.add("all", 0)
+        for home in ("admin", "reza"):
+            self.add(unlock(home, trustees=self.trustees), 0)
+        self.shoot(self.kits[-1])
+        self.abroad()
+        self.add(succession(self.kits[-1], f"settle:reza,{self.pick(POLICIES)}",
+                            answer("reza", self.pick(POLICIES)), self.trustees), 0)
+        self.add(f"access:reza,{self.servers} kit:reza,{self.name('k', self.kits)}", 0)
+        self.offices = ["reza"]
+        self.on_set(*self.servers)
+        self.add(f"offload:{self.kits[-1]},{self.name('R')} spy:admin", 0)
+        self.abroad()
+        self.add(f"restore:reza,{self.servers} restore_all:reza export:reza table:reza "
+                 "advice:reza distrust:reza", 0)
+
     def audit(self):
         if self.servers and self.chance(0.4):
             self.add(f"all status:{self.office()}", 0)
@@ -188,7 +210,7 @@ class MixedDice(Dice):
                             *(f"spy:{thief}" for thief in self.thieves)]), 0)
 
 
-def story(seed, episodes, has_wrap):
+def story(seed, episodes, has_ending):
     dice = MixedDice(seed)
     if seed % 6 == 0:
         dice.new_server()
@@ -196,6 +218,9 @@ def story(seed, episodes, has_wrap):
     for _ in range(episodes - dice.chance(0.6)):
         getattr(dice, dice.pick(choices.split()))()
     dice.audit()
-    if has_wrap:
+    has_server = any(f"dead:{server}" not in dice.story for server in dice.servers)
+    if has_ending and has_server and dice.trustees and seed % 3 != 1:
+        dice.successor()
+    elif has_ending:  # A wrap needs the first administrator.
         Wrap(dice).add_to_story()
     return dice.story

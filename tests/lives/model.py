@@ -331,7 +331,7 @@ class Model:
         record = ("locker", locker)
         return (self.trust.in_force(record, view.seen) and self.has_key(name, locker)
                 and self.trust.work[record].key == self.administrator
-                and len(self.stored_at(record) & view.writable) > self.need)
+                and bool(self.stored_at(record) & view.writable))
 
     def weakest(self, roll, among):
         """The k holders of a roll that know least about everything else."""

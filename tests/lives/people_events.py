@@ -64,6 +64,12 @@ def make_kit(life, home, name):
     return life.run(home, "kit", "camera", "notes", "--out", f"{name}.kit", "--new-no-passphrase")
 
 
+def has_each_later_locker(model, home):
+    """One keeper is enough for her own (LATER-6). Anybody else's may put hers out of use."""
+    return all(record[1] in model.homes[home].adopted for record in model.trust.work
+               if record[0] in ("locker", "false locker"))
+
+
 @event
 def kit(life, home, name):
     model = life.model
@@ -71,9 +77,11 @@ def kit(life, home, name):
     life.new_name(name)
     view = model.view(home)
     result = make_kit(life, home, name)
+    if view.writable and has_each_later_locker(model, home):
+        life.expect(result.ok, "kit-refused", f"{home} with {sorted(view.disks)}: {result}")
     if result.ok:
         record_kit(life, home, name, view, result)
-    elif len(view.writable) > model.need and result.json.get("error_kind") == "locker-paused":
+    elif view.writable and result.json.get("error_kind") == "locker-paused":
         end_pause(life, home, name, result)
 
 
@@ -97,6 +105,8 @@ def record_kit(life, home, name, view, result):
     model.homes[name] = Home(name, addresses, is_kit=True, records=view.seen)
     lockers = [row["recipient"] for row in life.lockers(name)]
     no_seized_key(life, view, lockers, f"kit {name}", result)
+    if "admin" in model.seized and view.disks <= model.servers:
+        model.counts["kits of a successor abroad"] += 1
 
 
 @event
@@ -278,7 +288,7 @@ def seized(life, name, key, policy="enter"):
                if not model.trust.work["added", disk].forged}
     is_named = key in view.all("named") or key in model.invitations and (
         model.trust.undecided(view.seen).keys() & {("named", key)})
-    if not result.ok and is_named and len(view.writable | waiting) > model.need and (
+    if not result.ok and is_named and view.writable | waiting and (
             waiting or model.standing(("named", key), view) == {UNSURE}):
         if waiting:
             life.tolerate("unconfirmed-disks")
@@ -287,11 +297,11 @@ def seized(life, name, key, policy="enter"):
 
 
 def report_seizure(life, name, key, policy):
-    model, home = life.model, life.model.homes[name]
+    model = life.model
     view, is_person = model.view(name), key == "admin" or key in model.invitations
     model.lockers_changed |= is_person
     result, _ = run_revocation(life, name, policy, "seized", alias(key))
-    if len(view.writable) > model.need and key in view.all("named"):
+    if view.writable and key in view.all("named"):
         life.expect(result.ok, "seized-refused", f"with {sorted(view.disks)}: {result}")
     if result.json.get("revoked") and not result.json["again"]:
         record_block(life, name, key, view, policy, result)
@@ -305,8 +315,8 @@ def report_seizure(life, name, key, policy):
                             topic="seizure", is_item=False)
                 if row["locker"].startswith("camera"):
                     model.newest_camera = row["recipient"]
-            if row["writable"]:
-                home.adopted.add(row["recipient"])
+            if row["writable"] or result.got_entries and not replacements[row["locker"]]:
+                model.homes[name].adopted.add(row["recipient"])
     if result.ok and is_person:
         model.learn(name)
         if key not in model.seized:

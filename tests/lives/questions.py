@@ -70,10 +70,12 @@ class Question:
         self.lines = asked["lines"]
         self.items = [item for item in items if item["id"] in asked["work"]]
         self.forged = {group(item)[1] for item in self.items}
+        self.numbers = {line["values"]["roll"] for line in self.lines
+                        if line["kind"] == "ask-roll"}
         self.records = {record for record, work in model.trust.work.items()
                         if (work.forged in self.forged or record[0] in ("added", "named"))
                         and self.covers(record, work)}
-        if self.about in ("keeper", "person", "kit"):  # The item may be an answer about them.
+        if self.about != "revocation":  # She judges what the question names, not its items.
             self.forged = {model.trust.work[record].forged for record in self.records}
 
     def values(self, messages, name):
@@ -88,8 +90,15 @@ class Question:
             return record == ("named", self.name)
         if self.about == "revocation":
             return record[0] in ("revoked", "seized") and record[1] == self.name
-        return any(group(item)[1] == work.forged and work.names & self.values(item["acts"], "roll")
-                   for item in self.items)
+        return work.number in self.numbers
+
+    def hides_rolls(self):
+        """A question about rolls gives the number of each, and says how to check them (ASK-7)."""
+        first, *rest = [line["kind"] for line in self.lines]
+        return self.about not in ("keeper", "person", "kit", "revocation") and not (
+            first in ("ask-rolls-crew", "ask-rolls-unknown")
+            and rest == ["ask-roll"] * len(self.items) + ["ask-roll-check"]
+            and len(self.numbers) == len(self.items))
 
     def is_hers(self, model):
         """A stolen kit is no longer hers. A key is hers if only a thief has revoked it."""

@@ -7,7 +7,8 @@ import itertools
 import random
 import string
 
-from enumeration import ADMINISTRATOR_ACTS, ELECTION, HANDOVER, NEW_TRUSTEES, opening, unlock
+from enumeration import (ADMINISTRATOR_ACTS, ELECTION, HANDOVER, NEW_TRUSTEES, opening,
+                         rolls_around, succession, unlock)
 from questions import TYPED
 
 PLANS = ((1, "abc"), (1, "abc"), (2, "abc"), (2, "abcd"), (2, "abcde"), (3, "abcde"))
@@ -24,6 +25,10 @@ THEMES = {  # the first episode is certain
     "administrator": "election seizure replace_disk",
     "trustees": "new_trustees seizure election",
 }
+
+
+def answer(office, policy):
+    return f"{'confirm' if policy in TYPED else 'decide'}:{office},{policy}"
 
 
 class Dice:
@@ -83,9 +88,8 @@ class Dice:
         """The thief goes on writing, and the administrator may answer."""
         self.forge(thief, acts)
         office = self.office()
-        policy = self.pick(POLICIES)
-        answer = f"{'confirm' if policy in TYPED else 'decide'}:{office},{policy}"
-        self.add(self.pick(["", answer, answer,
+        reply = answer(office, self.pick(POLICIES))
+        self.add(self.pick(["", reply, rolls_around(thief, "reza", reply),
                             f"close:{office},{thief} forge:{thief},{self.pick(acts.split())}"]))
 
     def shoot(self, writer=None):
@@ -185,7 +189,19 @@ class Dice:
                 self.members.remove(reviewer)
                 self.add(f"annotate:reza,{name} revoke:{self.office()},{reviewer}")
 
+    def lone_successor(self):
+        """The successor reaches one keeper, as she would abroad. A thief has a kit."""
+        self.add(f"all {unlock('admin', trustees=self.trustees)} only:{self.pick(self.disks)}", 0)
+        self.add(succession(self.kits[-1], f"settle:reza,{self.pick(POLICIES)}",
+                            answer("reza", self.pick(POLICIES)), self.trustees), 0)
+        self.add(f"kit:reza,{self.name('k', self.kits)} phrase:reza", 0)
+        self.administrator, self.offices = "reza", ["reza"]
+        self.thieves.append("admin")
+        self.shoot(self.kits[-1])
+
     def election(self):
+        if self.administrator == "admin" and self.chance(0.4):
+            return self.lone_successor()
         if self.administrator == "admin":
             votes = ELECTION.replace("ana", self.trustees[0]).replace("bo", self.trustees[1])
             acts = f"{ADMINISTRATOR_ACTS} roll motion revocation,ed revocation,cam"
@@ -243,6 +259,8 @@ def story(seed, episodes):
     chosen.insert(dice.pick([0, 1]), theme[0])
     for episode in chosen:
         getattr(dice, episode)()
+    if dice.trustees and dice.administrator == "admin" and seed % 2:
+        dice.lone_successor()
     dice.audit()
     if seed % 2:
         dice.parcels()

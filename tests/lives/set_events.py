@@ -21,6 +21,16 @@ def add_server(life, home, server):
     add(life, home, server)
 
 
+@event
+def access(life, home, servers):
+    """A successor takes over the credentials with which her kits store footage at each server."""
+    model = life.model
+    life.administrator(home)
+    for server in sorted(set(servers) & model.view(home).writable):
+        result = life.must(home, "keeper", "move", server, "--access", f"{server}.access")
+        model.write(home, ("moved", server), result.got_entries, topic="keeper")
+
+
 def record_closing(life, home, result):
     model = life.model
     if result.json.get("closed"):

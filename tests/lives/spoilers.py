@@ -64,6 +64,11 @@ def keep_everything(machine, run, arguments):
     return run(arguments if "--dry-run" in arguments else ["order", "settle", "--undo=0"])
 
 
+def omit_roll(report):
+    for question in report.get("questions", []):
+        del question["lines"][1]
+
+
 def hiding(disk):
     """The command does not reach this disk."""
     def spoiled(machine, run, arguments):
@@ -111,6 +116,7 @@ SPOILERS = {
     "safe-too-early": (START + "only:a offload:ed,R2", "offload",
                        amend(lambda report: report.update(safe=True))),
     "seized-refused": (START + "seized:admin,ed,yes", "seized", pretend(6)),
+    "kit-refused": (BLOCKED + "only:a kit:admin,k1", "kit", pretend(6)),
     "seized-key-reused": (START + "seized:admin,ed,yes kit:admin,k1", "seized", claim_revocation),
     "thief-reads-card": (START + "seized:admin,ed,yes offload:admin,R2 spy:ed", "seized",
                          claim_revocation),
@@ -153,6 +159,7 @@ SPOILERS = {
                       pretend()),
     "question-missing": (FORGED + "confirm:admin", "confirm",
                          amend(lambda report: report.pop("questions", None))),
+    "roll-not-shown": (FORGED + "status:admin", "status", amend(omit_roll)),
     "terminal-differs": (FORGED + "confirm:admin", "confirm", lambda machine, run, arguments: run(
         [*arguments, "--dry-run"])),
     "revocation-lost": (START + "revoke:admin,ed,yes", "person revoke", hiding("a")),

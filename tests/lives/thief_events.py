@@ -204,8 +204,7 @@ def forge(life, home, act, target=""):
         model.depends[record] = set() if record[0] == "item" else {("named", key)}
         model.hideouts[key].records[record] = result.got_entries
     if topic == "roll":
-        model.trust.work[record].names = {model.namesakes.get(record[1], record[1]),
-                                          result.json.get("number")}
+        model.trust.work[record].number = result.json.get("number")
     if act in ("kit", "invitation") and target:
         model.homes[target] = Home(target, {}, is_kit=act == "kit")
         model.hideouts[target] = model.hideouts[key]

@@ -19,8 +19,8 @@ TOLERATED = {
         "Enter at `motion settle` makes a thief's revocation final, so that person needs a "
         "new key.",
     "unconfirmed-disks":
-        "Enter on your own disks stops writing to them, exports and `seized maker`, until "
-        "`confirm`.",
+        "Enter on your own disks stops exports and writing to those disks, until `confirm`. If no "
+        "other keeper answers, it also stops `seized maker`.",
     "lost-consent":
         "A reviewer who is blocked, even one who leaves in peace, loses the consent that she "
         "recorded. Another reviewer must ask again.",
@@ -39,6 +39,9 @@ TOLERATED = {
     "warned-kit":
         "A key folder that reaches no record of a seizure can make a kit or a page for an old "
         "locker, after a warning about the unread keepers.",
+    "unspread-seizure":
+        "Until most keepers have that record, such a key folder may get no warning. `seized` names "
+        "the keepers that still need it.",
     "no-replacement":
         "A key folder that cannot use a locker's replacement offloads to the old locker, with a "
         "warning.",

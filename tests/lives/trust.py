@@ -16,7 +16,7 @@ class Work:
     topic: str  # under which the program lists it
     forged: bool = False
     is_item: bool = True  # False: it may be part of another item of that topic
-    names: set = field(default_factory=set)  # of a roll: its name and its number
+    number: str = ""  # of a roll
 
 
 @dataclass
@@ -65,7 +65,7 @@ class Trust:
                    else self.standing(("named", work.key), seen))
         if invited != {YES}:  # the key may be unknown
             answers = answers if YES in invited or revocations else set()
-            answers |= {UNSURE, NO} if record[0] == "text" else {UNSURE}
+            answers |= {UNSURE, NO} if work.topic == "text" else {UNSURE}
         for decision in self.decisions if record[0] != "consent" else ():
             given = {NO} if decision.closes == work.key else decision.answers.get(record)
             if given and UNSURE in answers and YES in self.standing(decision.record, seen):

@@ -76,7 +76,7 @@ def store_card(life, home, name, roll_name):
     model.items[name] = item
     model.write(home, ("item", name), result.got_shards if model.is_mixed else result.got_entries,
                 topic="roll")
-    model.trust.work["item", name].names = {roll_name, item.number}
+    model.trust.work["item", name].number = item.number
     model.learn(home, searches=False)
     for disk in result.got_shards:
         model.disks[disk].shards.add(name)
