@@ -5,10 +5,18 @@ chapters are one story, so they run in order. Prints TAP.
 
 A block of the type `console` is run. The prompt names the person who types, and each person has a
 key folder of their own. A line `...` stands for any output. Numbers and codes that are random may
-differ, and a later command that repeats one gets the real one. Two comments are read:
+differ, and a later command that repeats one gets the real one. A line `yes / no: REPLY` is a
+question, at which REPLY is typed, or only Enter. These comments are read:
 
     <!-- plugged in: RED BLUE A001 -->   from here on, only these disks and cards are connected
-    <!-- not run: REASON -->             the next block needs root, hardware or a server
+    <!-- not run: REASON -->             the next block needs root or hardware
+    <!-- played last -->                 the rest of the page runs after all other pages
+    <!-- meanwhile:                      commands that the reader does not type, such as a thief's.
+    WHO$ COMMAND                         Their output is compared only if it is given
+    -->
+
+A command that ends with `&` starts a keeper server, and `kill %1` stops it. The test replaces the
+address 127.0.0.1:7443 with a free port.
 
 The disks are folders. So the test adds `device=` to each new keeper, and ignores the condition that
 this adds to a verdict. The README's example runs unchanged.
@@ -30,9 +38,12 @@ TOP = pathlib.Path(__file__).resolve().parents[2]
 SAFELIGHT = pathlib.Path(sys.argv[1]).resolve()
 MEDIA = "/media/ana"
 PASSPHRASE = "stone river lamp cloud orbit ladder"
+ADDRESS = "127.0.0.1:7443"
 NOT_RUN_MAX = 6
-PIECE = re.compile(r"<!-- plugged in: ([\w -]*)-->|(<!-- not run: [^\n]+ -->\n+)?"
-                   r"^ *```(\w*)\n(.*?)^ *```$", re.M | re.S)
+LAST = "<!-- played last -->"
+PIECE = re.compile(r"<!-- plugged in: ([\w -]*)-->|<!-- meanwhile:\n(.*?)^-->|"
+                   r"(<!-- not run: [^\n]+ -->\n+)?^ *```(\w*)\n(.*?)^ *```$", re.M | re.S)
+QUESTION = "yes / no:"
 # Versions, dates, times, rolls' numbers, arrival codes and IDs.
 RANDOM = re.compile(r"\b(\d+\.\d+\.\d+|\d{4}-\d\d-\d\d|\d\d:\d\d(?::\d\d)?|\d{3}-\d{3}-\d{3}|"
                     r"\d{5}-\d{5}|(?=[a-f]*\d)[0-9a-f]{8,})\b")
@@ -50,6 +61,7 @@ class Story:
 
     def __init__(self, top):
         self.top, self.real = top, {}
+        self.server, self.address = None, "127.0.0.1:0"
         for folder in ("bin", "media", "away", "desk/final"):
             (top / folder).mkdir(parents=True)
         for name, text in FILES.items():
@@ -76,15 +88,41 @@ class Story:
             (place / f"{card.name}C001_260120DB{ending}.MP4").write_bytes(os.urandom(size))
         (card / f"PRIVATE/M4ROOT/CLIP/{card.name}C001_260120DBM01.XML").write_text("<x/>")
 
-    def type(self, who, command):
+    def start_server(self, command, environment):
+        """The server chooses its port at the first start, and keeps it."""
+        self.server = subprocess.Popen(
+            ["sh", "-c", f"exec {command}"], cwd=self.top / "desk", env=environment, text=True,
+            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        output = ""
+        for line in self.server.stdout:
+            output += line
+            if found := re.search(r"127\.0\.0\.1:\d+", line):
+                self.address = found[0]
+                return 0, output
+        return self.server.wait() or 1, output
+
+    def stop_server(self):
+        if self.server:
+            self.server.terminate()
+            self.server.communicate()
+            self.server = None
+
+    def type(self, who, command, replies):
         """Returns the exit code and the output."""
+        if command == "kill %1":
+            self.stop_server()
+            return 0, ""
         (home := self.top / "people" / (who or "reader")).mkdir(parents=True, exist_ok=True)
         command = RANDOM.sub(lambda token: self.real.get(token[0], token[0]), command)
         command = re.sub(rf"(\w+)=({MEDIA}/\w+)", r"\1=\2,device=\1", command)
-        code, output = at_terminal(command.replace(MEDIA, f"{self.top}/media"), self.top / "desk", {
+        command = command.replace(MEDIA, f"{self.top}/media").replace(ADDRESS, self.address)
+        environment = {
             "HOME": str(home), "PATH": f"{self.top}/bin:/usr/bin:/bin", "TERM": "dumb",
             "LC_ALL": "C.UTF-8", "TZ": "UTC", "LD_PRELOAD": str(self.top / "scrypt.so"),
-            "SAFELIGHT_PASSPHRASE_FILE": str(self.top / "passphrase")})
+            "SAFELIGHT_PASSPHRASE_FILE": str(self.top / "passphrase")}
+        if command.endswith("&"):
+            return self.start_server(command[:-1], environment)
+        code, output = at_terminal(command, self.top / "desk", environment, replies)
         if who:
             output = re.sub(r", if \d+ disks are what you said", "", output)
         return code, output.replace(f"{self.top}/media", MEDIA).replace(
@@ -93,7 +131,7 @@ class Story:
     def matches(self, shown, output):
         """Also notes the real values of what is random. Line breaks may differ."""
         pattern, tokens = "", []
-        for line in shown:
+        for line in filter(None, shown):
             pieces = RANDOM.split(" ".join(line.split()))
             tokens += pieces[1::2]
             pattern += ".*?" if line == "..." else ANY.join(map(re.escape, pieces[::2])) + " "
@@ -102,7 +140,8 @@ class Story:
         return bool(found)
 
 
-def at_terminal(command, folder, environment):
+def at_terminal(command, folder, environment, replies):
+    """A question beyond the replies gets Enter, so that the command ends."""
     process, terminal = pty.fork()
     if process == 0:
         fcntl.ioctl(0, termios.TIOCSWINSZ, struct.pack("4H", 50, 100, 0, 0))
@@ -112,6 +151,9 @@ def at_terminal(command, folder, environment):
     try:
         while piece := os.read(terminal, 65536):
             output += piece
+            if output[answered:].endswith(f"{QUESTION} ".encode()):
+                os.write(terminal, f"{next(replies, '')}\n".encode())
+                answered = len(output)
             for question, answer in ANSWERS:
                 if question.search(output[answered:].decode(errors="replace")):
                     os.write(terminal, f"{answer}\n".encode())
@@ -129,34 +171,50 @@ def commands(block):
     yield from zip(pieces[1::3], pieces[2::3], (text.splitlines() for text in pieces[3::3]))
 
 
-def play(story, page, not_run):
+def play(story, name, text, not_run):
     """Yields what is wrong."""
     typed = 0
-    for plugged, excuse, kind, block in PIECE.findall(page.read_text("utf-8")):
-        if not block:
+    for plugged, hidden, excuse, kind, block in PIECE.findall(text):
+        if not block and not hidden:
             story.plug(plugged.split())
         elif excuse:
-            not_run.append(f"{page.name}: {excuse.strip()}")
-        elif kind != "console":
+            not_run.append(f"{name}: {excuse.strip()}")
+        elif block and kind != "console":
             yield f"neither run nor marked as not run:\n{block}"
         else:
-            for who, command, shown in commands(block):
-                typed += 1
-                code, output = story.type(who, command)
+            for who, command, shown in commands(block or hidden):
+                typed += bool(block)
+                code, output = story.type(who, command, (
+                    line.removeprefix(QUESTION).strip() for line in shown
+                    if line.startswith(QUESTION)))
                 # Exit code 6 means that the command waits for other people.
-                wrong = not story.matches(shown, output) or code not in (0, 6)
+                wrong = code not in (0, 6) or (shown or block) and not story.matches(shown, output)
                 if wrong or "--show" in sys.argv:
                     yield f"{who}$ {command}\n{output}exit code {code}"
     if not typed:
         yield "it has no example"
 
 
+def parts():
+    """Returns the name and the text of each part of the story, in the order of play."""
+    first, last = [], []
+    for page in TOP / "README.md", *sorted(TOP.glob("docs/guide/*.md")):
+        text, _, rest = page.read_text("utf-8").partition(LAST)
+        first.append((page.stem, text))
+        if rest:
+            last.append((f"{page.stem}-ending", rest))
+    return first + last
+
+
 def main():
-    pages, not_run, failed = [TOP / "README.md", *sorted(TOP.glob("docs/guide/*.md"))], [], False
+    not_run, failed = [], False
     with tempfile.TemporaryDirectory(dir=os.environ.get("SL_STORY_DIR", "/var/tmp")) as top:
         story = Story(pathlib.Path(top))
-        results = [(f"{page.stem}__prints_what_it_shows", list(play(story, page, not_run)))
-                   for page in pages]
+        try:
+            results = [(f"{name}__prints_what_it_shows", list(play(story, name, text, not_run)))
+                       for name, text in parts()]
+        finally:
+            story.stop_server()
     results.append(("few_examples__are_not_run", not_run * (len(not_run) > NOT_RUN_MAX)))
     for number, (name, faults) in enumerate(results, 1):
         for line in "\n".join(faults).splitlines():
