@@ -106,8 +106,9 @@ struct sl_seized_done {
     unsigned keeper_count;
     char keepers[32][65]; /* the servers: the thief may know their credentials */
     unsigned silent_count;
-    char silent[32][65];   /* the keepers that did not answer, and are not marked lost */
-    bool servers_answered; /* all of them: the silent disks need not have the revocation */
+    char silent[32][65];       /* the keepers that did not answer, and are not marked lost */
+    bool servers_answered;     /* all of them: the silent disks need not have the revocation */
+    bool has_unconfirmed_kits; /* `old` lacks them, but a crew may be using one */
 };
 void sl_seized_done_clear(struct sl_seized_done *done);
 

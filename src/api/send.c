@@ -134,12 +134,12 @@ static sl_rc fail_data_still_waiting(const struct sl_production *prod, struct sl
                           _("encrypted data is still waiting to be sent to these keepers: %s\n"
                             "  run the command again when they are reachable"),
                           names);
-    return sl_fail_as(
-        err, SL_E_RETRY, SL_TAG("data-waiting"),
-        _("encrypted data is still waiting to be sent to these keepers: %s\n"
-          "  run the command again when they are reachable\n"
-          "  if one has moved, get a new kit from the administrator and add: --new-kit FILE"),
-        names);
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("data-waiting"),
+                      _("encrypted data is still waiting to be sent to these keepers: %s\n"
+                        "  run the command again when they are reachable\n"
+                        "  if one has moved or refuses this kit, get a new one from the "
+                        "administrator and add: --new-kit FILE"),
+                      names);
 }
 
 sl_rc sl_send_spool(struct sl *sl, const struct sl_home_at *at, struct sl_sent *ret,

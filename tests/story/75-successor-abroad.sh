@@ -59,6 +59,10 @@ that "  and_does_not_advise_itself" lacks "motion settle"
 that "  nor_warns_of_the_disks" lacks spool
 that enter__leaves_every_roll_unconfirmed yields 0 "not j.rolls and len(j.revoked_rolls) == 8" \
     as reza status
+that seized__needs_only_the_server yields 0 "[l.state for l in j.lockers] == ['replaced']" \
+    as reza seized maker
+that "  and_has_a_step_for_the_kit_but_none_for_the_disks" \
+    result_has "{'new-kit', 'connect'} & {s.step for s in j.steps} == {'new-kit'}"
 that a_trustee__is_not_sent_to_confirm eval 'leaves 0 as ana requests && lacks confirm'
 that a_yes_to_the_kit__trusts_its_roll reply confirm kit:cam=yes
 that a_no__trusts_none reply confirm kit:spare=no
@@ -79,16 +83,18 @@ that confirm__asks_for_the_passphrase_once asks_once no
 that "  and_does_not_advise_itself" eval 'heard Blocked && lacks "safelight confirm"'
 as reza --passphrase-file right passphrase change --new-no-passphrase >/dev/null 2>&1
 
-# --- new lockers and new credentials
-that seized__needs_only_the_server yields 0 \
-    "[l.state for l in j.lockers] == ['replaced'] and 'connect' not in [s.step for s in j.steps]" \
-    as reza seized maker
+# --- new credentials
 that a_kit__lacks_the_credentials_to_write yields 0 "said('no-write-credentials', keeper='far')" \
     as reza kit camera --out early.kit --new-no-passphrase
 renew() { stop && (umask 077 && "$SAFELIGHT" keep renew --root far film >new.access) && start; }
 that the_password__changes renew
 that a_trustee__is_sent_to_keeper_move fails 6 "keeper move far --access" as ana requests
 that "  and_not_to_keeper_choose" lacks "keeper choose"
+reads_disks() {
+    mv off/drawer/shut/a keepers && with_json 0 as ana requests && mv keepers/a off/drawer/shut
+}
+that a_reader_of_a_disk__is_told_what_it_may_miss \
+    eval 'reads_disks && heard_kind server-may-have-news "keeper move far --access"'
 move() { for mover; do as "$mover" keeper move far --access new.access || return 1; done; }
 that "  which_works" eval 'move ana bo reza && as ana requests'
 that a_kit__is_made_without_a_warning \
@@ -115,6 +121,8 @@ exports() { rm -rf out && as reza testimony export --for court --out out; grep -
 that a_reviewer__confirms_testimony testify
 that "  which_is_exported" exports
 that reject_all__blocks_it eval 'as reza confirm --reject-all new && ! exports'
+that "  and_the_export_names_the_way_back" \
+    says "confirm --rejected" as reza testimony export --for court --out other
 that rejected__asks_about_it reply "confirm --rejected" testimony:new=yes
 that "  and_a_yes_brings_it_back" exports
 the_end

@@ -235,7 +235,7 @@ that "a_new_recovery_record__is_stored" as maker person words --way-back
 that "a_card_that_grew__is_offloaded_again" grown_card
 that "check__asks_for_both_rolls" fails 7 "do not format" as maker check camera/A001
 that "check_by_number__does_too" fails 7 "do not format" as maker check "$(first_number)"
-that "restore__names_the_newer_roll" \
-    fails 0 "'camera-2/A001' is another offload" as maker restore camera/A001 first
+that "restore__brings_the_newer_roll" \
+    eval 'as maker restore camera/A001 first && cmp grown/C2.MXF first/C2.MXF'
 that "a_later_copy__knows_it_without_keepers" late_copy
 the_end

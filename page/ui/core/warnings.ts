@@ -53,6 +53,11 @@ export function warnedOf(from: Source, ...kinds: string[]) {
     return warningsOf(from).some((message) => hasKind(message, ...kinds));
 }
 
+/** Even if the message is not for people. */
+export function reported(from: Source, kind: string) {
+    return allWarningsOf(from).some((message) => hasKind(message, kind));
+}
+
 export function warningsAbout(from: Source, keeper: string) {
     return warningsOf(from).filter((message) => message.values?.keeper === keeper);
 }

@@ -42,8 +42,10 @@ export const KEEPERS_SENTENCES: Sentences = {
     "keeper-stalled": () => [_("No data is reaching %s. Safelight is still trying."), "keeper"],
     "keeper-login-failed": () =>
         [_("The credentials for %s do not work. Get new ones from its operator or the administrator."), "keeper"],
+    "server-may-have-news": () =>
+        [_("%s refuses your credentials. If they were changed after an arrest, a thief's rolls may look trusted here. Enter the new ones under Keepers."), "keeper"],
     "no-write-credentials": () =>
-        [_("This kit cannot write to %s. Enter that server's credentials under Keepers, and make the kit again."), "keeper"],
+        [_("This kit cannot write to %s. Enter that server's credentials under Keepers, and make another kit."), "keeper"],
     "credentials-unchanged": () =>
         [_("The new credentials for %s failed the test. Nothing was changed."), "keeper"],
     "credentials-shared": () =>

@@ -13,7 +13,7 @@ import { big, heading } from "../core/parts";
 import { BACK, moment, question } from "../core/screen";
 import { sessionState } from "../core/session";
 import { loadStatus, type Question, type Status } from "../core/status";
-import { warnedOf } from "../core/warnings";
+import { reported } from "../core/warnings";
 import { world } from "../core/world";
 import {
     type ListedKit, type ListedPerson, type LockerRequest, type Motion, type OldKits,
@@ -86,7 +86,7 @@ async function withHolders(team: Team, fields: JobFields): Promise<Team> {
         ? await statusForOldKits(key, kits, fields) : undefined;
     host.team.noteOldKits(status ?? {});
     const work = [...people, ...kits].some((one) => one.revoked) ||
-        warnedOf(persons, "journal-untrusted")
+        reported(persons, "journal-untrusted")
         ? await run("undecided-work", fields, key) : undefined;
     // Only a former administrator's key adds people, kits and keepers that can get a No.
     const refused = people.some((one) => one.revoked && one.role === "maker")

@@ -277,7 +277,7 @@ void sl_credentials_warn_if_none_for_writing(struct sl *sl, const struct sl_vaul
                     _("this kit cannot write to keeper '%s': you have only a member's credentials\n"
                       "  get the others from its owner, and run: safelight keeper move %s --access "
                       "FILE\n"
-                      "  then make the kit again"),
+                      "  then make another kit, under a new name"),
                     name, sl_shell_quoted(name).text);
     }
 }

@@ -406,6 +406,22 @@ static bool needs_attention(const struct sl_production *prod, const struct sl_jo
             rolls > 0);
 }
 
+/* A password is changed after a seizure, and the revocation may be only at that server (AWAY-3). */
+static void warn_of_refusing_servers(struct sl *sl, const struct sl_journal *j)
+{
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        const struct sl_journal_keeper *k = &j->keepers[i];
+        if (k->unreachable && (sl_news_count_servers(j->vault) >> i & 1) != 0 &&
+            sl_meaning_has_kind(&k->first_error.meaning, "server-refuses"))
+            sl_warn(
+                sl, SL_TAG("server-may-have-news", .keeper = k->info->alias),
+                _("keeper '%s' refuses your password or key. If it was changed after an arrest, "
+                  "a thief's rolls may look trusted here\n"
+                  "  get the new one, and run: safelight keeper move %s --access FILE"),
+                k->info->alias, sl_shell_quoted(k->info->alias).text);
+    }
+}
+
 /* Every command that loads the journal warns about entries that keepers hide or that somebody
  * forged, whatever else the command does. */
 static void warn_of_journal_anomalies(struct sl *sl, const struct sl_production *prod,
@@ -580,6 +596,7 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
     sl_lost_news_note_reading(prod, j);
     /* The load may have just brought a revocation to a disk that was away. */
     (void)sl_access_copies_update_revocations(prod->home, j);
+    warn_of_refusing_servers(sl, j);
     warn_of_journal_anomalies(sl, prod, j);
     if (!prod->expects_missing_entries)
         warn_of_unstored_entries(sl, j);

@@ -205,6 +205,7 @@ static void warn_of_undecided_kits(const struct seizure *s)
         if (added == NULL || added->role != SL_ROLE_CAPTURE)
             continue;
         const struct sl_printable_name name = sl_printable(added->alias);
+        s->result->has_unconfirmed_kits = true;
         sl_warn(
             s->sl, SL_TAG("undecided-kits-exposed", .name = name.text),
             _("unconfirmed kits, such as '%s', may still encrypt for the seized key\n"

@@ -89,11 +89,14 @@ sl_rc sl_export_obstacles_check(const struct sl_testimony_item *testimony, unsig
     if (!has_consent(testimony, consent))
         return SL_OK;
     if (is_blocked(text))
-        return sl_fail_as(err, SL_E_REFUSED,
-                          text->entry->decision == SL_REJECTED ? SL_CODE("rejected") : NULL,
-                          _("testimony %.12s is held back: it is blocked\n"
-                            "  if it is genuine, submit it again: safelight testimony add FILE"),
-                          id);
+        return sl_fail_as(
+            err, SL_E_REFUSED, text->entry->decision == SL_REJECTED ? SL_CODE("rejected") : NULL,
+            text->entry->decision == SL_REJECTED
+                ? _("testimony %.12s is held back: it is blocked\n"
+                    "  if it is genuine, the administrator runs: safelight confirm --rejected")
+                : _("testimony %.12s is held back: it is blocked\n"
+                    "  if it is genuine, submit it again: safelight testimony add FILE"),
+            id);
     if (testimony->duplicate_id)
         return sl_fail(
             err, SL_E_REFUSED,
@@ -128,6 +131,8 @@ void sl_export_obstacles_warn_of_rejected_withdrawal(struct sl *sl,
                 _("'%s' withdrew consent for testimony %.12s, but this does not count because "
                   "their key is blocked\n"
                   "  ask the author before you pass this testimony on"),
-                sl_printable(sl_testimony_entry_author(testimony->rejected_withdrawal)).text,
+                sl_printable(
+                    sl_message_person(sl_testimony_entry_author(testimony->rejected_withdrawal)))
+                    .text,
                 (const char *)testimony->submission->id.at);
 }

@@ -171,7 +171,8 @@ sl_rc sl_home_load_vault(struct sl_home *h, const char *alias,
                          struct sl_vault **ret, struct sl_err *err);
 
 /* Reports whether sl_home_load_vault() would need a passphrase. */
-sl_rc sl_home_is_vault_encrypted(struct sl_home *h, const char *alias, bool *ret, struct sl_err *err);
+sl_rc sl_home_is_vault_encrypted(struct sl_home *h, const char *alias, bool *ret,
+                                 struct sl_err *err);
 /* Like sl_home_load_vault(), with a passphrase that is already known (NULL: none). */
 sl_rc sl_home_load_vault_no_prompt(struct sl_home *h, const char *alias,
                                    const struct sl_secret *passphrase, struct sl_vault **ret,
