@@ -18,8 +18,12 @@ pages=$SL_SOURCE/docs/man
 options_in() { grep -o -E -e '--[a-z][a-z-]*' "$1" | sort -u; }
 
 that "help__fits_80_columns" within help.txt
-that "help__without_a_verb_is_the_same_as_the_option" \
-    sh -c '"$0" --help | cmp - help.txt && "$0" -h | cmp - help.txt' "$SAFELIGHT"
+"$SAFELIGHT" --help >short.txt
+that "short_help__fits_one_screen" eval 'within short.txt && [ "$(wc -l <short.txt)" -le 22 ]'
+that "short_help__has_a_dozen_lines_of_the_whole_list" \
+    is "$(grep '^  [a-z]' short.txt | grep -c -x -F -f - help.txt)" 12
+that "short_help__says_how_to_see_all" \
+    sh -c '"$0" -h | cmp - short.txt && grep -q ": safelight help$" short.txt' "$SAFELIGHT"
 for verb in $verbs; do
     that "help__${verb}_goes_to_standard_output_within_80_columns" \
         sh -c '"$0" $1 --help >page 2>err && [ ! -s err ] && [ -s page ] &&
@@ -105,6 +109,10 @@ sael seal
 refuze refuse
 ofload offload
 passphrse passphrase
+backup offload
+verify check
+revoke seized
+List ls
 END' "$SAFELIGHT"
 that "words__a_verb_that_is_like_none_is_no_question" sh -c '
     for typed in x ls2z nonsense wonderfully-long-word-that-is-no-verb; do

@@ -205,6 +205,8 @@ void sl_cli_verified_entry_json(struct sl_json_writer *writer,
 /* Prints the help page of `name`, or the list of commands if it is NULL. Returns SL_E_USAGE for an
  * unknown command. */
 sl_rc sl_cli_show_help(struct sl_cli *c, const char *name, struct sl_err *err);
+/* For `safelight --help`: only the commands of a film's daily life. Its JSON has all. */
+sl_rc sl_cli_show_short_help(struct sl_cli *c, struct sl_err *err);
 sl_rc sl_cli_show_version(struct sl_cli *c);
 
 /* Selects the language for this run. `program` is argv[0]. */

@@ -40,7 +40,7 @@ static const char *common_options_help(void)
              "      --progress bar|json|none   how to show progress on standard error\n"
              "  -q, --quiet                    print only warnings and errors\n"
              "  -v, --verbose                  also print details\n"
-             "  -h, --help                     show this page, or the help for a command\n"
+             "  -h, --help                     show the main commands, or a command's help\n"
              "      --version                  show the version, formats and build\n");
 }
 
@@ -65,16 +65,20 @@ static void write_commands_json(struct sl_json_writer *writer)
     sl_json_put_string(writer, "page", common_options_help());
 }
 
+static void print_command(struct sl_cli *c, const struct sl_cli_command *command)
+{
+    const struct sl_view summary = command_summary(command);
+
+    sl_cli_print(&c->out, "  %-11s %.*s\n", command->name, (int)summary.len,
+                 (const char *)summary.at);
+}
+
 static void print_command_group(struct sl_cli *c, enum sl_cli_group group)
 {
     sl_cli_print(&c->out, "%s:\n", sl_cli_group_title(group));
-    for (size_t i = 0; sl_cli_command_at(i) != NULL; i++) {
-        const struct sl_cli_command *command = sl_cli_command_at(i);
-        struct sl_view summary = command_summary(command);
-        if (command->group == group)
-            sl_cli_print(&c->out, "  %-11s %.*s\n", command->name, (int)summary.len,
-                         (const char *)summary.at);
-    }
+    for (size_t i = 0; sl_cli_command_at(i) != NULL; i++)
+        if (sl_cli_command_at(i)->group == group)
+            print_command(c, sl_cli_command_at(i));
 }
 
 /* The help pages are the same on every system, so on Windows a note follows any page that mentions
@@ -90,9 +94,7 @@ static void print_windows_note_if_needed(struct sl_cli *c, const char *page)
               "Remarks on /var/tmp, /media, XDG, SIGUSR1 and man apply only to Linux.\n"));
 }
 
-/* Shell completion parses this output: it reads the command names from "commands:" up to the first
- * empty line. */
-static void print_command_list(struct sl_cli *c)
+static void print_usage(struct sl_cli *c)
 {
     sl_cli_print(&c->out, "%s",
                  _("safelight: encrypted backup of camera cards that survives a raid\n"
@@ -100,6 +102,13 @@ static void print_command_list(struct sl_cli *c)
                    "usage: safelight [OPTION]... COMMAND [ARGUMENT]...\n"
                    "\n"
                    "commands:\n"));
+}
+
+/* Shell completion parses this output: it reads the command names from "commands:" up to the first
+ * empty line. */
+static void print_command_list(struct sl_cli *c)
+{
+    print_usage(c);
     for (enum sl_cli_group group = SL_CLI_EVERYDAY; group < SL_CLI_GROUP_COUNT; group++)
         print_command_group(c, group);
     sl_cli_print(&c->out, "\n%s\n%s", common_options_help(),
@@ -127,6 +136,27 @@ sl_rc sl_cli_show_help(struct sl_cli *c, const char *name, struct sl_err *err)
         _("For the options of every command, such as --home, --passphrase-file and --json,\n"
           "see: safelight help\n"));
     print_windows_note_if_needed(c, command->help());
+    return SL_OK;
+}
+
+sl_rc sl_cli_show_short_help(struct sl_cli *c, struct sl_err *err)
+{
+    /* In the order in which a film needs them. */
+    static const char *const DAILY[] = {
+        "web", "init",    "kit",     "offload", "send",   "status",
+        "ls",  "restore", "receive", "keeper",  "repair", "seized"
+    };
+    const struct sl_cli_command *command = NULL;
+
+    write_commands_json(sl_cli_json_begin(&c->out, "help"));
+    print_usage(c);
+    for (size_t i = 0; i < sizeof DAILY / sizeof *DAILY; i++) {
+        SL_TRY(sl_cli_find_command(DAILY[i], &command, err));
+        print_command(c, command);
+    }
+    sl_cli_print(&c->out, "\n%s",
+                 _("To learn about one command:           safelight COMMAND --help\n"
+                   "To see all commands, and the options: safelight help\n"));
     return SL_OK;
 }
 

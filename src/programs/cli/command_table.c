@@ -3,6 +3,7 @@
  * The table of all commands, each with its group in `safelight help`.
  */
 #include <string.h>
+#include <strings.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
@@ -98,6 +99,60 @@ const struct sl_cli_command *sl_cli_command_at(size_t index)
     return index < sizeof COMMANDS / sizeof *COMMANDS ? &COMMANDS[index] : NULL;
 }
 
+/* The names that other programs have for the same task. They are only suggested, so that each
+ * command has one name to learn. */
+static const char *guess_command(const char *name)
+{
+    static const struct {
+        const char *typed, *meant;
+    } GUESSES[] = {
+        { "backup", "offload" },
+        { "back-up", "offload" },
+        { "copy", "offload" },
+        { "import", "offload" },
+        { "ingest", "offload" },
+        { "store", "offload" },
+        { "verify", "check" },
+        { "revoke", "seized" },
+        { "block", "seized" },
+        { "stolen", "seized" },
+        { "lost", "keeper lost" },
+        { "list", "ls" },
+        { "dir", "ls" },
+        { "find", "ls" },
+        { "snapshots", "ls" },
+        { "recover", "restore" },
+        { "extract", "restore" },
+        { "get", "restore" },
+        { "download", "restore" },
+        { "export", "restore" },
+        { "create", "init" },
+        { "new", "init" },
+        { "upload", "send" },
+        { "sync", "send" },
+        { "push", "send" },
+        { "health", "status" },
+        { "info", "status" },
+        { "fix", "repair" },
+        { "disk", "keeper" },
+        { "disks", "keeper list" },
+        { "password", "passphrase" },
+        { "passwd", "passphrase" },
+        { "gui", "web" },
+        { "window", "web" },
+        { "share", "hand-over" },
+        { "vote", "approve" },
+        { "grant", "locker grant" },
+        { "join", "person accept" },
+        { "accept", "person accept" },
+    };
+
+    for (size_t i = 0; i < sizeof GUESSES / sizeof *GUESSES; i++)
+        if (strcasecmp(GUESSES[i].typed, name) == 0)
+            return GUESSES[i].meant;
+    return NULL;
+}
+
 sl_rc sl_cli_find_command(const char *name, const struct sl_cli_command **ret, struct sl_err *err)
 {
     const char *names[sizeof COMMANDS / sizeof *COMMANDS + 1] = { NULL };
@@ -109,7 +164,8 @@ sl_rc sl_cli_find_command(const char *name, const struct sl_cli_command **ret, s
             return SL_OK;
         }
     }
-    const char *suggestion = sl_cli_suggest_name(name, names);
+    const char *guess = guess_command(name);
+    const char *suggestion = guess != NULL ? guess : sl_cli_suggest_name(name, names);
     if (suggestion != NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("unknown command '%s'; did you mean '%s'?\n"

@@ -134,13 +134,13 @@ static sl_rc dispatch_command_line(struct sl_cli *c, struct sl_err *err)
     if (rc != SL_OK)
         return append_help_hint(rc, NULL, err);
     if (help)
-        return sl_cli_show_help(c, NULL, err);
+        return sl_cli_show_short_help(c, err);
     if (version)
         return sl_cli_show_version(c);
     if (optind >= c->argc)
         return sl_fail(err, SL_E_USAGE,
                        _("no command was given\n"
-                         "  see: safelight help"));
+                         "  see: safelight --help"));
     c->args_before_command = optind - 1;
     c->argc -= optind;
     c->argv += optind;
