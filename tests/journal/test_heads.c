@@ -97,7 +97,7 @@ static void missing__one_authors_heads_show_what_all_rolled_back(void)
     SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     all_is_well(j);
     writer_lose(&s.c.writer, s.c.writer.maker, 3, WRITER_ALL);
-    missing_is(&s, 1, "entry 3 by 'maker' is missing, although 'set' saw it");
+    missing_is(&s, 1, "entry 3 by the administrator is missing, although 'set' saw it");
     scene_end(&s);
 }
 
@@ -129,7 +129,7 @@ static void missing__a_chain_shows_what_is_missing_within(void)
     scene_new(&s);
     writer_lose(&s.c.writer, s.c.writer.maker, 0, WRITER_ALL);
     writer_lose(&s.c.writer, s.c.writer.maker, 3, WRITER_ALL); /* the end: no witness */
-    missing_is(&s, 1, "entry 0 by 'maker' is missing, although later entries exist");
+    missing_is(&s, 1, "entry 0 by the administrator is missing, although later entries exist");
     scene_end(&s);
 }
 
@@ -148,7 +148,7 @@ static void missing__is_counted_once_whoever_saw_it(void)
     cast_writes(&s.c, trustee, SL_ENTRY_OPENED);
     writer_lose(&s.c.writer, s.c.writer.maker, 4, WRITER_ALL);
     writer_lose(&s.c.writer, s.c.writer.maker, 3, WRITER_ALL);
-    missing_is(&s, 2, "entry 3 by 'maker' is missing, although 't2' saw it");
+    missing_is(&s, 2, "entry 3 by the administrator is missing, although 't2' saw it");
     sl_session_writer_free(trustee);
     scene_end(&s);
 }
@@ -237,7 +237,7 @@ static void missing__a_disagreement_convicts_nobody(void)
     SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     CHECK_EQ(j->disagreements, 1);
     CHECK(strstr(j->disagreement_text, "'set' saw a different version of journal entry 3 by "
-                                       "'maker' than the keepers now return") != NULL);
+                                       "the administrator than the keepers now return") != NULL);
     CHECK_EQ(j->convicted, 0);
     CHECK_EQ(j->missing, 0);
     CHECK_EQ(j->untrusted, 0);

@@ -116,9 +116,10 @@ static void memory__alone_shows_what_all_keepers_rolled_back(void)
     scene_new(&s);
     look_and_find(&s, 0, "");
     writer_lose(&s.c.writer, s.c.writer.maker, 3, WRITER_ALL);
-    look_and_find(&s, 1, "entry 3 by 'maker' is missing, although this key folder saw it");
+    look_and_find(&s, 1,
+                  "entry 3 by the administrator is missing, although this key folder saw it");
     writer_lose(&s.c.writer, s.c.writer.maker, 2, WRITER_ALL);
-    look_and_find(&s, 2, "entry 2 by 'maker'");
+    look_and_find(&s, 2, "entry 2 by the administrator");
     scene_end(&s);
 }
 

@@ -129,7 +129,8 @@ static void revoked__is_a_witness_to_what_it_lists(void)
     writer_lose(&s.c.writer, s.seen, 2, WRITER_ALL);
     SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     CHECK_EQ(j->missing, 1);
-    CHECK(strstr(j->missing_text, "entry 2 by 'set' is missing, although 'maker' saw it") != NULL);
+    CHECK(strstr(j->missing_text,
+                 "entry 2 by 'set' is missing, although the administrator saw it") != NULL);
     scene_end(&s);
 }
 

@@ -127,3 +127,13 @@ void sl_message_resume_translation(locale_t previous)
 {
     (void)uselocale(previous);
 }
+
+bool sl_message_is_first_administrator(const char *alias)
+{
+    return strcmp(alias, _("maker")) == 0;
+}
+
+const char *sl_message_person(const char *alias)
+{
+    return sl_message_is_first_administrator(alias) ? _("the administrator") : alias;
+}

@@ -56,3 +56,8 @@ uint32_t sl_utf8_decode_char(struct sl_view in, size_t *length);
  * reserved characters '~', '=' and ',', and must not start with '.' or '-'. Otherwise returns
  * SL_E_USAGE, with `what` ("roll", "locker") in the message. */
 sl_rc sl_alias_check(struct sl_view name, const char *what, struct sl_err *err);
+
+/* The journal calls the first administrator "maker". A message shows that name only where somebody
+ * must type it. No alias can imitate the result, because an alias has no space (FORMAT-6). */
+bool sl_message_is_first_administrator(const char *alias);
+const char *sl_message_person(const char *alias);

@@ -76,8 +76,10 @@ static sl_rc find_rolls_by_number(const struct sl_audit_args *args, const char *
     return sl_fail(err, SL_E_USAGE,
                    _("two rolls have the number %s: '%s' by %s, and '%s' by %s\n"
                      "  find out which roll is meant, and give its name"),
-                   roll->number, format_roll_path(j, roll).text, sl_printable(roll->author).text,
-                   format_roll_path(j, other).text, sl_printable(other->author).text);
+                   roll->number, format_roll_path(j, roll).text,
+                   sl_printable(sl_message_person(roll->author)).text,
+                   format_roll_path(j, other).text,
+                   sl_printable(sl_message_person(other->author)).text);
 }
 
 struct check_run {

@@ -64,7 +64,7 @@ static void print_matching_testimonies(struct sl *sl, const struct sl_testimony_
                         : _("the id '%s' matches testimony %.*s~%s, by '%s' on %s, which "
                             "is not trusted"),
                     query->text, (int)item->id.len, (const char *)item->id.at, item->fingerprint,
-                    sl_printable(item->entry->fields->author.alias).text,
+                    sl_printable(sl_message_person(item->entry->fields->author.alias)).text,
                     sl_timestamps_format_day(item->entry->claimed_time).text);
     }
 }

@@ -83,6 +83,11 @@ struct sl_cli_safe_text sl_cli_escape(const char *text)
     return escaped;
 }
 
+struct sl_cli_safe_text sl_cli_person(const char *alias)
+{
+    return sl_cli_escape(sl_message_person(alias));
+}
+
 sl_rc sl_cli_parse_number(const char *text, unsigned max, const char *option_name, unsigned *ret,
                           struct sl_err *err)
 {

@@ -156,3 +156,5 @@ struct sl_cli_safe_text {
     char text[300];
 };
 struct sl_cli_safe_text sl_cli_escape(const char *text);
+/* The same for the name of a person, as sl_message_person() gives it. */
+struct sl_cli_safe_text sl_cli_person(const char *alias);

@@ -58,7 +58,7 @@ static void print_roll_origin(struct sl_cli_out *o, const struct sl_checked *r)
 {
     if (r->verdict.number[0] != '\0')
         sl_cli_print_wrapped(o, _("  roll number %s, offloaded by %s\n"), r->verdict.number,
-                             sl_cli_escape(r->author).text);
+                             sl_cli_person(r->author).text);
     if (r->offloaded == 0)
         return;
     if (r->files > 0)

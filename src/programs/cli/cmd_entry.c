@@ -75,7 +75,7 @@ static void write_entry_json(struct sl_json_writer *writer, const struct sl_entr
 
 static sl_rc show_listed_entry(void *ctx, const struct sl_entry_line *entry, struct sl_err *err)
 {
-    struct sl_cli_safe_text author = sl_cli_escape(entry->author);
+    struct sl_cli_safe_text author = sl_cli_person(entry->author);
     struct sl_cli_rows *rows = ctx;
 
     rows->count++;

@@ -52,7 +52,7 @@ static const char *describe_trust(enum sl_roll_trust trust)
 static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item,
                        enum sl_roll_trust trust, const char *name)
 {
-    struct sl_cli_safe_text author = sl_cli_escape(item->author == NULL ? "" : item->author);
+    struct sl_cli_safe_text author = sl_cli_person(item->author == NULL ? "" : item->author);
 
     sl_cli_print(o, _("%10s  %s  %s  (number %s, files %llu, by %s)%s%s\n"),
                  item->readable ? sl_amount_format_bytes(item->bytes).text : "-",

@@ -98,7 +98,7 @@ static void describe_journal_file(struct sl_cli_out *out, const struct sl_mail_r
             "  the newest entry by somebody else is from %s\n"
             "  verification code: %s\n"
             "    in numbers: %s\n"),
-          sl_cli_escape(r->sender).text, sl_cli_format_local_time(r->made).text,
+          sl_cli_person(r->sender).text, sl_cli_format_local_time(r->made).text,
           sl_cli_format_local_time(r->newest).text, r->words, numbers);
     if (r->added == 0)
         print(out, "%s", _("  it contains nothing new\n"));
@@ -163,7 +163,7 @@ static sl_rc store_reply_file_at_keepers(struct sl_cli *c, const struct mail_arg
     sl_cli_print(&c->out,
                  carried.added > 0 ? _("the reply from '%s' is now in the journal\n")
                                    : _("the reply from '%s' was already in the journal\n"),
-                 sl_cli_escape(carried.sender).text);
+                 sl_cli_person(carried.sender).text);
     write_mail_report_json(args, SUB_CARRY, &carried);
     return SL_OK;
 }

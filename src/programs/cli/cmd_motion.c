@@ -165,7 +165,7 @@ void sl_cli_print_motion(const struct sl_order_shown *motion, struct sl_cli_out 
         print_proposed_trustees(motion, out, print);
     if (motion->who[0] != '\0' && motion->claimed != 0)
         print(out, _("  proposed by '%s' on %s (by their own clock)\n"),
-              sl_cli_escape(motion->who).text, sl_cli_format_local_time(motion->claimed).text);
+              sl_cli_person(motion->who).text, sl_cli_format_local_time(motion->claimed).text);
     if (motion->revoked && !motion->holds)
         print(out, "%s", _("  THE KEY THAT PROPOSED THIS MOTION HAS BEEN REVOKED\n"));
     if (motion->holds)
@@ -385,8 +385,11 @@ static void print_takeover(const struct takeover *t, const struct sl_order_settl
 
     sl_cli_print(&c->out, "%s", _("You are the administrator.\n"));
     for (unsigned i = 0; i < t->name_count; i++)
-        sl_cli_print_wrapped(&c->out, _("The key of '%s' is blocked.\n"),
-                             sl_cli_escape(t->names[i]).text);
+        if (sl_message_is_first_administrator(t->names[i]))
+            sl_cli_print(&c->out, "%s\n", _("The previous administrator's key is blocked."));
+        else
+            sl_cli_print_wrapped(&c->out, _("The key of '%s' is blocked.\n"),
+                                 sl_cli_escape(t->names[i]).text);
     sl_cli_replies_print_result(t->question.replies);
     sl_cli_work_print_silent_keepers(&c->out, false, result->silent, result->silent_count);
     if (result->missing > 0)

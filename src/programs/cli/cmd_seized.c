@@ -84,6 +84,8 @@ static void print_revocation(struct sl_cli_out *o, const struct sl_seized_done *
               "A quorum of the old shares still unlocks every locker, even a new one. "
               "Ask the other former trustees to destroy every copy of their shares.\n"),
             name.text);
+    else if (result->role == SL_SEIZED_FORMER_MAKER)
+        sl_cli_print(o, "%s\n", _("The previous administrator's key is blocked."));
     else if (result->again)
         sl_cli_print(o, _("'%s' is already blocked.\n"), name.text);
     else if (result->revoked)
@@ -194,7 +196,7 @@ static void advise_new_credentials(struct step_list *steps, const struct sl_seiz
             _("Have the keepers' owners change the passwords and keys, and enter the new "
               "ones. (On a Safelight keeper server, the owner runs: safelight keep renew.) "
               "Older kits then cannot send there. If this takes more than an hour, make the "
-              "new kits first, and make them again after the change."));
+              "new kits first, and make others after the change."));
     for (unsigned i = 0; i < result->keeper_count; i++) {
         (void)snprintf(arguments, sizeof arguments, "keeper move %s --access FILE",
                        sl_shell_quoted(result->keepers[i]).text);
@@ -296,8 +298,12 @@ static void show_next_steps(struct step_list *steps, const struct sl_seized_done
     }
     if (!replaced)
         return;
-    if (result->old.kit_count > 0)
+    if (result->old.kit_count > 0) {
         advise_new_kits(steps, result);
+    } else if (result->has_unconfirmed_kits) {
+        print_step_heading(steps, "new-kit", _("Give the crew a new kit, under a new name."));
+        show_step_command(steps, true, "kit LOCKER --out FILE");
+    }
     print_step_heading(
         steps, "other-writers",
         _("Old pages for witnesses, and offloads from members' own key folders, go on "

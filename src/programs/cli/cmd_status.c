@@ -244,7 +244,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
         o, r->at_most > 0 ? _("  %s: %s, up to %s, by %s: %s\n") : _("  %s: %s, %s, by %s: %s\n"),
         r->number, sl_cli_format_local_time(r->claimed).text,
         sl_amount_format_bytes(r->at_most > 0 ? r->at_most : r->bytes).text,
-        sl_cli_escape(r->author[0] != '\0' ? r->author : _("unknown key")).text,
+        sl_cli_person(r->author[0] != '\0' ? r->author : _("unknown key")).text,
         roll->misread                     ? _("misread")
         : roll->holders.kept              ? _("kept")
         : roll->holders.safe_as_last_seen ? _("safe")
@@ -345,7 +345,7 @@ static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view vi
                      misread      ? _("misread")
                      : r.is.whole ? _("complete")
                                   : _("incomplete"),
-                     sl_cli_escape(r.is.author[0] != '\0' ? r.is.author : _("unknown key")).text,
+                     sl_cli_person(r.is.author[0] != '\0' ? r.is.author : _("unknown key")).text,
                      sl_cli_format_local_time(r.claimed).text);
         if (r.rejected)
             sl_cli_print(

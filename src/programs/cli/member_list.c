@@ -24,8 +24,8 @@ static const char *describe_role(const struct sl_person_line *member)
         return _("BLOCKED: anything that this key writes now is not trusted");
     switch (member->role) {
     case SL_PERSON_MAKER:
-        return strcmp(member->alias, _("maker")) == 0
-                   ? _("created the production")
+        return sl_message_is_first_administrator(member->alias)
+                   ? _("administrator, created the production")
                    : _("administrator, appointed by the trustees");
     case SL_PERSON_TRUSTEE:
         return member->accepted ? _("trustee, has accepted") : _("trustee, has not accepted yet");

@@ -111,7 +111,7 @@ void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_record_line *t
     make_text_preview(testimony->text, preview);
     sl_cli_print(o, _("%.*s  submitted %s by %s%s%.*s\n"), SHORT_ID_LEN, testimony->id,
                  sl_cli_format_utc_day(testimony->day).text,
-                 testimony->author[0] != '\0' ? sl_cli_escape(testimony->author).text : "?",
+                 testimony->author[0] != '\0' ? sl_cli_person(testimony->author).text : "?",
                  testimony->about[0] != '\0' ? _(", about ") : "", SHORT_ID_LEN, testimony->about);
     if (!full_text && testimony->as.summary[0] == '\0' && preview[0] != '\0')
         print_verbatim(o, "  ", preview);

@@ -28,8 +28,9 @@ static const char *format_observer_name(const struct sl_journal *j, size_t seen_
         return ret;
     }
     const char *alias = sl_journal_session_at(j, seen_by).author;
-    struct sl_view name = sl_view_of(alias);
-    (void)snprintf(ret, LABEL_BYTES, "'%.90s'", sl_message_escape(name, plain, sizeof plain));
+    struct sl_view name = sl_view_of(sl_message_person(alias));
+    (void)snprintf(ret, LABEL_BYTES, sl_message_is_first_administrator(alias) ? "%.90s" : "'%.90s'",
+                   sl_message_escape(name, plain, sizeof plain));
     return ret;
 }
 
