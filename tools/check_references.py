@@ -62,7 +62,7 @@ def named_commits(top: pathlib.Path) -> list[str]:
     releases = RELEASE.findall(page.read_text("utf-8")) if page.exists() else []
     commit = re.compile("|".join([r"\b[Cc]ommit `?[0-9a-f]{7,40}\b",
                                   *(rf"\b{release}" for release in releases)]))
-    documents = sorted(top.glob("*.md")) + c_text.sources(top, "docs", suffixes=(".md", ".1"))
+    documents = sorted(top.glob("*.md")) + c_text.sources(top, "docs", suffixes=(".md", ".notes"))
     return [f"{path.relative_to(top)}:{number}: a commit hash belongs only in {COMPATIBILITY}"
             for path in documents if path != page
             for number, line in enumerate(path.read_text("utf-8").splitlines(), 1)

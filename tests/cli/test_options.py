@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each command accepts every option that its help or its man page lists, or that it had in a
-release (released_options.txt). $SAFELIGHT is the program. Prints TAP.
+"""Each command accepts every option that its help lists, or that it had in a release
+(released_options.txt). $SAFELIGHT is the program. Prints TAP.
 
 Each option is followed by an unknown one, so no command runs. The parser stops at the first
 mistake, so it has accepted the option if its error is the same as for the unknown option alone.
@@ -15,7 +15,6 @@ import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
 TOP = HERE.parents[1]
-MAN = TOP / "docs/man"
 OPTION = re.compile(r"(?<![\w-])(--[a-z][a-z0-9-]*|-[a-zA-Z0-9](?![\w-]))")
 UNKNOWN = "--no-such-option"
 VALUES = {"--progress": "none"}  # The parser takes "1" as the value of every other option.
@@ -36,13 +35,6 @@ def listed_in_help(page):
     usage = re.findall(r"^usage:.*(?:\n .*)*", page, re.M)
     rows = re.findall(r"^ {2,6}(-\S+(?: \S+)*)", page, re.M)
     return set(OPTION.findall(" ".join(usage + rows)))
-
-
-def listed_in_man(text):
-    """Those in the synopsis and at the head of a list item."""
-    synopsis = re.findall(r"^\.Sh SYNOPSIS\n(.*?)^\.Sh ", text, re.M | re.S)
-    source = " ".join(synopsis + re.findall(r"^\.It .*", text, re.M))
-    return set(OPTION.findall(re.sub(r"\bFl ", "-", source).replace("\\-", "-")))
 
 
 def released():
@@ -84,20 +76,12 @@ def results():
     yield "table_that_may_be_too_long__fails_the_build", [
         table for table, fits in tables.items() if compiles(table) != fits]
     overview, earlier = help_of(), released()
-    common = (listed_in_help(overview["page"]) | earlier.pop("*")
-              | listed_in_man((MAN / "safelight.1").read_text("utf-8")))
+    common = listed_in_help(overview["page"]) | earlier.pop("*")
     yield "common_options__are_accepted", [*refused(["version"], common - {"--version"}),
                                            *refused([], common & ENDING)]
-    pages = {path.stem.removeprefix("safelight-") for path in MAN.glob("safelight-*.1")}
-    for name in sorted(pages | set(earlier) | {verb["name"] for verb in overview["verbs"]}):
-        text = (MAN / f"safelight-{name}.1").read_text("utf-8")
-        if link := re.search(r"^\.so man1/(.*)", text, re.M):  # the second name of a command
-            text = (MAN / link[1]).read_text("utf-8")
-        in_help, in_man = listed_in_help(help_of(name)["page"]), listed_in_man(text)
-        faults = list(refused([name], in_help | in_man | earlier.get(name, set())))
-        if bool(in_help - common) != bool(in_man - common):
-            faults.append(f"a page was not understood: help has {in_help}, man has {in_man}")
-        yield name.replace("-", "_") + "__accepts_its_options", faults
+    for name in sorted(set(earlier) | {verb["name"] for verb in overview["verbs"]}):
+        options = listed_in_help(help_of(name)["page"]) | earlier.get(name, set())
+        yield name.replace("-", "_") + "__accepts_its_options", list(refused([name], options))
 
 
 def main():

@@ -24,7 +24,7 @@ test('workflows', find_program('test_workflows.sh'), args: [meson.project_source
 test('source pins', find_program('test_source_pins.sh'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 300)
 test('install', find_program('test_install.sh'), args: [meson.project_build_root()],
-  suite: 'main', protocol: 'tap', timeout: 300, is_parallel: false, depends: safelight)
+  suite: 'main', protocol: 'tap', timeout: 300, is_parallel: false, depends: [safelight, man_pages])
 with_tools = {'PYTHONPATH': meson.project_source_root() / 'tools'}
 test('runner', find_program('test_runner.py'),
   suite: ['unit', 'main'], protocol: 'tap', timeout: 300, env: with_tools)
@@ -36,5 +36,7 @@ test('message_kinds', find_program('test_message_kinds.py'), args: [meson.projec
   suite: ['unit', 'main'], protocol: 'tap', timeout: 120)
 test('manual', find_program('test_manual.py'), args: [meson.project_source_root()],
   suite: ['unit', 'main'], protocol: 'tap', timeout: 120)
+test('man_pages', find_program('test_man_pages.py'), args: [meson.project_source_root(), safelight,
+  man_pages], suite: ['unit', 'main'], protocol: 'tap', timeout: 120, env: with_tools)
 test('terminal_picture', find_program('test_terminal_picture.py'),
   args: [meson.project_source_root()], suite: ['unit', 'main'], protocol: 'tap')

@@ -68,7 +68,7 @@ def dead_links_in_package(top):
 
 
 def missing_pages(top, files):
-    """Comments, messages, man pages and the Windows folder's README.txt name pages by path."""
+    """Comments, messages, man page notes and the Windows folder's README.txt name pages by path."""
     return [f"{file.relative_to(top)}: {name.decode()}" for file in files
             for name in set(NAMED_PAGE.findall(file.read_bytes())) - INVENTED_PAGES
             if not (top / name.decode()).exists()]

@@ -1,16 +1,15 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: a command works under both of its names, also in help, man pages, suggestions
-# and completion. --json reports the name that was typed.
+# Goal of this test: a command works under both of its names, also in help, suggestions and
+# completion. --json reports the name that was typed.
 # shellcheck source=/dev/null
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/data/completion/safelight.bash"
 
-same_help() { # FIRST SECOND: both names lead to one help page and one man page; FIRST is listed
+same_help() { # FIRST SECOND: both names lead to one help page; FIRST is listed
     "$SAFELIGHT" help "$1" | sed "1s/^safelight $1:/safelight $2:/" >page &&
         grep "^usage: safelight $1" page && grep "safelight $2. is another name" page &&
         "$SAFELIGHT" help "$2" | cmp - page && "$SAFELIGHT" "$2" --help | cmp - page &&
-        is "$(cat "$SL_SOURCE/docs/man/safelight-$2.1")" ".so man1/safelight-$1.1" &&
         is "$(_safelight_verbs "$SAFELIGHT" | grep -x -e "$1" -e "$2")" "$1"
 }
 for names in unlock:open motion:order sign:say signers:voice check-in:alive testimony:record; do

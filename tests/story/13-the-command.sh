@@ -1,8 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the command explains itself (help within 80 columns, a man page for every verb
-# that names every option, completion), says what is wrong with words, keeps results and talk
-# apart, and its exit codes are those of the manual.
+# Goal of this test: the command explains itself (help within 80 columns, completion), says what is
+# wrong with words, keeps results and talk apart, and its exit codes are those of the manual.
 . "$SL_SOURCE/tests/story/tap.sh"
 cheap_scrypt
 
@@ -13,9 +12,6 @@ that "help__lists_verbs" sh -c 'grep -q -w "$1" help.txt && [ -n "$0" ]' "$verbs
 within() { # FILE: 80 columns, no tab
     awk 'length($0) > 80 || /\t/ { print "too long: " $0; bad = 1 } END { exit bad }' "$1"
 }
-fl='s/Fl Fl \([a-z-]*\)/--\1/g; s/\\-/-/g' # mdoc's way to write an option
-pages=$SL_SOURCE/docs/man
-options_in() { grep -o -E -e '--[a-z][a-z-]*' "$1" | sort -u; }
 
 that "help__fits_80_columns" within help.txt
 "$SAFELIGHT" --help >short.txt
@@ -29,35 +25,12 @@ for verb in $verbs; do
         sh -c '"$0" $1 --help >page 2>err && [ ! -s err ] && [ -s page ] &&
             "$0" help $1 | cmp - page && "$0" $1 -h | cmp - page' "$SAFELIGHT" "$verb"
     that "help__${verb}_fits_80_columns" within page
-    page=$pages/safelight-$verb.1
-    that "man__${verb}_has_a_page" [ -s "$page" ]
-    sed "$fl" "$page" >man.txt 2>/dev/null
-    options_in page | grep -v -x -e --home -e --json -e --passphrase-file -e --help >wanted || true
-    that "man__${verb}_names_every_option" sh -c '
-        while read -r option; do
-            grep -q -w -e "$option" man.txt || { echo "missing: $option"; exit 1; }
-        done <wanted'
-    sed -n "s/^\(usage: \|  *\)safelight $verb \([a-z][a-z-]*\)\( .*\)\{0,1\}\$/\2/p" page >ways
-    that "man__${verb}_names_every_way_to_use_it" sh -c '
-        while read -r way; do
-            grep -q -x -e ".Nm safelight $1 $way" "$0" || { echo "missing: $way"; exit 1; }
-        done <ways' "$page" "$verb"
 done
 that "help__lists_the_verbs_of_the_quorum" sh -c '
     for verb in trustee init acks person invite kit locker unlock requests approve refuse entry \
         passphrase; do
         grep -q "^  $verb " help.txt || { echo "missing: $verb"; exit 1; }
     done'
-sed "$fl" "$pages/safelight.1" >man.txt
-that "man__names_every_option_that_every_verb_takes" sh -c '
-    sed -n "/^options of/,\$p" help.txt | grep -o -E -e "--[a-z][a-z-]*" | grep -v -e --help$ |
-        while read -r option; do
-            grep -q -w -e "$option" man.txt || { echo "missing: $option"; exit 1; }
-        done'
-sed -n '/^commands:/,/^$/s/^  \([a-z-]*\)  *\(.*\)/\1 \2/p' help.txt >verbs
-that "man__lists_the_verbs_as_help_does" sh -c '
-    sed -n "/^\.It Xr safelight-/{s/.*safelight-\([a-z-]*\) 1\$/\1/;N;s/\n/ /;p}" "$0/safelight.1" |
-        diff verbs -' "$pages"
 awk '/^commands:/ { on = 1; next } /^$/ { on = 0 } on { print /^ / ? $1 : $0 }' help.txt >groups
 that "help__groups_the_verbs_by_who_types_them" is "$(grep : groups | tr -d '\n')" \
     "everyday:on set:footage:people and keys:publishing and testimony:keepers:tools:"
@@ -65,33 +38,6 @@ that "help__begins_with_the_everyday_commands" is "$(head -n 7 groups | tr '\n' 
     "everyday: init offload ls restore status on set: "
 that "help__lists_encrypt_and_decrypt_under_one_name_each" \
     is "$(grep -e crypt -e seal groups | tr '\n' ' ')" "encrypt decrypt "
-that "man__groups_the_verbs_as_help_does" sh -c '
-    awk "/^.Sh COMMANDS/ { on = 1; next } /^.Sh OPTIONS/ { on = 0 }
-        on && /^[A-Z].*:\$/ { print tolower(\$0) }
-        on && /^.It Xr/ { sub(\"safelight-\", \"\", \$3); print \$3 }" "$0/safelight.1" |
-        diff groups -' "$pages"
-that "man__pages_are_named_as_help_names_the_verbs" sh -c '
-    for page in "$0"/safelight-*.1; do
-        sed -n "s/^\.Nm safelight-//p;s/^\.Nd //p" "$page" | paste -d" " - -
-    done | sort >named
-    sort verbs | diff - named' "$pages"
-that "man__every_page_is_installed" sh -c '
-    grep -o "safelight[a-z-]*\.1" "$0/meson.build" | sort >installed
-    ls "$0" | grep "\.1\$" | sort | diff - installed' "$pages"
-if command -v man >/dev/null && command -v groff >/dev/null; then
-    for page in "$pages"/*.1; do
-        grep -q '^\.so ' "$page" && continue # a link to another page, which resolves once installed
-        quiet_page() {
-            MANWIDTH=80 man --warnings -E UTF-8 -l -Tutf8 -Z "$page" 2>warned >/dev/null
-            rc=$?
-            cat warned
-            [ $rc = 0 ] && [ ! -s warned ]
-        }
-        that "man__$(basename "$page" .1)_renders_without_a_warning" quiet_page
-    done
-else
-    skip "man__renders_without_a_warning" "no man or groff on this machine"
-fi
 
 that "version__names_program_formats_and_build" sh -c '
     "$0" --version >v && grep -q "^safelight [0-9]" v && grep -q "^formats: " v &&

@@ -70,7 +70,7 @@ defaults() { # no authority is asked
     found=0
     while read -r url root; do
         grep -qaF "$url" "$SAFELIGHT" &&
-            grep -qF "$url" "$SL_SOURCE/docs/man/safelight-testimony.1" ||
+            grep -qF "$url" "$SL_SOURCE/docs/man/testimony.notes" ||
             return 1
         [ ! -e "/usr/share/ca-certificates/mozilla/$root.crt" ] || found=$((found + 1))
     done <<'END'
