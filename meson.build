@@ -166,6 +166,7 @@ if 'cli' in module_dep
     install_dir: get_option('datadir') / 'bash-completion/completions')
   install_data('src/jobs/testimony/check.sh', install_dir: get_option('datadir') / 'safelight',
     install_mode: 'rwxr-xr-x')
+  install_subdir('docs/schema', install_dir: get_option('datadir') / 'doc/safelight/docs')
   install_data('data/modules/safelight.conf', install_dir: 'lib/modules-load.d')
   configure_file(input: 'data/systemd/safelight-keep.service.in', output: 'safelight-keep.service',
     configuration: { 'BIN': get_option('prefix') / get_option('bindir') },

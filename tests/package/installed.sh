@@ -35,6 +35,7 @@ brought() {
     for file in applications/safelight.desktop bash-completion/completions/safelight \
         mime/packages/safelight.xml icons/hicolor/scalable/apps/safelight.svg safelight/check.sh \
         doc/safelight/docs/sheets/trustee.md doc/safelight/docs/fa/trustee.md \
+        doc/safelight/docs/schema/common.json doc/safelight/docs/schema/status.json \
         locale/fa/LC_MESSAGES/safelight.mo man/man1/safelight.1.gz \
         man/man1/safelight-offload.1.gz; do
         [ -s "/usr/share/$file" ] || { echo "no $file"; return 1; }
