@@ -219,7 +219,7 @@ enum sl_clear_end {
 };
 struct sl_cleared { /* result of clearing */
     enum sl_clear_end end;
-    char kind[24];  /* stable reason code if it was not cleared (docs/reference/json.md) */
+    char kind[24];  /* stable reason code if it was not cleared (docs/reference/clearing.md) */
     char text[480]; /* the reason as a sentence */
     struct sl_meaning text_meaning;
 };

@@ -8,7 +8,7 @@
 
 #include <safelight.h>
 
-/* `kind` is a stable identifier (docs/reference/json.md). `name` is the name in a contact file,
+/* `kind` is a stable identifier (docs/schema/identify.json). `name` is the name in a contact file,
  * a request's ID, or NULL. */
 typedef void sl_identified(void *who, const char *kind, const char *name);
 

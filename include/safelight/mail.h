@@ -6,7 +6,7 @@
  * Include this file in addition to safelight.h if you need it.
  *
  * While a home works by mail, a call that writes an entry returns SL_E_RETRY, because no keeper has
- * the entry yet. docs/reference/json.md lists the reason codes, which begin with "mail-".
+ * the entry yet. docs/schema/mail.json lists the reason codes, which begin with "mail-".
  */
 #ifndef SAFELIGHT_MAIL_H
 #define SAFELIGHT_MAIL_H

@@ -27,7 +27,7 @@ struct sl_plugged {
     char trouble[480];   /* why it could not be read completely, or "" */
     bool half_cleared;  /* overwriting with zeros was interrupted: footage can still be recovered */
     uint64_t all_bytes; /* its size */
-    /* Why its file system is a poor choice for a keeper: a stable code (docs/reference/json.md) and
+    /* Why its file system is a poor choice for a keeper: a stable code (docs/schema/cards.json) and
      * a message. Both are "" for a card, and if nothing is wrong. */
     const char *warning_kind, *warning;
     /* An offload's warnings about deleted files and placeholders, each ending in a newline. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The answers of the jobs that back up a card (docs/reference/json.md).
+// The answers of the jobs that back up a card (docs/schema/offload.json).
 
 import { type Answer } from "./answers";
 import { type Message } from "./messages";

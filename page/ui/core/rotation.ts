@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The key "rotation" of `offload`, `send` and `status` (docs/reference/json.md). The command makes
+// The key "rotation" of `offload`, `send` and `status` (docs/schema/common.json). The command makes
 // every statement about copies and raids, and the screens only show it (SHOOT-5).
 
 export type DiskPlace = "connected" | "elsewhere" | "stored" | "spare" | "lost" | "server";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The state of the film, as `status` reports it. docs/reference/json.md describes each field.
+// The state of the film, as `status` reports it. docs/schema/status.json describes each field.
 // Times are in seconds since 1970, and 0 means never.
 
 import { type Answer } from "./answers";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The answers of the jobs that the footage screens run (docs/reference/json.md).
+// The answers of the jobs that the footage screens run (docs/schema/).
 
 import { type Answer } from "../core/answers";
 import { type Message } from "../core/messages";

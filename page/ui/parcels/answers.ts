@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The answers of the jobs that the parcels screens run (docs/reference/json.md).
+// The answers of the jobs that the parcels screens run (docs/schema/).
 
 import { type AbroadCount, type ParcelState, type Status } from "../core/status";
 

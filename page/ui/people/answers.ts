@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The answers of the jobs that the people screens run (docs/reference/json.md). Times are in
+// The answers of the jobs that the people screens run (docs/schema/). Times are in
 // seconds since 1970. The role "maker" is the administrator, and an "order" is a motion.
 
 import { type Answer } from "../core/answers";

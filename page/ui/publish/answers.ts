@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The answers of the jobs that sign and publish (docs/reference/json.md).
+// The answers of the jobs that sign and publish (docs/schema/).
 
 import { type Answer } from "../core/answers";
 

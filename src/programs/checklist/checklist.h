@@ -2,7 +2,7 @@
  *
  * The checklist of `safelight setup`: it collects people and keepers over days, creates the
  * production, and says what is missing from whom. It runs the ordinary commands to do so.
- * docs/reference/json.md defines the stable identifiers in the report.
+ * docs/schema/setup.json defines the stable identifiers in the report.
  */
 #pragma once
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The JSON output of `offload`; docs/reference/json.md describes the keys.
+ * The JSON output of `offload`; docs/schema/offload.json describes the keys.
  */
 #pragma once
 

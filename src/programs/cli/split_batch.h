@@ -7,5 +7,5 @@
 #include "cli/cli.h"
 
 /* Answers each line of standard input with a line of JSON, until an empty line. A request that
- * fails gets its error as the answer. docs/reference/json.md describes both. */
+ * fails gets its error as the answer. docs/schema/split.json describes both. */
 sl_rc sl_cli_split_batch(struct sl_cli *c, struct sl_err *err);
