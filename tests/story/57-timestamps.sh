@@ -96,7 +96,7 @@ two_suffice() {
 that "failing_authorities_and_a_missing_root_file__do_not_stop_two_others" two_suffice
 stays() {
     store south && is "$(field one A dated)" "$since" &&
-        says "already timestamped" as one record date &&
+        says "already timestamped" as one record date && as one --json record date &&
         exported one A && is "$(count '*.tsr')" 2 && cmp out/dates/1/root-1.pem tsa/north/ca.crt &&
         cmp out/dates/1/root-2.pem tsa/south/ca.crt && verifies
 }

@@ -165,6 +165,12 @@ that "mount__shows_a_clip_with_a_lost_middle" look_at
 that "  an_error_there_and_the_rest_is_right" partly
 that "  and_says_so" grep "cannot be read now" .look
 that "term__ends_it" ends TERM 0
+with_result() { # With --json, only the folder shows that it is mounted.
+    "$SAFELIGHT" --home "$work/abroad" --json mount "$work/look" >.json &
+    mounted=$!
+    wait_until "$mounted" test -d look/camera && ends TERM 0 && keep_result mount "$(cat .json)"
+}
+that "mount__ends_with_its_json" with_result
 
 frames() {
     mkdir frames && (cd frames && seq -f 'A001_C001_%09g.dpx' 200000 | xargs touch) &&

@@ -4,7 +4,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 
-as() { who=$1 && shift && "$SAFELIGHT" --home "$PWD/$who" "$@"; }
+as() { who=$1 && shift && collected "$SAFELIGHT" --home "$PWD/$who" "$@"; }
 create() { # PRODUCTION LOCKER
     mkdir "$1.a" "$1.b" && as "$1.admin" init "$1" --no-passphrase --need 1 --locker "$2" \
         --keeper "a=$PWD/$1.a,device=a" --keeper "b=$PWD/$1.b,device=b" \
@@ -13,13 +13,13 @@ create() { # PRODUCTION LOCKER
         as $name trustee accept $name.invite && rm $name.invite || return 1
     done
 }
-make_letter() { as appeal.admin letter make text.txt --at 50 --out letter; }
+make_letter() { as appeal.admin letter make text.txt --at 50 --out letter "$@"; }
 prepare() {
     for name in ana bo cy; do
         as $name trustee new --name $name --out $name.card --no-passphrase
     done
     create film camera && create appeal names && echo "We ask for their release." >text.txt &&
-        text=$(make_letter 2>&1 | grep -owE '[0-9a-f]{64}' | head -n 1 | cut -c-16) &&
+        text=$(make_letter --json | grep -owE '[0-9a-f]{64}' | head -n 1 | cut -c-16) &&
         folder=$(find ana/productions -mindepth 1 -maxdepth 1 ! -name film -printf %f) &&
         as ana approve "$text" --yes --production "$folder" &&
         as bo approve "$text" --yes --production "$folder" && make_letter
@@ -27,6 +27,7 @@ prepare() {
 }
 prepare >prepared.txt 2>&1 </dev/null
 that a_trustee__has_a_film_and_a_letter is $? 0
+that the_letter__is_counted_in_json leaves 6 as ana --json letter names letter
 that the_letter__has_too_few_names leaves 6 as ana letter names letter
 that "  and_the_advice_is_the_help" heard "safelight help letter"
 that "  which_tells_the_productions_apart" says "ls --production NAME" as ana help letter

@@ -140,7 +140,8 @@ that "a_vote__tells_the_successor_of_seizures" by_disk
 by_mail() {
     seizure mail && as reza mail make --out journal && only &&
         as ana mail open journal --incomplete && as ana approve "$motion" --yes
-    as ana mail reply --out reply && only c && as reza mail carry reply && settles
+    as ana --json mail reply --out reply && only c && as reza --json mail carry reply &&
+        settles
 }
 that "a_vote_in_a_reply_file__does_too" by_mail
 the_end

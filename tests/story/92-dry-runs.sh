@@ -1,7 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # No dry run writes, although an ordinary reading would have much to send (AWAY-9). The help says
-# which commands must be tried here.
+# which commands must be tried here. The production then supplies the JSON results of most commands,
+# which the_end validates: see json_coverage.txt.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
@@ -51,7 +52,7 @@ state() {
 }
 writes_nothing() { # CODE WHO ARGUMENT...
     wanted=$1 && shift
-    state >.before && leaves "$wanted" as "$@" --dry-run && state | diff .before -
+    state >.before && leaves "$wanted" as "$@" --dry-run --json && state | diff .before -
 }
 # Those with the exit code 5 are refused for what they have read in the journal.
 cat >.runs <<END
@@ -132,4 +133,107 @@ sends() { # WHO PATH...: an ordinary reading changes each of these
 }
 that "another_reading__sends_all_of_it" \
     sends maker keepers/2/ maker/productions/film/spool/ 'srv/root/invited/.*/entry'
+
+answers() { # CODES WHO ARGUMENT...: with --json, it exits with one of these digits
+    wanted=$1 && shift
+    as "$@" --json >.json
+    echo "$wanted" | grep -q $? || ! cat .json
+}
+all_answer() { # each line of the input has the arguments of `answers`
+    while read -r codes run; do
+        # shellcheck disable=SC2086 # several arguments
+        that "json__of: $(echo "$run" | cut -d' ' -f2-3)" answers "$codes" $run
+    done
+}
+first() { grep -o "\"$1\":\"[^\"]*" .json | head -n 1 | cut -d'"' -f4; } # KEY: in the last result
+page=0
+"$SAFELIGHT" trustee page --out - >/dev/null 2>&1 || page=135 # This build has no pages.
+echo 'stone river lamp cloud' >words && mkdir reports
+answers 0 ed person show cards/ed.card && recipient=$(first recipient)
+all_answer <<END
+0 nobody version
+0 nobody help
+$page nobody app --out app.html
+$page nobody trustee page --out trustee.html
+$page maker testimony page --out tell.html
+0 nobody cards --only card
+3 nobody mhl verify card
+0 nobody identify cards/ed.card
+0 nobody passphrase suggest
+0 nobody passphrase test --passphrase-file words
+0 nobody encrypt -r $recipient -o text.age text.txt
+0 ed decrypt -i homes/ed/identity.txt -o plain.txt text.age
+2 nobody keep invite --root srv/root --address 127.0.0.1:1
+2 nobody keep renew --root srv/root first
+0 nobody keep list --root srv/root
+0 nobody keep page --root srv/root
+0 fay person new --name fay --out cards/fay.card --no-passphrase
+0 gil trustee new --name gil --out cards/gil.card --no-passphrase
+0 maker person show cards/fay.card
+0 maker trustee show cards/gil.card
+0 maker invite cards/fay.card
+0 maker person list
+0 ed person words
+0 ana trustee verify
+0 ana trustee voice --out ana.voice
+0 bo trustee accept cards/bo.invite --out bo.ack
+0 maker acks bo.ack
+0 maker kit list
+0 maker kit believe
+0 maker locker list
+0 maker locker new sound
+0 maker kit sound --out sound.kit --name sound --new-no-passphrase
+0 maker keeper list
+0 maker keeper test k1
+0 maker keeper try @srv/keeper.access
+0 maker status
+0 ed ls -r camera
+0 ed check camera/A001
+0 ed report camera/A001 --out reports
+0 ed split camera/A001/CLIP/C0001.MXF --size 900000 --piece 1 --out piece
+6 maker unlock camera
+0 ana requests
+0 cy refuse $request
+0 maker locker close camera
+0 ed locker grant camera cards/eve.card
+0 nobody release check released --voice signers/VOICE.txt
+0 maker motion
+0 maker mail
+0 maker mail make --out second.mail
+0 alone init next --need 1 --locker a --no-passphrase --keeper a=$work/new1 --keeper b=$work/new2
+0 alone home on-set --out homes/on-set --new-no-passphrase
+0 maker home abroad --out homes/abroad --new-no-passphrase
+0 abroad passphrase change --new-passphrase-file words --low-memory
+0 maker home forget
+0 maker mail forget
+0 maker entry list
+END
+all_answer <<END
+0 maker entry show $(first entry) --out entry.json
+0 nobody entry verify entry.json
+0 alone testimony add text.txt
+END
+all_answer <<END
+0 alone testimony list
+0 alone testimony show $(first id) --out shown
+0 alone testimony sort $(first id) --heard self --may court
+0 alone testimony export --for court --out court
+4 nobody testimony verify court
+6 ana motion maker cards/dd.card
+END
+all_answer <<END
+0 ana motion show $(first order)
+0 maker keeper choose k1 keepers/1
+0 maker keeper move k1 $work/keepers/1,device=1
+0 maker keeper lost k2
+0 nobody keep revoke --root srv/root first
+END
+restores() { on_paper ed | as new --json person restore --out new.card --name Editor \
+    --words-fd 0 --no-passphrase; }
+that "json__of: person restore" restores
+serves() {
+    keep stop && sh "$SL_SOURCE/tests/servers/keep.sh" start "$work/srv" --json && keep stop &&
+        keep_result "keep serve" "$(grep -o '{"verb".*' srv/log)"
+}
+that "json__of: keep serve" serves
 the_end

@@ -15,6 +15,8 @@ import time
 import traceback
 from pathlib import Path
 
+import json_schemas
+
 PATIENCE = 120
 STAYS = 'while [ -e "$TOP/starts" ]; do /bin/sleep 0.1; done'
 
@@ -40,8 +42,8 @@ class Desktop:
                                      f'echo "$$ ${{0##*/}} $last" >>"$TOP/starts"\n{script}\n')
         (self.top / name).chmod(0o755)
 
-    def web(self):
-        self.processes.append(subprocess.Popen([sys.argv[1], "web"], env={
+    def web(self, *options, stdout=None):
+        self.processes.append(subprocess.Popen([sys.argv[1], "web", *options], stdout=stdout, env={
             "PATH": f"{self.top}/bin:{self.top}/snap/bin", "TOP": self.top, "HOME": self.top,
             "DISPLAY": ":77", "XDG_RUNTIME_DIR": self.memory}))
         return self.processes[-1]
@@ -88,13 +90,14 @@ def failed_start__is_repeated_without_app_and_then_with_other_browsers(desktop):
     desktop.install("bin/chromium", "exit 1")
     desktop.install("bin/google-chrome", "exit 139")
     desktop.install("bin/firefox", STAYS)
-    web = desktop.web()
+    web = desktop.web("--json", stdout=subprocess.PIPE)
     starts = [desktop.start(number) for number in range(5)]
     assert [(name, last.startswith("--app=")) for _, name, last in starts] == [
         ("chromium", True), ("chromium", False), ("google-chrome", True), ("google-chrome", False),
         ("firefox", False)]
     Page(starts[-1][2]).post("/leave")
     assert web.wait(PATIENCE) == 0 and not desktop.leftovers()
+    json_schemas.check("browser-start", [("web", web.stdout.readline().decode())])
 
 
 def browser_that_never_returns__is_an_error(desktop):

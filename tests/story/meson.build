@@ -202,13 +202,13 @@ test('story cut-results', find_program('cut_results.py'), args: [safelight],
 test('story provider-refusals', find_program('provider_refusals.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600, env: { 'MALLOC_PERTURB_': '0' })
 test('story browser-start', find_program('browser_start.py'), args: [safelight],
-  suite: 'long', protocol: 'tap', timeout: 600)
+  suite: 'long', protocol: 'tap', timeout: 600, env: { 'PYTHONDONTWRITEBYTECODE': '1' })
 test('story common-options', find_program('common_options.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
 test('story reworded-messages', find_program('reworded_messages.py'), args: [safelight],
   suite: 'main', protocol: 'tap', timeout: 600)
 test('story setup-checklist', find_program('setup_checklist.py'), args: [safelight],
-  suite: 'main', protocol: 'tap', timeout: 600)
+  suite: 'main', protocol: 'tap', timeout: 600, env: { 'PYTHONDONTWRITEBYTECODE': '1' })
 test('story clip-names', find_program('clip_names.py'), args: [safelight],
   suite: 'asan', protocol: 'tap', timeout: 600)
 test('story receive-parcels', find_program('receive_parcels.py'), args: [safelight],

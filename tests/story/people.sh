@@ -7,7 +7,7 @@
 as() {
     who=$1
     shift
-    "$SAFELIGHT" --home "$work/homes/$who" "$@"
+    collected "$SAFELIGHT" --home "$work/homes/$who" "$@"
 }
 
 # at_terminal ANSWER... -- WHO WORD...: the command as that person types it, and answers it

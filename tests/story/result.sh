@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Checks of a command's JSON (docs/reference/json.md), which hold however its messages are worded.
+# Checks of a command's JSON (docs/schema/), which hold however its messages are worded.
 # shellcheck shell=sh
 
 with_json() { # CODE COMMAND...: it exits with CODE. Its result is in .json, its messages in .heard
     json_exit=$1 && shift
     "$@" --json --progress=json >.json 2>.heard </dev/null
-    is $? "$json_exit" || ! cat .heard .json
+    json_got=$?
+    keep_result "$* --json" "$(cat .json)"
+    is $json_got "$json_exit" || ! cat .heard .json
 }
 
 # EXPRESSION is in Python, about the last with_json. A missing key is an error. It can use:

@@ -15,9 +15,12 @@ import sys
 import tempfile
 import traceback
 
+import json_schemas
+
 SAFELIGHT = os.path.abspath(sys.argv[1])
 FIVE = ["anahita", "bozorg", "cyrus", "darya", "esther"]
 CASES = []
+RESULTS = []
 File = pathlib.Path
 
 
@@ -27,6 +30,7 @@ def run(home, command, fails=None):
                           stdin=subprocess.DEVNULL, capture_output=True, check=False,
                           start_new_session=True, env={"LC_ALL": "C.UTF-8"})
     answer = json.loads(done.stdout)
+    RESULTS.append((command, done.stdout))
     outcome = answer.get("error_kind", "") if done.returncode else None
     assert outcome == fails, (command, outcome, done.stderr)
     return answer
@@ -241,6 +245,8 @@ def only_confirmed_and_unrevoked_editors__are_forwarded():
 @CASES.append
 def a_second_key__replaces_the_first_only_when_asked():
     planned(trustees=FIVE[:3], editors=["eddie"])
+    setup("person farid --role crew")
+    assert "farid" not in [one["name"] for one in setup("remove farid")["people"]]
     assert taken("cyrus.card") == [("contact", "cyrus", True)]
     setup("take cyrus.card --for bozorg", "key-in-use")
     setup("take " + contact("nobody"), "whose-file")
@@ -315,6 +321,11 @@ def k__is_chosen_so_that_the_film_survives_a_raid():
     setup("--production other", "no-checklist")
     fatal = [raid["what"] for raid in setup("set --need 3")["raids"] if not raid["suffice"]]
     assert fatal == ["machine"]
+
+
+@CASES.append
+def json_results__match_their_schemas():
+    json_schemas.check("setup-checklist", RESULTS)
 
 
 failed = 0

@@ -99,6 +99,37 @@ wait_until() { # PID COMMAND...: until the command succeeds; fails if the proces
     done
 }
 
+keep_result() { # COMMAND-LINE OUTPUT: the_end validates it against docs/schema/
+    printf '%s\037%s\036' "$1" "$2" >>"$work/.results"
+}
+
+collected() { # COMMAND...: runs it, and keeps its result if it has --json
+    case " $* " in
+    *" --json "*) ;;
+    *) "$@"; return ;;
+    esac
+    collected_output=$("$@")
+    collected_exit=$?
+    keep_result "$*" "$collected_output"
+    [ -z "$collected_output" ] || printf '%s\n' "$collected_output"
+    return $collected_exit
+}
+
+# The validator takes long to start, so it runs once for all results of a story.
+validate_results() {
+    story=$(basename "$0" .sh)
+    [ -s "$work/.results" ] ||
+        grep -qs "^$story " "$SL_SOURCE/tests/story/json_coverage.txt" || return 0
+    : >>"$work/.results"
+    "$SL_SOURCE/tests/story/json_schemas.py" "$story" "$work/.results" >"$work/.said" 2>&1
+    so=$?
+    if [ $so = 77 ] || [ ! -x /usr/bin/python3 ]; then
+        skip "json_results__match_their_schemas" "python3-jsonschema is not installed"
+    else
+        told $so "json_results__match_their_schemas"
+    fi
+}
+
 # A story that puts files of its own into a key folder sets $planted to a pattern for their paths.
 the_end() {
     # The tests of the installed package run on a bare system, which has no Python.
@@ -108,6 +139,7 @@ the_end() {
         that "key_folders__hold_only_documented_files" \
             python3 -BS "$SL_SOURCE/tests/story/documented_files.py" "$work" "${planted:-}"
     fi
+    validate_results
     echo "1..$number"
     exit $failed
 }

@@ -24,8 +24,8 @@ found() {
     abroad init film $words --need "${2:-3}" --locker camera --locker sound --no-passphrase &&
         abroad home on-set --out "$work/on-set" --new-no-passphrase
 }
-abroad() { "$SAFELIGHT" --home "$work/abroad" "$@"; }
-on_set() { "$SAFELIGHT" --home "$work/on-set" "$@"; }
+abroad() { collected "$SAFELIGHT" --home "$work/abroad" "$@"; }
+on_set() { collected "$SAFELIGHT" --home "$work/on-set" "$@"; }
 offload() { on_set offload "$1" --to camera --roll "${2:-A001}"; }
 
 # says TEXT COMMAND...: the command says so, whatever it leaves with
