@@ -34,6 +34,8 @@ test('form_fields', find_program('test_form_fields.py'), args: [meson.project_so
   suite: ['unit', 'main'], protocol: 'tap')
 test('message_kinds', find_program('test_message_kinds.py'), args: [meson.project_source_root()],
   suite: ['unit', 'main'], protocol: 'tap', timeout: 120)
+test('json_schemas', find_program('test_json_schemas.py'), suite: ['unit', 'main'],
+  protocol: 'tap', timeout: 120, env: { 'PYTHONDONTWRITEBYTECODE': '1' })
 test('manual', find_program('test_manual.py'), args: [meson.project_source_root()],
   suite: ['unit', 'main'], protocol: 'tap', timeout: 120)
 test('man_pages', find_program('test_man_pages.py'), args: [meson.project_source_root(), safelight,
