@@ -7,6 +7,7 @@
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/votes.sh"
 . "$SL_SOURCE/tests/story/result.sh"
+[ "$(id -u)" != 0 ] || no_story "root can write to a keeper that refuses others"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 five_keepers() { for n in 1 2 3 4 5; do echo "--keeper k$n=$work/keepers/$n,device=d$n"; done; }
