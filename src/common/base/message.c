@@ -137,3 +137,9 @@ const char *sl_message_person(const char *alias)
 {
     return sl_message_is_first_administrator(alias) ? _("the administrator") : alias;
 }
+
+const char *sl_message_key_owner(const char *alias, bool is_blocked)
+{
+    return is_blocked && sl_message_is_first_administrator(alias) ? _("the former administrator")
+                                                                  : sl_message_person(alias);
+}

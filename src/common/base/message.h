@@ -61,3 +61,5 @@ sl_rc sl_alias_check(struct sl_view name, const char *what, struct sl_err *err);
  * must type it. No alias can imitate the result, because an alias has no space (FORMAT-6). */
 bool sl_message_is_first_administrator(const char *alias);
 const char *sl_message_person(const char *alias);
+/* The same for a key that may be blocked, which must not be taken for its successor's. */
+const char *sl_message_key_owner(const char *alias, bool is_blocked);

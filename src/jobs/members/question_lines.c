@@ -108,7 +108,7 @@ static sl_rc add_key_question(const struct sl_journal *j, const struct sl_key_ac
     return add_line(q, err, SL_TAG("ask-person", .name = name, .others = by.text),
                     _("Did '%s' invite '%s' before the arrest? Say yes only if that key is still "
                       "in safe hands."),
-                    sl_message_person(by.text), name);
+                    sl_message_key_owner(by.text, true), name);
 }
 
 static sl_rc ask_about_key(const struct sl_journal *j, const struct sl_key_act *act,

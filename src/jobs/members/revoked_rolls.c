@@ -135,7 +135,7 @@ void sl_revoked_roll_warn_of_namesake(struct sl *sl, const struct sl_journal *j,
             sl, SL_TAG("roll-has-namesake", .roll = roll->name, .name = roll->author),
             _("roll '%s' is by '%s', whose key is no longer trusted, and there is also '%s/%s'\n"
               "  a thief may have written one of them: watch both, and ask the crew"),
-            roll->name, sl_printable(sl_message_person(roll->author)).text,
+            roll->name, sl_printable(sl_message_key_owner(roll->author, true)).text,
             j->vault->lockers[other.locker].alias, other.name);
 }
 

@@ -77,7 +77,7 @@ sl_rc sl_export_obstacles_check(const struct sl_testimony_item *testimony, unsig
     const char *id = (const char *)text->id.at;
 
     if (question.entry != NULL) {
-        const char *key = name_doubtful_key(question.entry);
+        const char *key = sl_message_key_owner(name_doubtful_key(question.entry), true);
         return sl_fail_as(err, SL_E_REFUSED, SL_CODE(question.reason),
                           _("testimony %.12s is held back: %s (%s)\n"
                             "  ask the witness, check the summary, and record the answer: "
@@ -131,8 +131,8 @@ void sl_export_obstacles_warn_of_rejected_withdrawal(struct sl *sl,
                 _("'%s' withdrew consent for testimony %.12s, but this does not count because "
                   "their key is blocked\n"
                   "  ask the author before you pass this testimony on"),
-                sl_printable(
-                    sl_message_person(sl_testimony_entry_author(testimony->rejected_withdrawal)))
+                sl_printable(sl_message_key_owner(
+                                 sl_testimony_entry_author(testimony->rejected_withdrawal), true))
                     .text,
                 (const char *)testimony->submission->id.at);
 }

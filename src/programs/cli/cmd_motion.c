@@ -165,7 +165,8 @@ void sl_cli_print_motion(const struct sl_order_shown *motion, struct sl_cli_out 
         print_proposed_trustees(motion, out, print);
     if (motion->who[0] != '\0' && motion->claimed != 0)
         print(out, _("  proposed by '%s' on %s (by their own clock)\n"),
-              sl_cli_person(motion->who).text, sl_cli_format_local_time(motion->claimed).text);
+              sl_cli_escape(sl_message_key_owner(motion->who, motion->revoked)).text,
+              sl_cli_format_local_time(motion->claimed).text);
     if (motion->revoked && !motion->holds)
         print(out, "%s", _("  THE KEY THAT PROPOSED THIS MOTION HAS BEEN REVOKED\n"));
     if (motion->holds)

@@ -345,7 +345,9 @@ static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view vi
                      misread      ? _("misread")
                      : r.is.whole ? _("complete")
                                   : _("incomplete"),
-                     sl_cli_person(r.is.author[0] != '\0' ? r.is.author : _("unknown key")).text,
+                     sl_cli_escape(r.is.author[0] != '\0' ? sl_message_key_owner(r.is.author, true)
+                                                          : _("unknown key"))
+                         .text,
                      sl_cli_format_local_time(r.claimed).text);
         if (r.rejected)
             sl_cli_print(

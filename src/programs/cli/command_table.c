@@ -116,7 +116,7 @@ static const char *guess_command(const char *name)
         { "revoke", "seized" },
         { "block", "seized" },
         { "stolen", "seized" },
-        { "lost", "keeper lost" },
+        { "lost", "seized" },
         { "list", "ls" },
         { "dir", "ls" },
         { "find", "ls" },
@@ -166,6 +166,12 @@ sl_rc sl_cli_find_command(const char *name, const struct sl_cli_command **ret, s
     }
     const char *guess = guess_command(name);
     const char *suggestion = guess != NULL ? guess : sl_cli_suggest_name(name, names);
+    if (guess != NULL && strcmp(guess, "seized") == 0)
+        return sl_fail(err, SL_E_USAGE,
+                       _("unknown command '%s'; did you mean '%s'?\n"
+                         "  for a key that was not taken: safelight kit revoke, or person revoke\n"
+                         "  for a disk: safelight keeper lost"),
+                       sl_cli_escape(name).text, guess);
     if (suggestion != NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("unknown command '%s'; did you mean '%s'?\n"

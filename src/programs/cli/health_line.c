@@ -133,8 +133,8 @@ static void describe_health(struct text_buffer line, const struct sl_health *hea
         else
             append_text(
                 line,
-                _("health: unknown: a verified copy can still decay, and this key folder's yearly "
-                  "check has not read %u %% of the data yet"),
+                _("health: unknown: stored copies can decay, so they are read again once a year; "
+                  "with this key folder, %u %% of them still wait for that"),
                 health->unverified_percent);
         break;
     case SL_HEALTH_WEAK: describe_weak_health(line, health, detail, roll.text); break;

@@ -20,6 +20,8 @@ static const char *const ROLE_NAMES[] = { "maker", "trustee", "member", "kit" };
 
 static const char *describe_role(const struct sl_person_line *member)
 {
+    if (member->revoked && member->role == SL_PERSON_MAKER)
+        return _("former administrator, BLOCKED: anything that this key writes now is not trusted");
     if (member->revoked)
         return _("BLOCKED: anything that this key writes now is not trusted");
     switch (member->role) {

@@ -53,7 +53,8 @@ static void append_statement_date(struct sl_cli_request_text *out, int64_t writt
 static void append_statement_author(struct sl_cli_request_text *out,
                                     const struct sl_request_subject *subject)
 {
-    const struct sl_cli_safe_text author = sl_cli_person(subject->author);
+    const struct sl_cli_safe_text author =
+        sl_cli_escape(sl_message_key_owner(subject->author, subject->revoked));
     char numbers[SL_WORDS_TEXT];
 
     if (subject->author[0] == '\0')
@@ -117,7 +118,8 @@ void sl_cli_describe_unlock_request(const struct sl_request_line *request,
                                     const struct sl_request_subject *subject,
                                     struct sl_cli_request_text *ret)
 {
-    struct sl_cli_safe_text requester = sl_cli_person(request->who),
+    struct sl_cli_safe_text requester =
+                                sl_cli_escape(sl_message_key_owner(request->who, request->revoked)),
                             locker = sl_cli_escape(request->locker);
     char numbers[SL_WORDS_TEXT];
 

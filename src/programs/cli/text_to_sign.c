@@ -74,7 +74,7 @@ static void describe_signing_request(const struct sl_text_line *request, char re
     ret[0] = '\0';
     if (request->namesakes > 0)
         append_text(ret, _("ANOTHER KEY IS ALSO CALLED '%s': THIS REQUESTER WAS ADDED ON %s\n"),
-                    sl_cli_person(request->who).text,
+                    sl_cli_escape(sl_message_key_owner(request->who, request->revoked)).text,
                     sl_cli_format_local_time(request->named).text);
     append_text(ret, _("text %s\n"), request->id);
     if (request->who[0] == '\0')
@@ -84,7 +84,8 @@ static void describe_signing_request(const struct sl_text_line *request, char re
             ret,
             _("  '%s' wants this text signed in the film-makers' name; requested on %s (their "
               "claim)\n"),
-            sl_cli_person(request->who).text, sl_cli_format_local_time(request->claimed).text);
+            sl_cli_escape(sl_message_key_owner(request->who, request->revoked)).text,
+            sl_cli_format_local_time(request->claimed).text);
     if (request->revoked)
         append_text(
             ret, "%s",

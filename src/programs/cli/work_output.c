@@ -32,7 +32,8 @@ struct sl_cli_safe_text sl_cli_work_name_author(const struct sl_work_item *item)
     if (item->who[0] == '\0')
         (void)snprintf(name.text, sizeof name.text, _("the unknown key %.8s"), item->key);
     else
-        (void)snprintf(name.text, sizeof name.text, "'%.290s'", sl_cli_person(item->who).text);
+        (void)snprintf(name.text, sizeof name.text, "'%.290s'",
+                       sl_cli_escape(sl_message_key_owner(item->who, true)).text);
     return name;
 }
 
