@@ -102,7 +102,7 @@ test_dep = module_dep + {'keeper': module_dep['client'],
 program_path = {'SAFELIGHT': meson.project_build_root() / 'safelight'}
 foreach module, libraries : test_dep
   if fs.exists('tests' / module / 'meson.build')
-    # That file sets these lists of test_<name>.c. CONTRIBUTING.md describes the suites.
+    # That file sets these lists of test_<name>.c. tests/README.md describes the suites.
     unit_tests = [] # fast: in ./check --quick, in ./check, and again under ASan
     main_tests = [] # in ./check
     long_tests = [] # in the second tier

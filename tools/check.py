@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The plan of ./check: which builds, suites and checkers each tier runs, and in which order.
 
-CONTRIBUTING.md describes the tiers and the suites. The last line printed is the sum of all cases.
+tests/README.md describes the tiers and the suites. The last line printed is the sum of all cases.
 """
 import argparse
 import dataclasses

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measures each job's processor time, and prints each suite's use beside its share in
-CONTRIBUTING.md. This is a report, and fails nothing: times differ between machines.
+tests/README.md. This is a report, and fails nothing: times differ between machines.
 
 usage: check_times.py TIMES.tsv
 """
@@ -72,7 +72,7 @@ def read_times(path: pathlib.Path) -> list[dict[str, str]]:
 
 def read_shares() -> dict[str, float]:
     """Processor minutes by suite, from the table of suites."""
-    section = (TOP / "CONTRIBUTING.md").read_text("utf-8").partition("\n### Suites\n")[2]
+    section = (TOP / "tests/README.md").read_text("utf-8").partition("\n## Suites\n")[2]
     rows = re.findall(r"^\| `(\w+)` \| ([\d.]+) \|", section.partition("\n#")[0], re.M)
     return {suite: float(minutes) for suite, minutes in rows}
 

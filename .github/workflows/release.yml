@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Builds a tag's files, and attaches them to a draft release, which a maintainer checks, signs and
-# publishes (CONTRIBUTING.md). It has never run on GitHub.
+# publishes (tools/release/README.md). It has never run on GitHub.
 name: release
 on:
   push:

@@ -1,6 +1,18 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Installs the package in an emulated Debian laptop, and plays stories with USB disks. Prints TAP.
+
+The guest has Debian's stock kernel and udisks, USB disks, an ordinary user and no network device.
+QEMU emulates it without KVM. Building it needs Debian on x86-64, root, and the right to mount;
+elsewhere the stories are skipped. Without --package, this runs ./package, and so tests what is
+committed.
+
+The stories type the guide's commands on exFAT and NTFS, pull a disk, cut the power, overwrite
+cards and use counterfeit disks. Each ends by restoring the clips from a single disk. The output
+shows the user's terminal. The stories share one boot, and a power cut adds another.
+
+The guest's system comes from this machine's apt sources, and stays in build-guest/; delete that
+folder to get a newer kernel. Add a story to stories.py, and a misbehaving disk to disks.py.
 """
 import argparse
 import os

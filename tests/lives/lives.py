@@ -4,7 +4,35 @@
 
 A story is one line of events: 'init:1,abc kit:admin,cam only:ab offload:cam,R1 restore:admin'.
 Without a choice of stories, this plays the spoilers, 200 lives and 100 mixed lives from SL_SEED
-on, and the whole enumeration; with --short, a sample of them. A mixed life begins with `setup`.
+on, and the whole enumeration; with --short, a sample of them.
+
+Disks are apart, rot and die, and people join, are seized and recover their keys. The model shares
+no code with the program. It checks that safe cards and arrived parcels come back, that a thief
+reads nothing new, that withdrawn testimony is not exported, that the health is true, and that each
+step which a refusal or warning names works. Allowed testimony must come out, a quorum must still
+unlock and appoint, and --reject-all must end every pause. Run the long form after you change who
+writes, stores or trusts an entry.
+
+Stolen keys, and the kits and people that they add, write before and after their revocation
+(forge), with false clocks, from a copy that never learns the news. The administrator answers at a
+pseudo-terminal. Mostly she presses Enter, or types yes exactly for what is hers; neither may give
+a thief access. questions.py has her other policies.
+
+A mixed life begins with `setup`, and takes about 12 processor seconds. It adds sets of disks, real
+servers, wiped disks, days without a check-in, and people who reach only a server. It needs a user
+namespace, and is skipped without one. It ends with an arrest and a successor abroad, or with a
+wrap: after each yes, the model destroys the compared disks and each keeper abroad in turn, and
+must restore every card. A kit or a bad message must never give a yes, and a wrap without a fault
+must give one, with no warning.
+
+The enumeration has each act that writes an entry, with each split of the disks, and each later act
+that depends on it. A spoiler is a misbehaving command that the model must notice. Give a new kind
+of entry a row in enumeration.py, and a new invariant one in spoilers.py or mixed_spoilers.py.
+
+WRITE THE MODEL FROM THE PROMISES AND THE FORMAT RULES, NEVER FROM THE PROGRAM'S BEHAVIOUR. If a
+story fails, fix the program. An outcome that cannot be prevented needs an entry in tolerated.py,
+and in the threat model. The output ends with one story for each kind of fault, which --shrink
+shortens.
 """
 import argparse
 import collections

@@ -6,6 +6,11 @@ On a copy of each day, a raid takes everything on set. Every card of the earlier
 back, and each statement about copies, raids and room must be true (SHOOT-1 to SHOOT-10).
 If the user sends parcels each night, every day must also play abroad without any disk.
 Without a choice, this plays every variant and the spoilers; with --short, a sample of them.
+
+The user does only what verdicts and `status` say. In the nightly variants, the cards have real
+clips and sound, the parcels' budget fits no original, and an ordinary night must bring no warning.
+Run the long form after you change advice about disks. It needs no root. `./check --all 'stored
+sets_release'` plays a shoot with the last release that had no sets.
 """
 import argparse
 import collections

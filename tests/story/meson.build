@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A story is a shell script that uses the program as a person would, and prints TAP.
-# CONTRIBUTING.md describes the suites.
+# tests/README.md describes the suites.
 foreach story, suites : {
   '10-seal-in-place-of-age': ['main'],
   '11-damage-and-refusals': ['main'],

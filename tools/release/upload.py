@@ -3,7 +3,7 @@
 """Attaches the files of `./release make` to a new draft release on GitHub, with gh.
 
 It is only a draft, because GitHub never gets a signing key. A maintainer checks, signs and
-publishes it, as CONTRIBUTING.md describes.
+publishes it, as README.md in this folder describes.
 """
 import argparse
 import pathlib
