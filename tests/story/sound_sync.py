@@ -64,18 +64,6 @@ def an_interrupted_restore_is_completed():
     assert [file.name for file in Path("bare").iterdir()] == ["Proxy"]
 
 
-def a_wav_file_without_the_label_is_kept():
-    """Earlier releases wrote the take's chunks unchanged."""
-    parts = [sound_takes.chunk(name, sound_takes.metadata(sound_takes.TAKES[0]).get(name, body))
-             for name, body in sound_takes.chunks(WAV.read_bytes()[12:])]
-    earlier = sound_takes.chunk(b"RIFF", b"WAVE" + b"".join(parts))
-    Path("bare/Proxy/poly.WAV").write_bytes(earlier)
-    names = sorted(os.listdir("bare/Proxy"))
-    assert "without-wav" not in safelight("restore camera/S001-proxies bare")
-    assert Path("bare/Proxy/poly.WAV").read_bytes() == earlier != WAV.read_bytes()
-    assert sorted(os.listdir("bare/Proxy")) == names
-
-
 def another_file_is_not_overwritten():
     Path("bare/Proxy/poly.WAV").write_text("mine")
     assert safelight("restore camera/S001-proxies bare").count('"sound-without-wav"') == 1
@@ -113,7 +101,6 @@ def a_proxy_without_the_last_box_is_restored_with_a_warning():
 
 CASES = [a_wav_file_is_in_sync_with_its_original, a_repeated_restore_decodes_nothing,
          a_failed_decoder_is_reported_and_leaves_no_file, an_interrupted_restore_is_completed,
-         a_wav_file_without_the_label_is_kept,
          another_file_is_not_overwritten, a_cut_of_wav_files_leads_to_the_originals,
          an_original_replaces_a_wav_file_and_gets_none,
          a_proxy_without_the_last_box_is_restored_with_a_warning]

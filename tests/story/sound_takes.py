@@ -122,9 +122,8 @@ def check(take, card, out):
     found = [one["tags"]["timecode"] for one in probe(proxy)["streams"]
              if one["codec_tag_string"] == "tmcd"]
     assert found == [take.timecode] * bool(take.timecode), (take, found)
-    for name, body in metadata(take).items():
-        assert body in proxy.read_bytes(), take
     facts, distance, made = probe(wav), 0, dict(chunks(wav.read_bytes()[12:]))
+    assert made[b"bext"] + made[b"iXML"] in proxy.read_bytes(), take
     assert made[b"bext"][:602] == metadata(take).get(b"bext", bytes(602))[:602], take
     assert "proxy" in facts["format"]["tags"]["coding_history"], facts
     ixml = ElementTree.fromstring(made[b"iXML"])

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Stores a take's format, bext and iXML in its proxy, and reads them back. Both chunks are copied
- * without being parsed.
+ * Stores a take's format, bext and iXML in its proxy, and reads them back. Both chunks only gain a
+ * label.
  */
 #include "media/take.h"
 
@@ -56,7 +56,9 @@ sl_rc sl_take_read_original(const struct sl_os *os, int file, const struct sl_me
         .ixml = wave.ixml,
     };
     wave.bext = wave.ixml = (struct sl_buf){ 0 };
-    return SL_OK;
+    /* Readers refuse a longer chunk. */
+    const size_t max = SL_WAVE_CHUNK_BYTES_MAX - SL_TAKE_LABEL_BYTES_MAX;
+    return ret->bext.len <= max && ret->ixml.len <= max ? sl_take_label_as_proxy(ret, err) : SL_OK;
 }
 
 sl_rc sl_take_encode_box(const struct sl_take *take, uint64_t proxy_ms, struct sl_buf *ret,

@@ -18,7 +18,7 @@ struct sl_take {
 };
 void sl_take_clear(struct sl_take *take);
 
-/* Describes the sound file that was probed as `info`. The caller clears *ret. */
+/* Describes the sound file that was probed as `info`, for its proxy. The caller clears *ret. */
 sl_rc sl_take_read_original(const struct sl_os *os, int file, const struct sl_media_info *info,
                             struct sl_take *ret, struct sl_err *err);
 /* Appends the MP4 box that ends a proxy. `proxy_ms` replaces an unknown length. */
@@ -31,6 +31,8 @@ sl_rc sl_take_read_proxy(const struct sl_os *os, int proxy, struct sl_take *ret,
                          struct sl_err *err);
 
 /* ---- take_label.c ---- */
+
+#define SL_TAKE_LABEL_BYTES_MAX 1024u /* that are added to one chunk */
 
 /* Adds to the take's bext and iXML that the sound is a proxy. A missing chunk is created. */
 sl_rc sl_take_label_as_proxy(struct sl_take *take, struct sl_err *err);

@@ -12,7 +12,6 @@
 /* Sound programs read this text, so it is not translated. A coding history allows no comma. */
 #define LABEL        "Safelight proxy of lower quality - not the original recording."
 #define NOTE         "<NOTE>" LABEL "</NOTE>"
-#define ADDED_MAX    1024u
 /* Offsets in the chunk "bext" (EBU Tech 3285). */
 #define BEXT_TIME    338u
 #define BEXT_HISTORY 602u
@@ -137,8 +136,8 @@ sl_rc sl_take_label_as_proxy(struct sl_take *take, struct sl_err *err)
 {
     SL_AUTO_CLEAR(take) labelled = *take;
 
-    labelled.bext = sl_buf_upto(take->bext.len + ADDED_MAX);
-    labelled.ixml = sl_buf_upto(take->ixml.len + ADDED_MAX);
+    labelled.bext = sl_buf_upto(take->bext.len + SL_TAKE_LABEL_BYTES_MAX);
+    labelled.ixml = sl_buf_upto(take->ixml.len + SL_TAKE_LABEL_BYTES_MAX);
     SL_TRY(label_bext(take, &labelled.bext, err));
     SL_TRY(label_ixml(take, &labelled.ixml, err));
     sl_take_clear(take);

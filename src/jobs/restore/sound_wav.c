@@ -32,8 +32,8 @@ struct wav {
     char path[PATH_BYTES], temp[TEMP_NAME_TEXT];
     struct sl_fd proxy, file;
     struct sl_take take;
-    struct sl_buf header, unlabelled_header;
-    uint64_t bytes, unlabelled_bytes, written;
+    struct sl_buf header;
+    uint64_t bytes, written;
     bool write_failed;
 };
 
@@ -45,7 +45,6 @@ static void wav_clear(struct wav *w)
         sl_restore_remove_temp_file(w->r, w->temp);
     sl_take_clear(&w->take);
     sl_buf_clear(&w->header);
-    sl_buf_clear(&w->unlabelled_header);
 }
 
 static bool ends_with(struct sl_view text, const char *end)
@@ -119,19 +118,10 @@ static sl_rc fail_writing(struct wav *w, struct sl_err *err)
     return sl_fail_errno(err, _("cannot write '%s'"), sl_restore_display_path(w->path, text));
 }
 
-static bool begins_with(const struct restore *r, int parent_fd, const char *name,
-                        const struct sl_buf *header)
-{
-    SL_AUTO_CLEAR(buf) start = sl_buf_upto(header->len);
-
-    return read_file_start(r, parent_fd, name, &start) && start.len == header->len &&
-           memcmp(start.at, header->at, start.len) == 0;
-}
-
-/* A file gets its name only when it is complete, so its header and size identify it. One without
- * the label is kept too, because an editing program may have it open. */
+/* A file gets its name only when it is complete, so its header and size identify it. */
 static sl_rc find_earlier_wav(struct wav *w, bool *ret, struct sl_err *err)
 {
+    SL_AUTO_CLEAR(buf) start = sl_buf_upto(w->header.len);
     const struct sl_os *os = w->r->os;
     const char *name = NULL;
     struct stat st;
@@ -141,11 +131,11 @@ static sl_rc find_earlier_wav(struct wav *w, bool *ret, struct sl_err *err)
         return fail_writing(w, err);
     if (os->fstatat(os->self, parent_fd, name, &st) != 0)
         return sl_errno_means_absent(errno) ? SL_OK : fail_writing(w, err);
-    const uint64_t bytes = (uint64_t)st.st_size;
-    *ret =
-        (bytes == w->bytes && begins_with(w->r, parent_fd, name, &w->header)) ||
-        (bytes == w->unlabelled_bytes && begins_with(w->r, parent_fd, name, &w->unlabelled_header));
-    return *ret ? SL_OK : sl_restore_fail_path_occupied(w->path, err);
+    if ((uint64_t)st.st_size != w->bytes || !read_file_start(w->r, parent_fd, name, &start) ||
+        start.len != w->header.len || memcmp(start.at, w->header.at, start.len) != 0)
+        return sl_restore_fail_path_occupied(w->path, err);
+    *ret = true;
+    return SL_OK;
 }
 
 static sl_rc append_to_wav(void *ctx, struct sl_view bytes, struct sl_err *err)
@@ -203,9 +193,6 @@ static sl_rc make_wav(struct wav *w, const char *proxy, struct decoder *decoder,
     if (w->proxy.fd < 0)
         return sl_fail_errno(err, _("cannot read a file at the destination"));
     SL_TRY(sl_take_read_proxy(r->os, w->proxy.fd, &w->take, err));
-    w->header = w->unlabelled_header = sl_buf_upto(SIZE_MAX / 2);
-    SL_TRY(sl_take_wav_header(&w->take, &w->unlabelled_header, &w->unlabelled_bytes, err));
-    SL_TRY(sl_take_label_as_proxy(&w->take, err));
     SL_TRY(sl_take_wav_header(&w->take, &w->header, &w->bytes, err));
     SL_TRY(find_earlier_wav(w, &exists, err));
     if (exists)
@@ -230,7 +217,8 @@ sl_rc sl_restore_write_sound_wavs(struct restore *r, struct sl_err *err)
         const char *proxy = (const char *)sl_view_until(&list, '\0').at;
         __attribute__((cleanup(wav_clear))) struct wav w = { .r = r,
                                                              .proxy = { r->os, -1 },
-                                                             .file = { r->os, -1 } };
+                                                             .file = { r->os, -1 },
+                                                             .header = sl_buf_upto(SIZE_MAX / 2) };
         struct sl_err cause = { 0 };
         const sl_rc rc = make_wav(&w, proxy, &decoder, &cause);
         SL_TRY(sl_reporter_check_cancelled(r->args->reporter, err));
