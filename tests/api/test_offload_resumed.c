@@ -138,16 +138,20 @@ static void shard_that_is_overwritten_after_it_was_read__bars_the_disk(void)
     CHECK(offload(FIRST_TWO, 0) == SL_E_UNSAFE && desk_has_reason("counterfeit"));
 }
 
-static void run_without_checksums__is_not_resumed(void)
+static void earlier_releases_run__is_resumed_unless_damaged_or_guided(void)
 {
-    for (unsigned guided = 0; guided < 2; guided++) {
+    enum { SOUND, DAMAGED, GUIDED };
+
+    for (unsigned how = SOUND; how <= GUIDED; how++) {
         begin();
         is_earlier_release = true;
         CHECK_EQ(offload(FIRST_TWO, 2), SL_E_CANCELLED);
         is_earlier_release = false;
+        if (how == DAMAGED)
+            damage(1, SL_SHARD_BYTES, 0);
         desk.user.stays_out = ~FIRST_TWO;
-        CHECK_EQ(guided ? desk_offload("A001") : offload(FIRST_TWO, 0), SL_OK);
-        CHECK_EQ(desk.v.resumed_bytes, 0);
+        CHECK_EQ(how == GUIDED ? desk_offload("A001") : offload(FIRST_TWO, 0), SL_OK);
+        CHECK_EQ(desk.v.resumed_bytes > 0, how == SOUND);
     }
 }
 
@@ -170,7 +174,7 @@ int main(void)
         CASE(damaged_entry__is_found_with_a_members_key_too),
         CASE(disk_that_was_away__is_read_after_the_spool_has_reached_it),
         CASE(shard_that_is_overwritten_after_it_was_read__bars_the_disk),
-        CASE(run_without_checksums__is_not_resumed),
+        CASE(earlier_releases_run__is_resumed_unless_damaged_or_guided),
         CASE(sound_disks__are_read_and_get_only_the_rest),
     };
     const int status = check_run(cases, sizeof cases / sizeof *cases);

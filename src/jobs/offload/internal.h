@@ -208,6 +208,7 @@ struct offload {
     struct unplug *unplug;          /* NULL unless this is a guided offload */
     struct sl_misread_mark misread; /* valid if `misread_pending`: its entry is not written yet */
     bool misread_pending;
+    bool has_listed_checksums; /* it continues an earlier release's roll (SAFE-35) */
     struct sl_session_writer *session;
     struct sl_state_slot *state_file;
     struct sl_roll_state state;

@@ -14,6 +14,7 @@
 #include "card/digests.h"
 #include "offload/counterfeit.h"
 #include "offload/internal.h"
+#include "update/roll_parts.h"
 
 #define READERS       4u /* number of reader threads, each with a buffer for one shard */
 #define READERS_LOW   2u
@@ -28,6 +29,7 @@ struct object_ref { /* one object at one keeper */
     const struct sl_keeper_info *keeper;
     enum sl_object_kind kind;
     uint64_t number;
+    bool is_from_earlier_release; /* only the packing lists have its session's checksums */
 };
 
 static struct sl_object derive_object_name(const struct object_ref *object, uint32_t attempt)
@@ -40,20 +42,24 @@ static struct sl_object derive_object_name(const struct object_ref *object, uint
     return name;
 }
 
-/* An object has several possible names, one for each upload attempt. The checksum always covers the
- * first name, so it does not depend on which was used. */
-static struct checksum make_object_checksum(const struct object_ref *object,
-                                            const uint8_t xxh128[SL_CONTENT_XXH128_BYTES])
+static struct checksum make_checksum(const struct sl_id *keeper, const uint8_t name[SL_NAME_BYTES],
+                                     const uint8_t xxh128[SL_CONTENT_XXH128_BYTES])
 {
-    const struct sl_object name = derive_object_name(object, 0);
-    const struct sl_view both[] = { { name.name, sizeof name.name },
-                                    { xxh128, SL_CONTENT_XXH128_BYTES } };
-    struct checksum c = { .keeper = object->keeper->id };
+    const struct sl_view both[] = { { name, SL_NAME_BYTES }, { xxh128, SL_CONTENT_XXH128_BYTES } };
+    struct checksum c = { .keeper = *keeper };
     uint8_t id[SL_SHA256_BYTES];
 
     sl_sha256_of_pieces(both, 2, id);
     memcpy(c.id.bytes, id, sizeof c.id.bytes);
     return c;
+}
+
+/* An object has several possible names, one for each upload attempt. The checksum always covers the
+ * first name, so it does not depend on which was used. */
+static struct checksum make_object_checksum(const struct object_ref *object,
+                                            const uint8_t xxh128[SL_CONTENT_XXH128_BYTES])
+{
+    return make_checksum(&object->keeper->id, derive_object_name(object, 0).name, xxh128);
 }
 
 enum session_mark {
@@ -97,7 +103,7 @@ sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t column, enum sl_
 {
     const struct sl_keeper_info *keeper =
         column < o->slot_count ? o->slots[column].info : o->absent.disks[column - o->slot_count];
-    const struct object_ref object = { &o->session->name_key, keeper, kind, number };
+    const struct object_ref object = { &o->session->name_key, keeper, kind, number, false };
     const struct checksum c = make_object_checksum(&object, xxh128);
     return queue_checksum_for_ledger(o, &c, err);
 }
@@ -178,6 +184,35 @@ bool sl_unplug_are_checksums_missing(const struct offload *o)
     return false;
 }
 
+static sl_rc queue_listed_checksums(struct offload *o, const struct sl_packing_list *list,
+                                    struct sl_err *err)
+{
+    for (size_t i = 0; i < (size_t)list->pack_count * list->keeper_count; i++) {
+        const struct checksum c = make_checksum(&list->keepers[i % list->keeper_count],
+                                                list->shards[i].name, list->shards[i].xxh128);
+        SL_TRY(queue_checksum_for_ledger(o, &c, err));
+    }
+    return SL_OK;
+}
+
+sl_rc sl_unplug_take_checksums_from_packing_lists(struct offload *o, struct sl_err *err)
+{
+    SL_AUTO_FREE(packing_lists) *lists = NULL;
+    SL_AUTO_CLEAR(roll_parts) parts = { 0 };
+    struct sl_packing_list list;
+
+    SL_TRY(sl_packing_lists_open(o->args->home, o->args->vault, false, &lists, err));
+    const struct sl_id folder = sl_packing_lists_folder_of(lists, &o->state.roll);
+    SL_TRY(sl_roll_parts_read(lists, &folder, &(struct sl_roll_parts){ 0 }, &parts, err));
+    if (parts.count < o->state.total_parts)
+        return sl_fail(err, SL_E_MISSING, _("a packing list is missing"));
+    for (size_t i = 0; i < parts.count; i++) {
+        SL_TRY(sl_roll_parts_load_list(lists, &parts.at[i], &list, err));
+        SL_TRY(queue_listed_checksums(o, &list, err));
+    }
+    return sl_unplug_save_checksums_to_ledger(o, err);
+}
+
 bool sl_unplug_was_copy_damaged(const struct offload *o, size_t slot)
 {
     const struct checksum mark = make_damage_mark(o, slot);
@@ -241,6 +276,20 @@ prove_without_unplugging(struct keeper_reader *r, const struct sl_object *name, 
     return SL_COPY_VERIFIED;
 }
 
+/* A packing list has a shard under its actual name, and has no checksum of an entry. */
+static bool is_as_sent(const struct keeper_reader *r, const struct object_ref *object,
+                       const struct sl_object *name, const uint8_t *xxh128)
+{
+    static const char AGE[] = "age-encryption.org/v1\n";
+
+    if (object->is_from_earlier_release && object->kind == SL_OBJECT_ENTRY)
+        return memcmp(r->buffer, AGE, sizeof AGE - 1) == 0;
+    const struct checksum c = object->is_from_earlier_release
+                                  ? make_checksum(&object->keeper->id, name->name, xxh128)
+                                  : make_object_checksum(object, xxh128);
+    return is_checksum_recorded(r->o, &c);
+}
+
 static enum sl_copy_state read_back_object(struct keeper_reader *r, const struct object_ref *object)
 {
     const struct sl_view bytes = { r->buffer, sl_object_bytes(object->kind) };
@@ -254,8 +303,7 @@ static enum sl_copy_state read_back_object(struct keeper_reader *r, const struct
             continue;
         if (sl_digest_xxh128_of_pieces(&bytes, 1, xxh128, NULL) != SL_OK)
             return SL_COPY_UNREACHABLE;
-        const struct checksum c = make_object_checksum(object, xxh128);
-        if (is_checksum_recorded(r->o, &c))
+        if (is_as_sent(r, object, &name, xxh128))
             return r->o->unplug != NULL ? SL_COPY_VERIFIED
                                         : prove_without_unplugging(r, &name, proof);
         state = SL_COPY_ALTERED;
@@ -307,6 +355,9 @@ static enum sl_copy_state verify_session_objects(struct keeper_reader *r, size_t
 
     if (sl_state_get_session(&r->o->state, session, &name_key, &packs, &entries, NULL) != SL_OK)
         return SL_COPY_UNREACHABLE;
+    const struct checksum mark = make_session_mark(&name_key, HAS_CHECKSUMS);
+    object.is_from_earlier_release =
+        r->o->has_listed_checksums && !is_checksum_recorded(r->o, &mark);
     object.kind = SL_OBJECT_ENTRY;
     for (object.number = 0; object.number < entries && state == SL_COPY_VERIFIED; object.number++)
         state = verify_object_retry_if_missing(r, &object);

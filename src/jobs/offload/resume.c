@@ -265,6 +265,16 @@ static bool reachable_keeper_lacks_data(const struct offload *o)
     return found;
 }
 
+/* A guided offload has read nothing back yet, so it needs the checksums of the entries too. */
+static bool has_checksums_of_earlier_runs(struct offload *o)
+{
+    if (!sl_unplug_are_checksums_missing(o))
+        return true;
+    o->has_listed_checksums =
+        o->unplug == NULL && sl_unplug_take_checksums_from_packing_lists(o, NULL) == SL_OK;
+    return o->has_listed_checksums;
+}
+
 static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, bool *resuming,
                            struct sl_err *err)
 {
@@ -282,7 +292,7 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
             _("this offload was interrupted too often to track what the keepers "
               "received: it starts again from the beginning"),
             err);
-    if (sl_unplug_are_checksums_missing(o))
+    if (!has_checksums_of_earlier_runs(o))
         return restart_card_reader(o,
                                    _("an earlier run sent data that cannot be read back "
                                      "now: the offload starts again from the beginning"),

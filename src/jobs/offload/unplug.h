@@ -149,6 +149,8 @@ sl_rc sl_unplug_save_checksums_to_ledger(struct offload *o, struct sl_err *err);
 bool sl_unplug_is_read_on_resume(const struct offload *o, size_t slot);
 /* Returns true if this run must read back data whose checksums no earlier run has recorded. */
 bool sl_unplug_are_checksums_missing(const struct offload *o);
+/* Supplies those of the shards, which an earlier release wrote only into its packing lists. */
+sl_rc sl_unplug_take_checksums_from_packing_lists(struct offload *o, struct sl_err *err);
 /* Returns true if an earlier run read this keeper's copy back, and found it damaged. */
 bool sl_unplug_was_copy_damaged(const struct offload *o, size_t slot);
 /* Compares only the roll's entries at a keeper with their checksums. */
