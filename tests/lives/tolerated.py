@@ -1,90 +1,59 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every bad outcome that the model tolerates, with the threat model's sentence for it."""
+"""Every bad outcome that the model tolerates, with the threat model's risks that admit it."""
 import pathlib
 import re
 
 HERE = pathlib.Path(__file__).parent
-PAGE, HEADING = HERE / "../../docs/security/threat-model.md", "### Accepted risks"
+PAGE = HERE / "../../docs/security/threat-model.md"
 
 TOLERATED = {
-    "thief-before-news":
-        "A stolen key acts as its owner for everybody who has not read of its revocation. "
-        "A voted-out administrator's key works until `motion settle`.",
-    "wrong-yes":
-        "Nothing proves who held a key, or when. A thief chooses the names in the questions, and a "
-        "wrong yes is final. A script that takes office answers yes by default.",
-    "kept-work":
-        "What a thief stored before the revocation stays trusted, including statements.",
-    "final-revocation":
-        "Enter at `motion settle` makes a thief's revocation final, so that person needs a "
-        "new key.",
-    "unconfirmed-disks":
-        "Enter on your own disks stops exports and writing to those disks, until `confirm`. If no "
-        "other keeper answers, it also stops `seized maker`.",
-    "lost-consent":
-        "A reviewer who is blocked, even one who leaves in peace, loses the consent that she "
-        "recorded. Another reviewer must ask again.",
-    "wrong-no":
-        "A wrong no, or `--reject-all` too early, cancels its owner's work, even a seizure or a "
-        "withdrawal of consent.",
-    "pause":
-        "A thief who can still write can raise questions, repeat withdrawals, and hold up people, "
-        "kits or exports, until `--reject-all`.",
-    "untrusted-work":
-        "An unconfirmed roll is restored only with `--revoked`, and may be left out of parcels. "
-        "Unconfirmed testimony is not exported until a reviewer records consent.",
-    "no-news":
-        "Old kits, old pages and people without the news act as before, so the thief may read "
-        "what they write. Call them.",
-    "warned-kit":
-        "A key folder that reaches no record of a seizure can make a kit or a page for an old "
-        "locker, after a warning about the unread keepers.",
-    "unspread-seizure":
-        "Until most keepers have that record, such a key folder may get no warning. `seized` names "
-        "the keepers that still need it.",
-    "no-replacement":
-        "A key folder that cannot use a locker's replacement offloads to the old locker, with a "
-        "warning.",
-    "lost-disks":
-        "What only lost disks held is gone. Once you confirm that you have asked everybody, a "
-        "withdrawal of consent on those disks no longer stops an export.",
-    "unknown-key":
-        "While a person's invitation is unconfirmed, the trustees do not see that person's texts "
-        "to sign.",
-    "no-trustees":
-        "Without trustees, nothing protects against a thief with the administrator's key.",
-    "old-trustees":
-        "If the reachable keepers lack a handover, a request may need the former trustees.",
-    "unnoticed-rot":
-        "The health does not show damage that no check or repair has read yet.",
-    "courier":
-        "A courier's disk omits the rolls that were reported as arrived. A second receiver is only "
-        "told that they are absent.",
-    "emptied-keeper":
-        "A keeper that was emptied still counts for an export, with a warning. If the only other "
-        "keeper with a withdrawal of consent is away, the export misses that withdrawal.",
-    "server-rollback":
-        "A server that rolls back can hide a withdrawal of consent, a check-in or a roll from "
-        "somebody who reads no other keeper that has it. Use two servers.",
-    "mistaken-loss":
-        "A key folder that has marked a working server as lost withdraws consent and checks in "
-        "without it, after a warning. People who read only that server miss this.",
-    "closed-set":
-        "`restore --all` does not wait for the disks of a closed set. It can miss, without a "
-        "warning, a roll that an old kit added later, or that the closing did not find.",
-    "no-connection":
-        "Without a connection, a production with a server can neither confirm a withdrawal of "
-        "consent nor export testimony.",
-    "cautious-restore":
-        "`restore --all` exits 6 while more than k keepers of a set are silent, even if it has "
-        "restored every roll.",
+    "no-trustees": ["RISK-1"],
+    "no-news": ["RISK-2"],
+    "no-replacement": ["RISK-2"],
+    "unspread-seizure": ["RISK-3"],
+    "warned-kit": ["RISK-3"],
+    "thief-before-news": ["RISK-4"],
+    "wrong-yes": ["RISK-6"],
+    "lost-disks": ["RISK-14", "RISK-24"],
+    "emptied-keeper": ["RISK-15"],
+    "mistaken-loss": ["RISK-16"],
+    "server-rollback": ["RISK-16"],
+    "unnoticed-rot": ["RISK-24"],
+    "closed-set": ["RISK-26"],
+    "courier": ["RISK-28"],
+    "kept-work": ["RISK-33"],
+    "wrong-no": ["RISK-40"],
+    "final-revocation": ["RISK-41"],
+    "unconfirmed-disks": ["RISK-41"],
+    "unknown-key": ["RISK-42"],
+    "untrusted-work": ["RISK-42"],
+    "pause": ["RISK-43"],
+    "lost-consent": ["RISK-44"],
+    "no-connection": ["RISK-46"],
+    "old-trustees": ["RISK-47"],
+    "cautious-restore": ["RISK-50"],
 }
+
+# The numbers of the risks that excuse no outcome in the model.
+NOT_TOLERATED = [
+    5, 7, 8, 9, 10, 11, 12, 13, 17, 18, 19, 20, 21, 22, 23, 25, 27, 29, 30, 31, 32, 34, 35, 36, 37,
+    38, 39, 45, 48, 49,
+]
 
 
 def differences():
-    """The sentences that only the page or only this list has, and the entries without a use."""
-    section = PAGE.read_text(encoding="utf-8").partition(HEADING)[2].partition("\n#")[0]
-    documented = {" ".join(item.split()) for item in section.split("\n- ")[1:]}
+    """Where the page, these lists and the model's calls of tolerate() disagree."""
+    stated = re.findall(r"^- \*\*(RISK-[0-9]+)\*\*", PAGE.read_text(encoding="utf-8"), re.M)
+    cited = {risk for risks in TOLERATED.values() for risk in risks}
+    others = {f"RISK-{number}" for number in NOT_TOLERATED}
     used = {name for path in HERE.glob("*.py")
             for name in re.findall(r'tolerate\("([a-z-]+)"', path.read_text(encoding="utf-8"))}
-    return sorted(documented ^ set(TOLERATED.values())) + sorted(used ^ TOLERATED.keys())
+    faults = {
+        "is on the page twice": {risk for risk in stated if stated.count(risk) > 1},
+        "is not on the page": (cited | others) - set(stated),
+        "is in neither list of tolerated.py": set(stated) - cited - others,
+        "is in both lists of tolerated.py": cited & others,
+        "cites no risk": {name for name in used if not TOLERATED.get(name)},
+        "is never tolerated": TOLERATED.keys() - used,
+    }
+    return [f"{name} {fault}" for fault, names in faults.items() for name in sorted(names)]
