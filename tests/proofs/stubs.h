@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Stand-ins for the functions that the proofs do not enter. Each checks that its inputs are
- * readable, and gives every result that the real one can. docs/security/proofs.md lists them.
+ * readable, and gives every result that the real one can.
  */
 #pragma once
 
