@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Times the card and the folder keepers, and warns of slow ones (docs/reference/slow-backups.md).
+ * Times the card and the folder keepers, and warns of slow ones (docs/reference/testing-disks.md).
  *
  * A device's working time is divided into intervals, and it is slow only if several in a row are.
  * A single long wait, as for a disk that spins up or a laptop that wakes, spoils only one interval.
