@@ -8,6 +8,14 @@
  *   delete    each clip, only if it is still the one that was read; then the folders
  *   remount   a clip that was opened meanwhile would keep its data on the card
  *   fill      free space and the root's directory slots; then delete the fillers, marker last
+ *
+ * Clips are deleted one by one, so every clip that is still listed is intact. No file is
+ * overwritten in place: filling the free space does that, also for clips that were deleted earlier.
+ * The root's slots still hold names, and are filled more than once. TRIM is not used, because it
+ * needs root and proves nothing.
+ *
+ * udisks does the remounting, and may choose another path (EOS_DIGITAL for EOS_DIGITAL1). We follow
+ * the device and print its new path. A card that has taken the old path is left alone.
  */
 #include <errno.h>
 #include <fcntl.h>
