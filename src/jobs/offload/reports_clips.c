@@ -12,7 +12,7 @@
 
 #define CLIPS_SHOWN 5u
 
-/* Other programs read these codes. They are documented in docs/reference/report.md. */
+/* Other programs read these codes. They are documented in docs/schema/report.json. */
 static const char *const RESULT_CODES[SL_THUMBNAIL_RESULT_COUNT] = {
     [SL_THUMBNAIL_LATE] = "late",         [SL_THUMBNAIL_OK] = "picture",
     [SL_THUMBNAIL_AUDIO_ONLY] = "sound",  [SL_THUMBNAIL_NO_PICTURE] = "no-picture",
