@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every MUST of docs/format/ stands in a point with a number (**SHARD-4**). Each of these, and each
 condition of docs/reference/safe-to-format.md and docs/reference/clearing.md, is cited by a test;
-every number that code or tests cite is on a page.
+every number that code or tests cite is on a page. The rules of a private file are in a header of
+src/, whose comments count as a page.
 
 usage: check_spec.py [SOURCE-FOLDER]
 """
@@ -23,13 +24,19 @@ def unnumbered(page: str) -> list[int]:
     return found
 
 
+def page_text(path) -> str:
+    """A header's comments lose the ` * ` before each line."""
+    text = path.read_text("utf-8")
+    return re.sub(r"^ \* ", "", text, flags=re.M) if path.suffix == ".h" else text
+
+
 def main():
     top, bad, stated = c_text.root(), [], {}
     pages = sorted((top / "docs/format").glob("*.md")) + [
         page for name in ("safe-to-format", "clearing")
         for page in top.glob(f"docs/reference/{name}.md")]
-    for page in pages:
-        text = page.read_text("utf-8")
+    for page in pages + c_text.sources(top, "src", suffixes=(".h",)):
+        text = page_text(page)
         bad += [f"{page.relative_to(top)}:{n}: a MUST without a number" for n in unnumbered(text)]
         for number in re.findall(rf"\*\*({NUMBER})\*\*", text):
             if number in stated:

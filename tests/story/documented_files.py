@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Names each file in a key folder that no table of docs/format/ lists, and then fails.
+"""Names each file in a key folder that no table of docs/format/home.md lists, and then fails.
 
 usage: documented_files.py FOLDER PLANTED   PLANTED matches the paths that the story itself made
 """
@@ -8,7 +8,7 @@ import pathlib
 import re
 import sys
 
-FORMAT = pathlib.Path(__file__).resolve().parents[2] / "docs/format"
+PAGE = pathlib.Path(__file__).resolve().parents[2] / "docs/format/home.md"
 PRODUCTION = r"(productions/[^/]+|kits/[0-9a-f]{32})/"
 TABLE = re.compile(r"^\| in (the key folder|the production's folder|`\w+/`) \|.*\n((?:\|.*\n)+)",
                    re.M)
@@ -16,14 +16,13 @@ TABLE = re.compile(r"^\| in (the key folder|the production's folder|`\w+/`) \|.*
 
 def documented_paths():
     patterns = [PRODUCTION + r".+/t/[^/]+"]
-    for page in FORMAT.glob("*.md"):
-        for place, rows in TABLE.findall(page.read_text("utf-8")):
-            prefix = ("" if place == "the key folder" else
-                      PRODUCTION + (place.strip("`") if "`" in place else ""))
-            patterns += [prefix + re.sub("[A-Z]+", "[0-9a-f]+",
-                                         re.escape(path).replace("ALIAS", "[^/]+"))
-                         for row in rows.splitlines()
-                         for path in re.findall("`([^`]+)`", row.split("|")[1])]
+    for place, rows in TABLE.findall(PAGE.read_text("utf-8")):
+        prefix = ("" if place == "the key folder" else
+                  PRODUCTION + (place.strip("`") if "`" in place else ""))
+        patterns += [prefix + re.sub("[A-Z]+", "[0-9a-f]+",
+                                     re.escape(path).replace("ALIAS", "[^/]+"))
+                     for row in rows.splitlines()
+                     for path in re.findall("`([^`]+)`", row.split("|")[1])]
     return re.compile("|".join(patterns))
 
 

@@ -3,6 +3,9 @@
  * Decides whether a seizure or a withdrawal of consent may be recorded only at keepers that are
  * gone (ARREST-7). Neither marking them as lost nor adding new disks brings that news back. In each
  * mask, bit i stands for keeper i.
+ *
+ * The note `asked/heard.age` (ARREST-7, AWAY-6) has 49 bytes for each keeper: its id, 1 if its loss
+ * is confirmed, and a byte for each of 32 rows of this file (bit 0: a peer; bit 1: read since).
  */
 #pragma once
 

@@ -10,6 +10,28 @@
  * As a result, a leftover invitation can be distinguished from one that holds the only copy of a
  * share, its verification code can be shown again, no empty folder is left behind, and a keeper's
  * invitation, which is bound to one folder for ever, is not wasted.
+ *
+ * The notes are in `begun/`, encrypted to the person:
+ *
+ *   name     subject, and content
+ *   `b-HEX`  One command with all its arguments: `b` once it has begun, `e` once it has ended.
+ *            Until a kit is written, its two keys follow the `b`, so a failed command does not use
+ *            up the kit's name.
+ *   `b-HEX`  One new keeper, identified by its address and credentials: `b`, and the id of the
+ *            folder that is created there.
+ *   `p-HEX`  One file that was written for someone else: the hash of its command, and the
+ *            verification code. An invitation's code is followed by a zero byte, the invited
+ *            person's signing key, and the time as u64, in nanoseconds since 1970. The code can
+ *            thus be found when that person calls. An older note ends after the code.
+ *   `b-HEX`  A copy of this key folder, identified by the string `copy` and the production id: `b`
+ *            once the copy has begun, `e` once it is complete. The copy has the same file.
+ *   `b-HEX`  The alternatives to a copy, identified by the strings `way back` and `paper`: `e` once
+ *            a recovery record was written; `e` once the person typed the recovery phrase
+ *            correctly.
+ *
+ * The 32 hex digits are HKDF-SHA-256 of the person's identity over "safelight/1 begun". The salt is
+ * the hash of the command, of the keeper's address and credentials, or of the file. The names
+ * reveal nothing without the identity.
  */
 #pragma once
 

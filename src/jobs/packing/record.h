@@ -1,11 +1,45 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The sender's record of parcels (docs/format/parcel-record.md): what each number holds, whether it
- * was written, and which rolls were reported as arrived. A plan is saved before its first parcel is
- * written, so a number never gets other content.
+ * The sender's record of parcels: what each number holds, whether it was written, and which rolls
+ * were reported as arrived. A plan is saved before its first parcel is written, so a number never
+ * gets other content.
  *
  * Uploads and couriers each have a series. Within this module, a parcel's "number" counts through
  * both of them, and its "label" is the number that people see.
+ *
+ * The record is `parcels/record`, and a run locks the empty file `parcels/lock`. The plaintext
+ * below is encrypted under the state key (home/state_cipher.h), with the label
+ * "safelight/1 parcel record". If the file is missing or cannot be decrypted, a new series begins
+ * and everything is packed again. run.h has the rules for what a run packs.
+ *
+ * A "list" is a count of 4 bytes, followed by that many rows. A "run" is identified by the position
+ * of its first parcel in the list, from 1.
+ *
+ *   bytes  field
+ *   8, 4   magic, "SLPARCS" and a newline; version, 1
+ *   4      the uploads' series; the couriers' series has every bit inverted
+ *   4, 1   the first run on the latest courier's disks, or 0; 1 if that courier needs another disk
+ *   list   rolls: number as text (11), the run that first saw it (4), packed (1), arrived (1; the
+ *          value 2 means by its code (docs/format/arrival-code.md))
+ *   list   stored entries: keeper's id (16), name (16), the run that first recorded it (4), to be
+ *          packed again (1: bit 0 for uploads, bit 1 for a courier)
+ *   list   packs: an id (16)
+ *   list   parcels of both series, each numbered consecutively; a `first` above 500000 means the
+ *          couriers' series
+ *
+ *   bytes   field of a parcel
+ *   4       index of its roll; ffffffff if it holds entries
+ *   4 each  `first`, `count`, `since` and `twin`, as on its label
+ *   1       0: planned; 1: none of it could be read; 2: written; 3: written for a courier;
+ *           4: cancelled
+ *   32      bit i, from the lowest bit of the first byte: it was written without its pack i
+ *   list    its content, as ranges in the list of packs or entries: first index (4), length (4)
+ *
+ * `parcels/message` is encrypted likewise, over "safelight/1 latest message". It has the time of
+ * the latest whole message (docs/format/arrival-code.md) in milliseconds (8), that of the latest
+ * one refused for a disk here (8), its spare copies (1; 0 once a typed code has added a roll), the
+ * keepers that it counts (4, a bit for each), the uploads' series (4), and for the uploads and the
+ * couriers the number up to which the receiver lacks no parcel (4 each).
  */
 #pragma once
 

@@ -2,6 +2,61 @@
  *
  * The state of one run of `send --parcels`, and its steps. sl_parcels_send() in send.c calls them
  * in order. This header is internal to the module.
+ *
+ * ---- What a run packs ----
+ *
+ * - **PSEND-1** A run MUST spend its budget, and number its packs, in this order:
+ *   1. entries about keys, people and consent;
+ *   2. the named rolls;
+ *   3. other entries that belong to no known roll. For a kit, these include all that other keys
+ *      wrote. They take at most 64 MiB here, and the rest follows step 4. If they exceed 8 MiB or a
+ *      quarter of the remaining budget, they get only what step 4 leaves, or that quarter if step 4
+ *      does not fit anyway;
+ *   4. the "early rolls", smallest first: testimony's recordings, proxy clips and sound;
+ *   5. if nothing was named, the entries of the remaining rolls; then the manifests, and then the
+ *      other packs, of the editor's request (docs/format/cut-request.md); and then the remaining
+ *      packs, oldest first.
+ * - **PSEND-2** A roll's entries MUST precede its packs, in two parcels ("twins"). The second twin
+ *   takes another keeper's copies if it can. Every run with packs of the roll repeats its entries.
+ *   Only the run's first roll may go without, if they would take over half of the budget or the
+ *   place of its first pack.
+ * - **PSEND-3** Parcels for a courier MUST NOT count as uploaded, except as in PSEND-5. Nor may
+ *   uploads count as given to a courier. Parcels for a courier have their own series, from number
+ *   500001.
+ * - **PSEND-4** A number MUST NOT get other content. If something more urgent comes before the
+ *   unwritten parcels of an interrupted upload, these are "cancelled": they are written empty, and
+ *   their content gets new numbers.
+ * - **PSEND-5** A cut takes several couriers, and only whole rolls get codes. So a run for a cut
+ *   MUST NOT pack what any courier was given, or what belongs to a roll whose code was verified.
+ *   This applies to the clips of `--used-in`, and, once a request is stored, to all originals that
+ *   were not named. Lost parcels are made again by their numbers.
+ * - **PSEND-6** Copies of a key folder continue one series. So after the first run of a series, a
+ *   key folder MUST end each name with a "mark" (`3fa9c01e-000012-7be204.bin`), unless it is
+ *   certainly the one that began the series. The mark is the start of a hash of the parcel's
+ *   content in the record. `parcels/origin`, encrypted like the record over
+ *   "safelight/1 parcel origin", has a hash of the lock file's inode number and time of change.
+ *   FAT, FUSE, Windows and a browser do not keep these, so there a key folder is never certain.
+ *
+ * These points also hold:
+ *
+ * - Unknown entries. A kit cannot tell which entries of other keys are copies of each other, so it
+ *   sends those of every connected keeper. If a roll's packing list does not name all its entries,
+ *   these go before its packs.
+ * - The entries of steps 1 and 3 are repeated until a later roll has arrived, if each kind fits
+ *   into 8 MiB and displaces no early roll. On a courier's further disks they may take half of the
+ *   space.
+ * - Once every roll has its code, a run packs only the entries that are in no parcel which the
+ *   receiver has reported. A message does not vouch for entries, such as written testimony, that
+ *   went on carried disks.
+ * - A roll that was given up is packed only if it is named, unless it is unfinished and no whole
+ *   roll has its name.
+ * - A courier's last disk raises `since` if the courier has all that earlier parcels hold, apart
+ *   from rolls that have arrived. It then also gets a "notice": a parcel of the uploads' series
+ *   with one entry, whose `since` is its own number. The next upload cancels that number.
+ * - An original on absent disks makes an upload fail only if it was named, or if budget is left.
+ *   Otherwise it counts as left for later.
+ * - An unreadable pack or entry is left out of its parcel, and goes under a new number once it can
+ *   be read.
  */
 #pragma once
 

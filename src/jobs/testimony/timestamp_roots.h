@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Saves the root certificate with which this home verified each timestamp reply, so that the reply
- * stays valid here when the root leaves the system's store (docs/format/home.md, `roots/`).
+ * stays valid here when the root leaves the system's store.
  *
  * A root is saved for one reply and is not trusted for any other: it may have been removed because
  * its key was stolen, and could then sign any past date.
+ *
+ * The file `roots/HEX` has the root as PEM, encrypted to the journal key. Its name is the first 16
+ * bytes of S in DATED-2 (docs/format/timestamps.md), with the reply's SHA-256 as e.
  */
 #pragma once
 

@@ -3,6 +3,44 @@
  * The index of this key's rolls: a summary of each roll's packing lists, and what each keeper held
  * when it was last seen (SHOOT-5). Everyday commands read this one file instead of the lists. A
  * roll that the index lacks is added from its lists, so a lost index costs only knowledge.
+ *
+ * The file is `packing/index`, and has under 1 kB for a roll on three disks. home/packing_list.h
+ * has its rules and its encryption.
+ *
+ *   bytes          field
+ *   12             magic, "SLROLLS" and a newline; version, 2
+ *   4, 4, 4        the numbers of lists of version 1, of damaged ones among them, and of rolls
+ *                  for each roll:
+ *   16, 16, 11, 8  its id, `ROLL`, its number, and its order
+ *   8, 8           its packs according to the offload, and according to the lists
+ *   4, 4, 1        the numbers of its lists and of damaged ones; its set of disks
+ *   7              one byte each: early; reuses packs; its offload completed it; replaced by
+ *                  another roll; has lists of version 1; lacks a list; has its last list
+ *   1, 11          1 if it holds proxy clips; the number of their card's roll, or zeros. Version 1
+ *                  lacks both
+ *   1              the number of keepers
+ *                  for each of its keepers:
+ *   16, 1          the keeper's id, and the state of its copy
+ *   3              one byte each: an offload gave it data; the supplements cover what it lacks;
+ *                  something remains to be delivered or read back
+ *   8              when the copy was verified; 0 on a write-only machine
+ *   4              the number of its shards whose names begin with the byte 0 or 1
+ *   11 x 16        names, or zeros: eight shards from the first to the last; a needed shard that no
+ *                  list has; the shard last found missing; the last part's entry
+ *
+ *   state       reported as
+ *   0 unknown; 4 found damaged
+ *               unknown, because a member may have stored the data under names that no list has
+ *   1 lacking; 2 in the spool; 3 partly updated
+ *               lacking
+ *   5 stored, but not verified by this key
+ *               copied. This includes a roll that reached a server from the spool
+ *   6 verified  verified
+ *
+ * Each report looks up the first, the last and one other of the eight shards on each connected
+ * disk. If one is missing, the disk lacks the roll. If a disk that lacked the roll has them, and
+ * also the last 128 shards and their entries, its copy counts as copied. After an interrupted
+ * update, every shard is looked up instead.
  */
 #pragma once
 

@@ -1,6 +1,29 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the checklist remembers between commands, and its encoding (docs/format/checklist.md).
+ * What the checklist remembers between commands, and its encoding.
+ *
+ * The list is `setup/list.age` in the administrator's key folder, encrypted with age to its owner.
+ *
+ * A "text" has a two-byte length before it, and a "flag" is a byte, 0 or 1. Each repeated field has
+ * a one-byte count before it. The structures below explain the flags.
+ *
+ *   field             content
+ *   stamp             "SLSETUP", a newline, and the version (4 bytes)
+ *   settings          name and previous name (texts); situation, k and t (1 byte each); restarts
+ *                     (4); flags creating, created, released, compromised, discarding, unreachable,
+ *                     proxied
+ *   up to 16 lockers  name (text)
+ *   up to 32 people   name (text); role and language (1 each); flags asked, sent, confirmed,
+ *                     accepted, forwarded, answered, equipped, revoked; file id (16); rejected key
+ *                     (32); contact file, invitation's code and request (texts)
+ *   up to 32 keepers  name, address and labels (texts); language (1); flags asked, exposed;
+ *                     credentials (text; empty once the production has them)
+ *   up to 64 answers  the trustee's name (text), and the answer, encrypted to the editor (980)
+ *   tag               32 bytes of HKDF-SHA-256 of the owner's identity over
+ *                     "safelight/1 checklist", with the SHA-256 of all earlier fields as salt
+ *
+ * Anyone can encrypt a file to the owner. The tag prevents a forged list from marking a stranger as
+ * confirmed.
  */
 #pragma once
 

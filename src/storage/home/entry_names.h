@@ -2,6 +2,22 @@
  *
  * The names of the entries that a write-only key wrote (PLIST-9, PLIST-10). Such a key cannot read
  * an entry, so it needs them to decide which entries go into parcels first.
+ *
+ * A roll's file takes 0.2 kB for each keeper, and the file of urgent entries always 8 kB for each
+ * keeper. packing_list.h has the rules, the file names and the encryption.
+ *
+ *   bytes      field
+ *   12         magic, "SLNAMES" and a newline; version, 1
+ *   1          1 if the roll's lists name no further entry
+ *   1          1 if an offload recorded the names; 0 if they came from the lists, which name only
+ *              parts
+ *   1, 4       n, the number of keepers, from 1 to 32; the number of entries
+ *   16 n       the keepers' ids
+ *   16 n each  for each entry, oldest first: its name at each keeper, whether or not it is stored
+ *              there; zeros if unknown
+ *
+ * A session without a qualification gets a random row in its place, so that the file's size does
+ * not distinguish a card from testimony.
  */
 #pragma once
 

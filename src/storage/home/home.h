@@ -17,6 +17,10 @@
  * A kit has recipients, keepers and a signing key. A member's home has the journal key and the keys
  * of the lockers granted to it. Only if a production has no trustees does the home that created it
  * (and its remote copies) hold every locker's key.
+ *
+ * docs/format/home.md lists every file. The headers that give their layouts follow the conventions
+ * of docs/format/README.md. "HKDF-SHA-256 of X over Y" has the input key X and the info Y, and no
+ * salt unless one is named.
  */
 #pragma once
 

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keeps the pages that this home has handed out (docs/format/home.md, "Pages that went out").
- * People compare a page's fingerprint, and a newer program would generate a different page, so the
- * same page must be handed out again.
+ * Keeps the pages that this home has handed out. People compare a page's fingerprint, and a newer
+ * program would generate a different page, so the same page must be handed out again.
+ *
+ * The name of `pages/HEX.age` is HKDF-SHA-256 of the person's identity over "safelight/1 page". The
+ * salt is the SHA-256 of `VOICE.txt`, or of a joint letter's `LETTER.txt`. Many people have that
+ * file, but they cannot use it to recognise the page in a seized key folder.
  */
 #pragma once
 

@@ -3,6 +3,20 @@
  * The other secrets that a home's passphrase protects: the person's identity and a trustee's share.
  * Also kits, which are separate files. A home has one passphrase; changing it re-encrypts
  * everything, file by file.
+ *
+ * `identity.age` is an age identity file, itself encrypted with age under the passphrase. It has a
+ * comment with the name, a comment with the recipient, and the `AGE-SECRET-KEY-1...` line.
+ *
+ * A share has 88 bytes (docs/format/quorum.md). It is encrypted under the key folder's passphrase
+ * or, if there is none, to the person.
+ *
+ * The older layout has two files that look alike, in random order. One is the share. The other
+ * cannot be decrypted: it is encrypted under 32 random bytes, or to an identity, that were then
+ * erased. A reader tries both. The second file is removed when the share is next written, for
+ * example when the passphrase changes.
+ *
+ * A kit's folder is `kits/HEX/`. The 32 hex digits are HKDF-SHA-256 of the kit's state key over
+ * "safelight/1 kit folder".
  */
 #pragma once
 

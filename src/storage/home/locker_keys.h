@@ -4,6 +4,12 @@
  * folder "open" (secret_files.h) and nowhere else, so that locking a locker leaves no key behind.
  * The file of a locker that the owner locked remains as a marker, and no grant unlocks the locker
  * until the owner asks for that.
+ *
+ * The file is `ID-EPOCH.age`, named with 32 hex digits and a number. `locker close` replaces the
+ * identity in it with the word `closed`, and only the command `unlock` reverses that.
+ *
+ * An older vault may also hold identities of unlocked lockers. The next command moves them to
+ * `open/`. If such a locker was closed, its identity is removed and the locker stays locked.
  */
 #pragma once
 

@@ -1,9 +1,137 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Packing lists (docs/format/packing-list.md) let a machine find and verify its own shards after
- * the offload, to update a disk that was away or to make parcels. Each roll has a folder, with one
- * list for each part, encrypted under the state key. A list has checksums instead of the session's
- * keys, with which a thief could forge tags, or occupy the names that a repair needs.
+ * Packing lists let a machine find and verify its own shards after the offload, to update a disk
+ * that was away or to make parcels. Each roll has a folder, with one list for each part, encrypted
+ * under the state key. A list has checksums instead of the session's keys, with which a thief could
+ * forge tags, or occupy the names that a repair needs.
+ *
+ * An offload erases its session's keys, and a kit cannot read the journal, so a kit has only these
+ * lists. docs/format/home.md lists the files, and says what they reveal.
+ *
+ * ---- Names and encryption ----
+ *
+ * Each name is 16 bytes, in hex: HKDF-SHA-256 of the state key over
+ * "safelight/1 packing list name". The salt is the roll's id for `ROLL`, the hash of the entry for
+ * `ID` (for a plan, the session's key), and the keeper's id for `DISK`, which is cut to 4 bytes.
+ *
+ * Each file is encrypted under the state key (state_cipher.h). The 16 bytes for the file are `ID`
+ * for a list or a plan, `ID` xor the keeper's id for a supplement, and zeros for the index. For
+ * entry names, the 16 bytes are derived like a name, with the file's path in `packing/` as the
+ * salt.
+ *
+ * ---- A list ----
+ *
+ *   bytes     field of the list
+ *   8         magic, "SLPLIST" and a newline
+ *   4         version: 3 for more than 65 packs, otherwise 2. Version 1 lacks the last two fields
+ *   16        the roll's random id
+ *   11        the roll's number, as text. If the lists of a roll differ, its first part decides
+ *   8         the number of rolls' folders, lists of version 1 and lists of this roll when the run
+ *             began; it orders rolls and runs
+ *   8         the part's number
+ *   1         flags: 1 for the last part, 2 for an early roll (PLIST-1), 4 if the manifest is in
+ *             the last pack, which is then sent first
+ *   1         n, the number of keepers in this run and of absent disks, from 1 to 32
+ *   2         the number of packs, at most 4,097; one byte before version 3
+ *   16 n      the keepers' ids
+ *   r x 32 n  r rows (PLIST-13): for each pack, and in it for each keeper: the shard's name (16)
+ *             and the XXH128 of its object (16). Unused rows are zero
+ *   4         bit i: keeper i was absent, and has a supplement instead
+ *   16 n      the name of the part's entry at each keeper
+ *
+ * A card of 64 GB needs 0.5 MB for each keeper. The list has no name key and no tag key (SHOOT-1).
+ * A kit finds the shards that a member gave to an absent disk, because they have the same names. It
+ * does not find a shard that a repair stored under another name, or at a keeper that was added
+ * later.
+ *
+ * ---- A supplement ----
+ *
+ * A supplement has what an absent disk needs of one entry. A card of 64 GB needs 17 MB for each
+ * absent disk, until that disk is updated.
+ *
+ *   bytes     field
+ *   12        magic, "SLSUPPL" and a newline; version: 2 for more than 65 packs, otherwise 1
+ *   1         1 if the entry is a part, otherwise 0
+ *   2         the number of packs; one byte in version 1
+ *   16        the entry's name at the disk
+ *   65536     the disk's copy of the entry. Its padding is encrypted, so it cannot be shortened
+ *             without a key
+ *   r x 1056  only for a part: the used bytes of the head (docs/format/shard.md) of each of the
+ *             disk's shards. Unused rows are zero
+ *
+ * An offload has a part's list and supplements in memory until the part ends (PART-23).
+ *
+ * A "kept entry" is a supplement without packs, for a disk that took part (PLIST-15). Its file is
+ * named with the first byte of the keeper's id inverted. A card of 64 GB needs about 2 MB for each
+ * disk, until that disk is read back.
+ *
+ * ---- A plan ----
+ *
+ * A plan has the names that a session's next shards get. It takes 66 kB for each keeper, while an
+ * offload runs and after it was interrupted.
+ *
+ *   bytes   field
+ *   12      magic, "SLPLANS" and a newline; version, 1
+ *   8 each  the beginning of a shard's name
+ *
+ * ---- Rules ----
+ *
+ * entry_names.h and update/roll_index.h have the other layouts that these rules mention.
+ *
+ * - **PLIST-1** Proxy clips, a card of sound and the attachments of testimony MUST share one flag,
+ *   "early". Only the index marks proxy clips, and joins them to their card by its number.
+ *   Attachments get the same files as a card of sound, and the same row in every report and in the
+ *   table of copies (docs/format/away.md). A card is one of sound if over three quarters of its
+ *   bytes are in sound files or a camera's proxy clips. Once all its sound has proxies, the flag is
+ *   cleared in the index.
+ * - **PLIST-2** A list MUST be stored as `ID.new` before its part's state is saved, and renamed to
+ *   `ID.list` afterwards. The last list of a roll is renamed only once its entry is at the keepers
+ *   or in the spool. A resumed offload completes the renaming. Readers ignore `.new` files.
+ * - **PLIST-3** A list that cannot be written MUST cause a warning, and MUST NOT change the
+ *   verdict. No list or supplement is written if that would leave less than 8 MiB free.
+ * - **PLIST-4** A shard MUST be packed, decoded or stored only if it matches its checksum. For a
+ *   parcel, it may come from its keeper's disk or from the spool.
+ * - **PLIST-5** A sender MUST report a damaged list, and a roll that lacks the list of an earlier
+ *   part. Unless the user chose the rolls, it also counts shards on the disks that no list or plan
+ *   has. Above about 1,000 shards, it samples two of a disk's 256 folders, and can miss up to about
+ *   500 shards. For a courier, it lists the whole disk if the sample shows none.
+ * - **PLIST-6** A supplement MUST be kept until its entry and its shards were read from their disk
+ *   past the cache, or after an unplugging, unless another roll replaces its roll. An entry that a
+ *   member has already stored there has other bytes, and is accepted if it looks like an age file.
+ * - **PLIST-7** An update MUST NOT delete or overwrite a damaged file. It moves the file into
+ *   `damaged/` in the keeper's folder, to free its name.
+ * - **PLIST-8** A missing or damaged index MUST be rebuilt from the lists; its proxy clips then
+ *   count as cards. A report MUST say that it is incomplete if damaged lists may hide a roll.
+ * - **PLIST-9** A write-only key MUST record the names of a roll's entries, after each session's
+ *   opening and after its end. A sender opens the lists for them only if that file is missing,
+ *   damaged or incomplete, and saves the result for a finished roll. Entries without a recorded
+ *   name are still sent.
+ * - **PLIST-10** A write-only key records its sessions without footage as "urgent": testimony, and
+ *   the verdict of a repeated offload. The file MUST have exactly 512 rows, which are random at
+ *   first. A new row displaces the oldest. Each offload of a card rewrites the file.
+ * - **PLIST-11** A write-only key MUST pack the entries and shards in its spool, even if no disk is
+ *   connected.
+ * - **PLIST-12** A write-only key MUST warn of other keys' rolls in its first run of parcels, and
+ *   MUST end with exit code 3 for a courier unless the user chose the rolls. Once its own rolls
+ *   have arrived, only the first sign below still causes that code. Later uploads do not warn,
+ *   because another kit may send its own rolls. These are the signs of such rolls:
+ *   - shards that no list or plan has (PLIST-5), which also cause exit code 3 for a key without
+ *     rolls;
+ *   - a set of disks before this key's first, of which no disk is connected;
+ *   - another kit's lists in the key folder, if that kit has spooled data for one of these keepers,
+ *     or if more than k keepers are not connected.
+ * - **PLIST-13** The rows of a list or supplement MUST be padded to a multiple of 65, and number at
+ *   least 65, so that a file's size gives only the rough size of its part.
+ * - **PLIST-14** A key's own abandoned shards MUST NOT count as another key's footage. Before its
+ *   first shard and after each list, a write-only key's session stores a plan. The plan names the
+ *   shards of the next 8,192 packs, or of the rest of the card with a margin, and each copy that
+ *   failed verification. At the session's end only those copies remain in it, and an empty plan is
+ *   deleted. If a list cannot be written, the plan is deleted, so that the unlisted footage is
+ *   noticed.
+ * - **PLIST-15** A guided offload MUST keep each disk's copy of its entries, up to the last part,
+ *   until the roll is verified on that disk. After an offload was forgotten, updates and read-backs
+ *   compare complete rolls with these and with the lists. Without them, a read-back leaves a card's
+ *   roll "copied" on the disks that its offload wrote to.
  */
 #pragma once
 

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The files in a key folder's `parcels/`, each encrypted under the state key
- * (docs/format/parcel-record.md).
+ * The files in a key folder's `parcels/`, each encrypted under the state key (state_cipher.h).
+ *
+ * packing/record.h has the layouts of `record` and `message`, PSEND-6 that of `origin`, and
+ * docs/format/cut-request.md those of `request` and `awaited`.
  */
 #pragma once
 

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Gives a production's login guard its folder in the home (open_keeper.c).
+ *
+ * The file `logins/HEX` has the number of rejections in a row, and the Unix time of the last, as
+ * two big-endian 64-bit numbers. HEX is 16 bytes of an HMAC-SHA-256 under the state key, of
+ * `safelight/1 login`, the kind of request, and the keeper's id, address and credentials.
  */
 #pragma once
 

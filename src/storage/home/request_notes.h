@@ -4,6 +4,17 @@
  * stored only in encrypted form, and deriving the file name from it requires the person's key. The
  * texts of a released film are public, and a locked home must not reveal that its owner was asked
  * about them.
+ *
+ * An `asked/n-HEX.age` note has one of two forms:
+ *
+ * - `s` and the SHA-256 (32) of the request or text: it was shown to the trustee. Then follow
+ *   `shown`, `yes` or `no`, and the ID that the requester chose. The answer itself is encrypted to
+ *   the requester.
+ * - `w` and the SHA-256: how long the text's author has not checked in. journal/check_in.h has the
+ *   layout.
+ *
+ * HEX is derived with the person's key (secret_files.h). Older notes are named `s-` or `w-` and the
+ * SHA-256 itself.
  */
 #pragma once
 

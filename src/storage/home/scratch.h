@@ -7,6 +7,10 @@
  * process's guarded memory. Neither a kill nor a seizure leaves anything decryptable.
  *
  * One thread writes it. Once it is complete, any number of threads may read it repeatedly.
+ *
+ * The file `state/scratch` is unlinked at once and used without a name. In the app, each
+ * `state/scratch-part-N` has 2 MiB of the scratch file of a proxy clip. The app removes those of an
+ * earlier run before it writes its first.
  */
 #pragma once
 

@@ -6,6 +6,41 @@
  *   - "asked": keys of requests, and what was exchanged offline as files
  *   - "begun": operations that the administrator's commands began (members/resume.h)
  *   - "lockers": lockers that were created after setup (later_lockers.h)
+ *
+ * docs/format/home.md lists the files. These files in "asked" have a layout or a derived name:
+ *
+ *   file                 content
+ *   `k-LOCKER-EPOCH-ID`  LOCKER and ID are the ids of the locker and the request in hex, and EPOCH
+ *                        is a number. The file holds the identity as text, `AGE-SECRET-KEY-1...`,
+ *                        without a newline. Its recipient is in the request (docs/format/quorum.md,
+ *                        "Request").
+ *   `m-KEEPER`           the hash of the entry that gives this keeper's new address, once the user
+ *                        has been shown it
+ *   `w-KEEPER`           when this keeper's credentials last changed here, for writing (8 bytes)
+ *                        and for reading (8), in seconds since 1970
+ *   `l-KEEPER`           the word `lost`
+ *   `c-KEEPER`           the path that the user chose. A cancelled move to that path does not undo
+ *                        the choice
+ *   `cancelled`          the ids of the cancelled keepers. If it is unreadable, it is rebuilt from
+ *                        the remembered entries
+ *   `full`, `spare`      the ids of the disks whose set was full, or not yet in use, when the
+ *                        journal was last read
+ *   `setN-KEEPER`        the ids of the keepers whose entries this keeper of set N has received for
+ *                        the closing (DEED-36)
+ *   `roll-versions`      the first 8 bytes of the last part's hash of each restored roll, the
+ *                        newest first, at most 2048
+ *   `n-HEX`              see request_notes.h
+ *   `heard`              see context/lost_news.h
+ *   `h-HEX`              the SHA-256 of the one new quorum to which this trustee has handed over.
+ *                        HEX is derived as for `n-HEX`, from the production's id, over
+ *                        "handed over"
+ *   `p-promise`          the last line of the joint letter that the trustee signed; of several, the
+ *                        one with the highest number
+ *   `p-HEX`              the last line of one joint letter that the trustee signed. HEX is derived
+ *                        as for `n-HEX`, from the letter's SHA-256, over
+ *                        "safelight/1 joint letter signed"
+ *   `jX-HEX`             see docs/format/joint.md. HEX is derived as for `n-HEX`, from the letter's
+ *                        SHA-256, over "safelight/1 joint answers"
  */
 #pragma once
 

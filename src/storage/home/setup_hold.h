@@ -4,6 +4,8 @@
  * checklist of `safelight setup` places it before the production exists, and lifts it after the
  * verification codes were compared. It is a file of the production, so that it outlives the
  * checklist.
+ *
+ * The file is `hold`, and has the line `unconfirmed` or `compromised`.
  */
 #pragma once
 

@@ -5,6 +5,73 @@
  * card nobody can decrypt it, not even from an old flash page. The file also holds the encrypted
  * copies of the newest entry, so that state and entry become durable in one step, before the entry
  * is sent.
+ *
+ * ---- The file ----
+ *
+ *   bytes       field
+ *   8           "SLSTATE1"
+ *   24          random
+ *   8           HKDF-SHA-256 of the state key over "safelight/1 roll of a state", zero bytes up to
+ *               32, and the roll's id
+ *   16384       encrypted state, followed by its tag
+ *   65536 each  the stored copies of the newest entry, already encrypted to the journal key
+ *
+ * The 8 derived bytes let a verdict distinguish offloads that the keepers know of from those that
+ * they do not. They are the last 8 of the unique bytes.
+ *
+ * state_cipher.h has the encryption, and state_format.c the plaintext.
+ *
+ * ---- The card's identity ----
+ *
+ * The card's identity is a hash over its file listing and samples of its largest files
+ * (card/card.h). Two things do not change it:
+ *
+ * - A shift of all file times by the same multiple of 15 minutes. Time zones, summer time and
+ *   drivers shift FAT times in this way.
+ * - Files that macOS or Windows adds for its own use.
+ *
+ * The state records both as they were when the roll was begun, so a resumed offload sees the card
+ * as it was then. The state also names the session in which the roll was begun, so the roll keeps
+ * its number.
+ *
+ * In an older state, the identity covers everything. A reader finds such a state by trying each
+ * shift of up to 26 hours, with and without those files. It does not name the session, so `offload`
+ * omits the roll's number.
+ *
+ * ---- The file name ----
+ *
+ * The name is 16 hex digits, `-`, 32 hex digits and `.state`.
+ *
+ *   digits        derived from
+ *   the first 16  HKDF-SHA-256 of the state key alone over "safelight/1 state of roll", a zero byte
+ *                 and the roll's name
+ *   the last 32   the state key, the card's identity, the locker, the roll's name and the number of
+ *                 the slot
+ *
+ * There are 16 slots, for up to 16 simultaneous offloads of one roll. The first digits make it
+ * possible to discard a roll's state without its card (`offload --forget`). `--forget-at` uses the
+ * file's date instead.
+ *
+ * Anyone with the state key can test guessed roll names against these file names. The names do not
+ * reveal whether a given clip was on the card.
+ *
+ * The empty file with the extension `.lock` is locked by the kernel while an offload runs, so a
+ * killed process leaves no stale lock.
+ *
+ * ---- After the verdict ----
+ *
+ * When the verdict is printed, the state of each safe card is renamed to its last 32 digits and
+ * `.done`. With `--clear`, this happens before the card is overwritten. The roll then stops
+ * counting as unfinished, and nobody can test roll names against the file without the card. A
+ * repeated offload still finds the file, checks the card and the keepers, and sends nothing twice.
+ *
+ * Just before it exits, an offload with a safe card removes every `.done` file. An offload that was
+ * stopped (Ctrl-C) before its last card was safe leaves them, because the user will probably repeat
+ * the command.
+ *
+ * If `--shrink` leaves work that a repeated command can do, the states of its safe cards get the
+ * extension `.wait` instead. They are removed like `.done` files, but only once they are three days
+ * old.
  */
 #pragma once
 

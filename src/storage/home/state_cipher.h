@@ -1,8 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encrypts the four kinds of file that only the state key protects: the states of offloads, the
- * progress of proxy clips, packing lists, and the files in `parcels/`. Each write gets a new key
- * (docs/format/home.md, "Files under the state key").
+ * progress of proxy clips, packing lists, and the files in `parcels/`. Each write gets a new key.
+ *
+ * Each file has 32 "unique bytes", its content under ChaCha20-Poly1305 with a zero nonce, and the
+ * tag. The key is HKDF-SHA-256 of the state key. The unique bytes are random.
+ *
+ *   file           what precedes the unique bytes, the salt, and the info
+ *   `.state`       "SLSTATE1" precedes them. The salt is the card's identity. The info is
+ *                  "safelight/1 state", a zero byte and the unique bytes.
+ *   `.grown`       "SLGROWN1" precedes them. The salt is the card's identity. The info is
+ *                  "safelight/1 grown", a zero byte and the unique bytes.
+ *   in `packing/`  Nothing precedes them. The salt is the unique bytes, and 16 bytes for the file
+ *                  (packing_list.h). The info is "safelight/1 packing list".
+ *   in `parcels/`  Nothing precedes them. The salt is the unique bytes. The info is the file's own
+ *                  label (parcel_files.h).
  */
 #pragma once
 

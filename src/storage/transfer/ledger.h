@@ -10,6 +10,61 @@
  * Rows are numbered as they are written. The newest row for a keeper and a subject applies; of two
  * written concurrently, the worse applies. A missing number means that a row was lost or altered,
  * and all older rows are then untrusted.
+ *
+ * ---- The files ----
+ *
+ * A row's subject is called its item here, and its state is called its status. Each run that has
+ * something to record writes its own file. Rows have 32 bytes, and numbers are little-endian:
+ *
+ *   bytes  field
+ *   16     HKDF-SHA-256 of the state key over a label, a zero byte, the keeper's id and the item
+ *   4      the row's number: one more than the highest that its writer knew
+ *   4      seconds since 1970. Zero on a write-only machine, and in all rows that are removed with
+ *          their roll
+ *   8      the first bytes of HMAC-SHA-256 over the preceding bytes. Its key is HKDF-SHA-256 of the
+ *          state key over "safelight/1 ledger" and a zero byte
+ *
+ * The label is `safelight/1 ` followed by a status:
+ *
+ *   status  meaning
+ *   `sent`  the keeper's copy was verified
+ *   `read`  the keeper read it back only from memory. The keeper has it, but does not count until a
+ *           check verifies it
+ *   `took`  the keeper accepted it, and this machine cannot verify it
+ *   `owed`  the keeper is to receive it: it is, or was, waiting in the spool
+ *   `mute`  the keeper did not answer
+ *   `lack`  the keeper does not have it
+ *   `lies`  the keeper holds different bytes
+ *
+ * There are three kinds of file:
+ *
+ *   file        what a row is about, and its item
+ *   `roll-HEX`  An object. The item is its name.
+ *   `roll-HEX`  The checksum of an object, with the status `took`. The item is the first 16 bytes
+ *               of SHA-256 over its name for attempt 0 and the XXH128 of its content.
+ *   `roll-HEX`  A session whose objects all have such rows, with the status `took` and a keeper's
+ *               id of zeros. The item is the name of its entry 0 for that id.
+ *   `roll-HEX`  A keeper whose copy a guided offload found damaged, with the status `took`
+ *               (SHOOT-14). The item is the roll's id.
+ *   `roll-HEX`  A group. The item is its id in the spool, then a byte 1.
+ *   `stay-HEX`  A keeper as a whole. The item is 16 zero bytes, then 2.
+ *   `stay-HEX`  A finished roll. The item is the first 16 bytes of the hash of its last part, then
+ *               3.
+ *   `stay-HEX`  What is left of that roll once its card is formatted. The item is the same 16
+ *               bytes, then 4.
+ *   `list-HEX`  A roll as last seen: `took` if whole, `lies` if partial, `lack` if absent.
+ *               Likewise, by its key, a session with a recovery record or a grant (ARREST-10). The
+ *               item is the same 16 bytes, then 5.
+ *   `list-HEX`  A keeper that was seen, at most hourly: `lies` if it shared its disk with another,
+ *               otherwise `took`. The item is 16 zero bytes, then 5.
+ *
+ * `roll-HEX` files are removed when no roll is unfinished and the spool is empty. `stay-HEX` and
+ * `list-HEX` files are written only on a machine that has the journal key. `status ROLL` and
+ * `check --recall` read `stay-HEX`, and `status` reads `list-HEX`.
+ *
+ * An older key folder has `sent/`, `spool/tally/` and `.owed` files in `state/`, and in `seen/` it
+ * has `proved-*`, `roll-*` and `doubt-*`. The next command converts them to rows and removes them.
+ * A `.owed` file stays until its card is offloaded again.
  */
 #pragma once
 

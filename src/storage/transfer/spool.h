@@ -5,6 +5,18 @@
  * verified, until k+1 keepers' copies of the same pack are verified. Objects are as unreadable here
  * as at a keeper. A keeper with anything in the spool is not fully verified. `send` and every
  * offload upload what is waiting.
+ *
+ * The folders `KEEPER/` and `answered/KEEPER/` have the keeper's folder layout. In both, 48 bytes
+ * follow each object:
+ *
+ *   bytes  field
+ *   32     SHA-256 of the object and its name
+ *   16     the random id of its group: the shards of one pack, or the stored copies of one entry
+ *
+ * The entries of one command, for all keepers, remain in `together/HEX` until they are sent.
+ * Whatever a keeper did not accept then moves to that keeper's folder. The file is written
+ * atomically, and the next command resumes sending it. It has rows of 65616 bytes: the keeper's id,
+ * the object's name, the id of its group, the stored entry, and the SHA-256 of these.
  */
 #pragma once
 

@@ -16,6 +16,19 @@
  * "read-HEX" (cache_file.h). Above SL_CACHE_FILES_MAX files, the smaller ones are merged. "new-HEX"
  * is a file being written, locked by its writer. Nothing is synced. A file that is lost, truncated,
  * from another production or older than the home only causes entries to be fetched again.
+ *
+ * A cancelled run also adds its file, unless it has met a bad copy. A command reports when it has
+ * to fetch the content of a bad file again. `home forget` removes all cache files. It leaves
+ * `seen.age` and `listed.age`, which detect keepers that roll back.
+ *
+ * A command that lists rolls decrypts every part of the unlocked lockers, and saves nothing of the
+ * result (bench/benchmarks.md gives the cost). `check`, `restore` and `report` read the entries
+ * that they depend on from the keepers.
+ *
+ * A kit writes only about cards, so `requests`, `approve` and `refuse` read just one entry of each
+ * of its sessions. That entry gives the names of the others, so a hidden entry is detected. Other
+ * commands, such as `ls` and `status`, read the remaining entries, and also show any entry that a
+ * kit's key signed without being allowed to.
  */
 #pragma once
 
