@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A write-only machine finds k good shards of each pack through its packing lists, however the
- * offload went (docs/format/packing-list.md).
+ * offload went (home/packing_list.h).
  */
 #include <glob.h>
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lists and supplements of every length come back as they were stored
- * (docs/format/packing-list.md).
+ * Lists and supplements of every length come back as they were stored (home/packing_list.h).
  */
 #include "home/packing_list.h"
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An adversary with the capture machine, its passphrase, every keeper and one clip of the card, or
 the card without one file, asks whether that clip is in the vault. Written by the pages alone
-(docs/format/home.md, src/footage/card/card.h), so that no door of ours is forgotten.
+(src/storage/home/state.h, src/footage/card/card.h), so that no door of ours is forgotten.
 
 confirm.py states  --vault V --state DIR... --card CARD --roll R --locker L
     The names and the seals of what an unfinished offload left: with the whole card they open (the
@@ -85,7 +85,7 @@ def identity(top):
     return card.digest()
 
 
-# ---- the states of unfinished offloads, by docs/format/home.md ----
+# ---- the states of unfinished offloads, by src/storage/home/state.h ----
 
 def hkdf(key, salt, info, count):
     first = hmac.digest(hmac.digest(salt, key, "sha256"), info + b"\1", "sha256")

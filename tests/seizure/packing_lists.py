@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decrypts a kit's packing lists by docs/format/packing-list.md, so that they can be searched.
+"""Decrypts a kit's packing lists by src/storage/home/packing_list.h, for searching.
 Each plaintext is stored beside its list. Fails if the key folder has any other file, or no list.
 
 usage: packing_lists.py PROGRAM KIT PASSPHRASE-FILE KEY-FOLDER

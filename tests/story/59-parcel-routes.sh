@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: what matters most goes first, neither route blocks the other, and each piece of
-# advice about lost parcels leads to the roll's arrival (docs/format/parcel-record.md).
+# advice about lost parcels leads to the roll's arrival (src/jobs/packing/run.h).
 # shellcheck disable=SC1091,SC2154,SC2317 # tap.sh sets $work, and calls these functions
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"

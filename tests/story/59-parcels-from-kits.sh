@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: a kit sends testimony and sound early and alike, needs no disk for what is in
-# its spool, and warns of other kits' rolls only once (docs/format/packing-list.md).
+# its spool, and warns of other kits' rolls only once (src/storage/home/packing_list.h).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/result.sh"

@@ -36,7 +36,7 @@ struct pack_map {
     uint64_t lost;         /* further packs, whose part no keeper returned */
 };
 
-enum round_phase { PHASE_ENTRIES, PHASE_PACKS }; /* stored: see docs/format/findings.md */
+enum round_phase { PHASE_ENTRIES, PHASE_PACKS }; /* stored: see transfer/findings_format.h */
 
 /* One keeper's position in its round. */
 struct round_cursor {

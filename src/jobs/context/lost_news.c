@@ -36,7 +36,7 @@ static uint32_t find_keeper_bit(const struct sl_vault *v, const struct sl_id *id
     return 0;
 }
 
-/* ---- The note in the key folder (docs/format/home.md) ---- */
+/* ---- The note in the key folder (lost_news.h) ---- */
 
 enum { IS_PEER = 1, WAS_READ = 2 };
 struct stored_row { /* Keepers are stored by id, because their indices may change. */

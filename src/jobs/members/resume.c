@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Keeps notes in the home about started commands and the files that they wrote for others, so that
- * an interrupted command can resume. docs/format/home.md describes the notes.
+ * an interrupted command can resume. resume.h describes the notes.
  */
 #include "members/resume.h"
 

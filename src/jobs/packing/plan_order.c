@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Spends a run's budget on what matters most (docs/format/parcel-record.md). A run has sections,
+ * Spends a run's budget on what matters most (PSEND-1 in run.h). A run has sections,
  * each with entries and then packs: the named rolls, the early rolls, the editor's request, and the
  * other originals.
  */

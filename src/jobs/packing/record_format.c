@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes and decodes the plaintext of the record of parcels (docs/format/parcel-record.md).
+ * Encodes and decodes the plaintext of the record of parcels (record.h).
  */
 #include "base/message.h"
 #include "format/field_writer.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Stores which requests and texts a trustee was shown, and how they answered. docs/format/home.md
+ * Stores which requests and texts a trustee was shown, and how they answered. home/request_notes.h
  * describes the files.
  */
 #include "trustees/trustee_history.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes and parses the index of rolls (docs/format/packing-list.md).
+ * Encodes and parses the index of rolls (roll_index.h).
  */
 #include "base/message.h"
 #include "format/field_writer.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes, parses and extends the files of entry names (docs/format/packing-list.md).
+ * Encodes, parses and extends the files of entry names (entry_names.h).
  */
 #include "home/entry_names.h"
 

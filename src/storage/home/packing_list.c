@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes, encrypts, stores and reads packing lists and their supplements
- * (docs/format/packing-list.md).
+ * Encodes, encrypts, stores and reads packing lists and their supplements (packing_list.h).
  */
 #include "home/packing_list.h"
 

@@ -2,7 +2,7 @@
  *
  * Handles the state file of a roll between its verdict and the end of the command. The file is
  * renamed ("retired"), can be found again by a repeated command, and is finally removed. See "After
- * the verdict" in docs/format/home.md.
+ * the verdict" in state.h.
  */
 #include <assert.h>
 #include <errno.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Serialises and parses the plaintext of a state file: counters, the hashes of the newest entry's
- * stored copies, and the sessions that wrote the roll's parts. See docs/format/home.md.
+ * stored copies, and the sessions that wrote the roll's parts. See state.h.
  */
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * What this home has found out by reading from keepers: damaged objects, disputed packs, how far
- * `repair` has verified each keeper, and the rolls that the user gave up (docs/format/findings.md).
+ * `repair` has verified each keeper, and the rolls that the user gave up (findings_format.h).
  *
  * Changes take effect in memory at once, and are stored by sl_findings_save(). Several commands may
  * run at once: each applies only its own changes to the stored file. Any thread may call these

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes and decodes a home's file of findings (docs/format/findings.md).
+ * Encodes and decodes a home's file of findings (findings_format.h).
  */
 #include "transfer/findings_format.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Stores what was last seen at each keeper as rows of the ledger (docs/format/home.md).
+ * Stores what was last seen at each keeper as rows of the ledger (ledger.h).
  */
 #include "transfer/ledger_seen.h"
 
