@@ -190,13 +190,32 @@ static void example__pack(void)
     page_holds_it("pack");
 }
 
-/* Two lines and their frame, of one raw block, so that no version of zstd matters. */
+/* A frame of one raw block, so that no version of zstd matters. */
+static struct sl_buf raw_frame(const struct sl_buf *lines)
+{
+    struct sl_buf frame = sl_buf_upto(65536);
+    struct sl_writer p = sl_writer_to(&frame, NULL);
+
+    sl_writer_u32(&p, 0xfd2fb528);
+    if (lines->len < 256) {
+        sl_writer_u8(&p, 0x20);
+        sl_writer_u8(&p, (uint8_t)lines->len);
+    } else {
+        sl_writer_u8(&p, 0x60);
+        sl_writer_u16(&p, (uint16_t)(lines->len - 256));
+    }
+    sl_writer_u8(&p, (uint8_t)(lines->len << 3 | 1));
+    sl_writer_u16(&p, (uint16_t)(lines->len >> 5));
+    sl_writer_view(&p, sl_buf_view(lines));
+    CHECK_EQ(sl_writer_finish(&p), SL_OK);
+    return frame;
+}
+
+/* Two lines and their frame. */
 static struct sl_buf example_frame(struct sl_buf *lines)
 {
     struct sl_manifest_line folder = { .type = SL_MANIFEST_FOLDER, .path = "A001" };
     struct sl_manifest_line clip = { .type = SL_MANIFEST_FILE, .path = "A001/C0001.MXF" };
-    struct sl_buf frame = sl_buf_upto(65536);
-    struct sl_writer p = sl_writer_to(&frame, NULL);
 
     folder.path_bytes = 4;
     folder.mode = 0755;
@@ -212,14 +231,7 @@ static struct sl_buf example_frame(struct sl_buf *lines)
     clip.extents[0] = (struct sl_extent){ .pack = 7, .offset = 0, .bytes = 11 };
     CHECK_EQ(sl_manifest_line_write(&folder, lines, NULL), SL_OK);
     CHECK_EQ(sl_manifest_line_write(&clip, lines, NULL), SL_OK);
-    sl_writer_u32(&p, 0xfd2fb528);
-    sl_writer_u8(&p, 0x60);
-    sl_writer_u16(&p, (uint16_t)(lines->len - 256));
-    sl_writer_u8(&p, (uint8_t)(lines->len << 3 | 1));
-    sl_writer_u16(&p, (uint16_t)(lines->len >> 5));
-    sl_writer_view(&p, sl_buf_view(lines));
-    CHECK_EQ(sl_writer_finish(&p), SL_OK);
-    return frame;
+    return raw_frame(lines);
 }
 
 /* A chain that was made longer, in the place of the card's. */
@@ -326,6 +338,121 @@ static void example__part_and_manifest(void)
     say_sum("the frame", sl_buf_view(&frame));
     page_holds_it("manifest");
     sl_secret_free(key.bytes);
+}
+
+static sl_rc say_pieces(void *who, const struct sl_manifest_line *line, struct sl_err *err)
+{
+    struct sl_manifest_cursor cursor = { 0 };
+    struct sl_extent piece;
+
+    (void)who;
+    (void)err;
+    while (sl_manifest_next_piece(line, &cursor, &piece))
+        say("piece in pack %llu: offset %llu, %llu bytes\n", (unsigned long long)piece.pack,
+            (unsigned long long)piece.offset, (unsigned long long)piece.bytes);
+    return SL_OK;
+}
+
+/* Shows the nonces (PART-21) and the pieces (MANIFEST-26) that the decoder finds, for k = 2. */
+static void say_decoded(struct sl_view body)
+{
+    struct sl_part part = { 0 };
+
+    CHECK_EQ(sl_part_read(body, 2, &part, NULL), SL_OK);
+    for (size_t i = 0; i < part.pack_count; i++) {
+        const struct sl_part_pack pack = sl_part_pack_at(&part, i);
+        say("nonce of pack %llu:\n", (unsigned long long)pack.number);
+        say_hex("", view_of(pack.nonce, sizeof pack.nonce));
+    }
+    CHECK_EQ(sl_manifest_walk(part.inline_manifest, &part, 2, say_pieces, NULL, NULL), SL_OK);
+}
+
+/* Completes `part` as one of version 2 whose manifest is `line`, and compares it with the page. */
+static void page_holds_long_part(struct sl_part part, const struct sl_manifest_line *line)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(65536), header = sl_buf_upto(8192);
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(65536);
+    const struct sl_age_recipient to = fixed_recipient(FIXED_LOCKER);
+    const struct sl_part_journal_body journal_body = { .first_pack = part.packs[0].number,
+                                                       .pack_count = part.pack_count,
+                                                       .verified = 7 };
+    struct sl_age_key key = { 0 };
+
+    begin();
+    CHECK_EQ(sl_manifest_line_write(line, &text, NULL), SL_OK);
+    SL_AUTO_CLEAR(buf) frame = raw_frame(&text);
+    CHECK_EQ(sl_age_header_create_with_new_key(&to, 1, &header, &key, NULL), SL_OK);
+    sl_secret_free(key.bytes);
+    sl_random_bytes(part.packs[0].nonce, sizeof part.packs[0].nonce);
+    part.packs[0].header = sl_buf_view(&header);
+    part.is_long = true;
+    part.roll = fixed_id(FIXED_ROLL);
+    part.roll_name = view_text("A001");
+    part.locker = fixed_id(FIXED_LOCKER_ID);
+    part.epoch = 1;
+    memset(part.previous_part, 0xee, sizeof part.previous_part);
+    part.inline_manifest = sl_buf_view(&frame);
+    part.manifest_bytes = frame.len;
+    part.manifest_raw_bytes = text.len;
+    sl_sha256_of(sl_buf_view(&frame), part.manifest_hash);
+    CHECK_EQ(sl_part_write(&part, &out, NULL), SL_OK);
+    dump("part", sl_buf_view(&out));
+    say("its manifest:\n%.*s", (int)text.len, (const char *)text.at);
+    say_decoded(sl_buf_view(&out));
+    out.len = 0;
+    CHECK_EQ(sl_part_journal_body_write(&journal_body, &out, NULL), SL_OK);
+    dump("journal body", sl_buf_view(&out));
+    page_holds_it("part");
+}
+
+static void example__long_part(void)
+{
+    static uint8_t zeros[9000000];
+    struct sl_manifest_line clip = { .type = SL_MANIFEST_FILE,
+                                     .path = "A001/C0002.MXF",
+                                     .path_bytes = 14,
+                                     .mode = 0644,
+                                     .mtime_s = 1700000003,
+                                     .size = sizeof zeros,
+                                     .until = sizeof zeros,
+                                     .extent_count = 1,
+                                     .extents = { { .pack = 133, .bytes = sizeof zeros } } };
+
+    sl_sha256_of(view_of(zeros, sizeof zeros), clip.sha256);
+    memset(clip.xxh128, 0xbb, sizeof clip.xxh128);
+    page_holds_long_part(
+        (struct sl_part){ .number = 2, .pack_count = 2, .packs = { { .number = 133 } } }, &clip);
+}
+
+static void example__part_without_packs(void)
+{
+    const struct sl_manifest_line folder = { .type = SL_MANIFEST_FOLDER,
+                                             .path = "B",
+                                             .path_bytes = 1,
+                                             .mode = 0755,
+                                             .mtime_s = 1700000004 };
+    const struct sl_part part = {
+        .number = 3, .last = true, .files = 3, .bytes = 1000000000, .packs = { { .number = 135 } }
+    };
+
+    page_holds_long_part(part, &folder);
+}
+
+/* PART-29 */
+static void example__mark_of_a_long_roll(void)
+{
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(4096);
+    const struct sl_part_journal_body body = { .pack_count = 64,
+                                               .verified = 7,
+                                               .long_parts_follow = true };
+    struct sl_part_journal_body back = { 0 };
+
+    begin();
+    CHECK_EQ(sl_part_journal_body_write(&body, &out, NULL), SL_OK);
+    CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&out), &back, NULL), SL_OK);
+    CHECK(back.long_parts_follow && back.earlier_count == 0);
+    dump("journal body", sl_buf_view(&out));
+    page_holds_it("part");
 }
 
 static void example__bodies(void)
@@ -490,6 +617,9 @@ int main(void)
         CASE(example__verdict),
         CASE(example__qualification),
         CASE(example__part_and_manifest),
+        CASE(example__long_part),
+        CASE(example__part_without_packs),
+        CASE(example__mark_of_a_long_roll),
         CASE(example__founding_with_a_quorum),
         CASE(example__deeds),
         CASE(example__age),
