@@ -31,7 +31,7 @@ of entry a row in enumeration.py, and a new invariant one in spoilers.py or mixe
 
 WRITE THE MODEL FROM THE PROMISES AND THE FORMAT RULES, NEVER FROM THE PROGRAM'S BEHAVIOUR. If a
 story fails, fix the program. An outcome that cannot be prevented needs an entry in tolerated.py,
-and in the threat model. The output ends with one story for each kind of fault, which --shrink
+that cites a risk. The output ends with one story for each kind of fault, which --shrink
 shortens.
 """
 import argparse
