@@ -3,7 +3,7 @@
 # Goal of this test: the two sheets that people print, docs/sheets/trustee.md and
 # docs/sheets/camera-assistant.md, hold word for word. Every command on them is typed at a terminal
 # as it stands there, by somebody who has nothing but the sheet, and what the sheet says comes of
-# it. None of them is left out.
+# it. None of them is left out. The camera assistant's sheet leaves its commands to the guide.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
@@ -131,41 +131,41 @@ that "the_sheet__has_no_other_command" left_out
 
 # --- the camera assistant, with the kit and its passphrase
 reads set sheets/camera-assistant.md
+that "this_sheet__has_no_command" left_out
+that "  and_leads_to_the_guide" grep -qF "(../guide/04-each-day.md#in-a-terminal)" "$sheet"
+reads set guide/04-each-day.md
+sed -n 's/^crew\$ //p' "$sheet" >>.commands
 echo 'tape on until it says so' >set.words
 that "the_production__gives_a_kit" as maker kit camera --out set/cam.kit \
     --new-passphrase-file set.words
 small_card card
-line="offload /media/card --kit cam.kit --to camera --roll A001 --connected-only"
-orders() { # LINE: the last one, which stands on the sheet, where there are 3 disks
-    grep -qF "| \`$(echo "$1" | sed 's/ 5 disks/ 3 disks/')\` |" "$sheet" &&
-        is "$(tail -n 1 .heard)" "$1"
+line="offload /media/ana/A001 --kit cam.kit --to camera --roll A001 --connected-only"
+offloads() { # CODE [OPTION]: the guide's command, with an option from its table
+    { [ $# = 1 ] || grep -qF "| \`$2\` |" "$sheet"; } &&
+        ends "$1" "$line" /media/ana/A001 "$work/card" '$' " ${2:-}"
 }
-explains() { # LINE: the sheet quotes it, so a new wording must change the sheet too
-    grep -qF "| \`$1\` |" "$sheet" && hears "$1"
-}
+orders() { is "$(tail -n 1 .heard)" "$1"; }
 mv keepers away
-that "offload__without_a_network" ends 7 "$line" /media/card "$work/card"
+that "offload__without_a_network" offloads 7
 that "  leaves_the_tape_on" orders "do not format: A001"
-that "  and_says_why" explains "copied to this machine, not yet safe"
+that "  and_says_why" hears "copied to this machine, not yet safe"
 spoken=$(grep -oE '[0-9]{3}-[0-9]{3}-[0-9]{3}' .heard | head -n 1)
 mkdir keepers && mv away/1 away/2 keepers
-that "the_same_line__with_two_keepers" ends 7 "$line" /media/card "$work/card"
+that "the_same_line__with_two_keepers" offloads 7
 that "  still_leaves_it_on" orders "do not format: A001"
-that "  for_another_reason" explains "verified at 2 of 5 keepers, not yet safe"
+that "  for_another_reason" hears "verified at 2 of 5 keepers, not yet safe"
 mv away/* keepers
 that "send__brings_the_rest" types "send --kit cam.kit"
-that "the_same_line__once_more" types "$line" /media/card "$work/card"
+that "the_same_line__once_more" offloads 0
 that "  takes_the_tape_off__where_the_disks_are_what_was_said" \
     orders "safe to format: A001, if 5 disks are what you said"
-that "the_line_that_makes_small_copies__counts_as_well" \
-    types "$line --shrink" /media/card "$work/card"
-that "the_line_that_clears__says_what_it_cannot_clear" \
-    ends 5 "$line --clear" /media/card "$work/card"
+that "the_line_that_makes_small_copies__counts_as_well" offloads 0 --shrink
+that "the_line_that_clears__says_what_it_cannot_clear" offloads 5 --clear
 that "  a_folder_on_this_computer" hears "not overwritten"
+echo "safelight check 148-149-523" >>.commands
 that "somebody_abroad__asks_by_the_number" types "check 148-149-523" 148-149-523 "$spoken" \
     "safelight" "safelight --home ../homes/abroad"
 that "  and_hears_the_same" is "$(tail -n 1 .heard)" \
     "safe to format: $spoken, if 5 disks are what you said"
-that "this_sheet__has_no_other_command" left_out
 
 the_end
