@@ -27,6 +27,7 @@ sys.dont_write_bytecode = True
 import engine  # noqa: E402
 import job_table  # noqa: E402
 import libraries  # noqa: E402
+import sheet  # noqa: E402
 from bundler import bundle, modules_of  # noqa: E402
 from toolchain import TOP, Toolchain, run  # noqa: E402
 
@@ -199,7 +200,7 @@ def app_page(words: dict[str, dict[str, str]], module: bytes, trustee_page: byte
     packed = base64.b64encode(gzip.compress(trustee_page, 9, mtime=0)).decode()
     return put_together(PAGES[APP], words,
                         {"engine": engine.elements(module), "jobs": job_table.as_json(),
-                         "trustee": packed, "converter": converter},
+                         "trustee": packed, "converter": converter, "sheets": sheet.as_json()},
                         "worker-src blob:; media-src blob:; img-src data: blob:")
 
 

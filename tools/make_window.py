@@ -18,6 +18,7 @@ TOP = pathlib.Path(__file__).resolve().parents[1]
 sys.dont_write_bytecode = True
 sys.path.append(str(TOP / "page"))
 import make  # noqa: E402
+import sheet  # noqa: E402
 from make_page import literal  # noqa: E402
 
 PAGE = make.Page("window", "", "window/main.ts", "style/safelight.css", [])
@@ -29,7 +30,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as work:
         words = make.catalogue(PAGE, TOP / "po", pathlib.Path(work))
     pieces = {
-        "script": script, "style": style,
+        "script": script, "style": style, "sheets": sheet.as_json(),
         "icon": base64.b64encode((TOP / "data/desktop/safelight.svg").read_bytes()).decode(),
         "catalogue": json.dumps(words, ensure_ascii=False, sort_keys=True).replace("<", "\\u003c"),
     }

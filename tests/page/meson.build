@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Pages for browsers, in a browser. They are skipped where page/build made none.
+test('sheet_markdown', find_program('test_sheet_markdown.py'), suite: ['unit', 'main'],
+  protocol: 'tap')
 if 'cli' in module_dep
   foreach page : ['signatures', 'trustee', 'hand_over', 'trustee_seizure', 'testimony',
                   'testimony_seizure', 'testimony_year', 'joint_letter', 'trustee_setup', 'webkit']

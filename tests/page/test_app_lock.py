@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Locks the app during a backup, a save and a download, and searches it for keys. Prints TAP."""
+"""Locks the app during a backup, a save and a download, and searches it for keys. Also prints the
+camera assistant's sheet. Prints TAP."""
 import json
 import os
 import pathlib
@@ -8,6 +9,7 @@ import sys
 import tempfile
 
 import app
+import printed_sheet
 import reading_keys
 from app_film import HOLD, Production, begin_a_held_save, files_in, show_footage, tile
 from app_screens import AppUser, run_cases
@@ -205,6 +207,26 @@ def a_folder_is_written_only_with_permission(user, film):
     assert write(inner) == [False, False]
 
 
+def the_camera_assistants_sheet_prints_on_one_page(user, film):
+    user.again()
+    user.open_film(film.stick, film.disks, film.passphrase)
+    user.place("backup")
+    user.click("sheet")
+    user.at("sheet")
+    user.reads("Never have all three disks in one place.", "#sheet")
+    user.run("window.print = () => { window.testPrinted = true; }")
+    user.click("print")
+    user.wait("window.testPrinted")
+    user.look("sheet")
+    user.click("theme")  # The paper stays white.
+    user.speak("fa")
+    user.reads("هرگز هر سه دیسک را در یک جا نگذارید.", "#sheet")
+    for language in "fa", "ar", "fr", "en":
+        printed_sheet.check(user, language)
+    user.click("back")
+    user.at("backup")
+
+
 def main():
     """All cases share one film."""
     if why := app.missing():
@@ -216,9 +238,11 @@ def main():
             a_save_that_waits_loses_its_key_and_continues_later,
             another_key_reveals_no_name_of_a_locked_backup,
             a_folder_is_written_only_with_permission, a_download_is_finished_behind_the_lock,
+            the_camera_assistants_sheet_prints_on_one_page,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
         ], user, Film(pathlib.Path(top)), short=[a_backup_reaches_its_verdict_without_reading_keys,
-                                                 a_folder_is_written_only_with_permission])
+                                                 a_folder_is_written_only_with_permission,
+                                                 the_camera_assistants_sheet_prints_on_one_page])
 
 
 if __name__ == "__main__":

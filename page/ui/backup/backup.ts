@@ -33,6 +33,7 @@ import { beforeTheFirstCard, keeperShelf, otherCards, waitingData } from "./over
 import { cardsInUseNote } from "./proxies";
 import { guidedView } from "./questions";
 import { resultView } from "./result";
+import { sheetLink } from "./sheet";
 
 const viewing = sessionState(() => ({
     /** The last run that was begun, in any window. */
@@ -145,7 +146,8 @@ function backupView(key: Key) {
         return card;
     const alerts = one ? undefined : beforeTheFirstCard(key);
     return [make("div stack", { id: "top" },
-        one ? card : [pageHead(_("Back up")), alerts?.banner, cardsInUseNote(), newLockers(key)]),
+        one ? card : [pageHead(_("Back up"), "", sheetLink()), alerts?.banner, cardsInUseNote(),
+            newLockers(key)]),
     make("div stack", { id: "cards" },
         usable ? host.backup.newCards(key, !one) : !one && kitNeeded(key)),
     make("div stack", { id: "rest" },
