@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: every command of docs/sheets/parcels.md works as it is printed. An upload loses
+# Goal of this test: the commands for the steps of docs/sheets/parcels.md work. An upload loses
 # parcels, a courier brings the next card, and both cards come back after every disk is gone.
 # shellcheck disable=SC1091,SC2154,SC2317 # tap.sh sets $work, and calls these functions
 . "$SL_SOURCE/tests/story/tap.sh"
@@ -26,21 +26,22 @@ shoot() { # ROLL
     clip "$1/DCIM/100GOPRO/GH010001.MP4" 1 && clip "$1/DCIM/100GOPRO/GL010001.LRV" 1 &&
         sender offload "$1" --to camera --roll "$1"
 }
-send="send --parcels out --kit cam.kit"
+send="send --parcels parcels --kit cam.kit"
 receive="receive downloads received"
 restore="restore camera --proxies restored"
 
-reads sender sheets/parcels.md
+reads sender sheets/parcels.md guide/05-send-abroad.md "In a terminal"
+has_seen "$send" "$receive" "$restore" "send --arrived 48210-93758 --kit cam.kit"
 that "the_production__has_a_kit" set_up
 that "the_first_card__is_backed_up" shoot A001
 that "the_sender__packs" types "$send"
-mv sender/out/*-000001.bin receiver/downloads && rm sender/out/*.bin
+mv sender/parcels/*-000001.bin receiver/downloads && rm sender/parcels/*.bin
 that "the_receiver__misses_parcels" by receiver ends 6 "$receive"
 that "  and_learns_what_helps_if_the_kit_is_gone" heard "ignore its numbers"
 again=$(sed -n 's/^send again: \([-0-9,]*\).*/\1/p' .heard)
 that "the_sender__makes_them_again" by sender \
-    types "send --parcels out --again 3,4 --kit cam.kit" 3,4 "$again"
-mv sender/out/*.bin receiver/downloads
+    types "send --parcels parcels --again 3,4 --kit cam.kit" 3,4 "$again"
+mv sender/parcels/*.bin receiver/downloads
 that "the_roll__arrives" by receiver types "$receive"
 code=$(grep -oE '[0-9]{5}-[0-9]{5}' .heard | tail -n 1)
 that "the_sender__records_it" by sender \

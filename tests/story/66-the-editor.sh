@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: docs/sheets/editor.md holds word for word. An editor abroad types each of its
-# commands as it stands there: small copies, a cut, its originals, the cut back; and somebody with a
+# Goal of this test: docs/sheets/editor.md and its commands in the guide hold word for word.
+# An editor abroad types each: small copies, a cut, its originals, the cut back; and somebody with a
 # browser alone gets a folder.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
@@ -30,8 +30,10 @@ shoots() { # ROLL
 that "the_production__has_an_editor" begins
 that "  and_two_rolls" shoots A001
 that "  of_two_days" shoots A002
-reads ed sheets/editor.md
-mount=/media/cut
+reads ed sheets/editor.md guide/06-edit-and-restore.md "An editor's commands"
+mount=edit
+has_seen "ls camera" "restore camera --proxies $mount" \
+    "restore camera --used-in $mount/cut.xml $mount"
 
 that "ls__lists_the_rolls" types "ls camera"
 that "  with_the_small_copies" hears "camera/A001-proxies"
@@ -50,7 +52,7 @@ echo '<clip><pathurl>file:///Volumes/CUT/A002/CLIP/Proxy/A002C0044.MP4</pathurl>
     >disk/cut.xml
 that "restore__brings_the_originals_of_the_cut" \
     types "restore camera --used-in $mount/cut.xml $mount" "$mount/cut.xml" "$work/disk/cut.xml" \
-    "$mount" "$work/disk"
+    " $mount\$" " $work/disk"
 that "  beside_its_folder_proxy" cmp disk/A002/CLIP/A002C0044.MXF card/CLIP/A002C0044.MXF
 that "  and_no_others" test "$(find disk -name '*.MXF' | wc -l)" = 1
 
@@ -70,8 +72,9 @@ unpacks() {
         is "$(cat A001/CLIP/Proxy/A001C0043.MP4)" "small A001"
 }
 that "  which_unpacks_into_the_folder_of_its_originals" unpacks
+that "report__is_written" types "report camera/A001 --out ."
 # Needs /dev/fuse: tests/story has a story of its own for it.
-echo "safelight mount ~/look" >>.typed
+echo "safelight mount FOLDER" >>.typed
 that "the_sheet__has_no_other_command" left_out
 
 the_end

@@ -25,16 +25,21 @@ catch wait result
 exit [lindex $result 3]
 END
 
-# reads WHO SHEET: that person types what follows, and has read all of it at the end
+# reads WHO SHEET [PAGE HEADING]: that person types what follows, and has read all of it at the end.
+# The sheet may leave its commands to the section of PAGE that has that HEADING.
 reads() {
     reader=$1 sheet=$SL_SOURCE/docs/$2
+    cat "$sheet" >.read
+    [ $# -eq 2 ] || sed -n "/^#* $4\$/,/^##/p" "$SL_SOURCE/docs/$3" >>.read
     { # commands stand between two ` or in a line of a block of their own
         # shellcheck disable=SC2016 # such a ` is meant
-        grep -o '`safelight [^`]*`' "$sheet" | tr -d '`'
-        sed -n 's/^ *\(safelight .*\)/\1/p' "$sheet"
+        grep -o '`safelight [^`]*`' .read | tr -d '`'
+        sed -n 's/^ *\(safelight .*\)/\1/p' .read
     } | sort -u >.commands
     : >.typed
 }
+# has_seen COMMAND...: the reader also knows these from the guide's examples
+has_seen() { printf 'safelight %s\n' "$@" | sort -u -o .commands - .commands; }
 left_out() { sort -u .typed | comm -13 - .commands | grep . && return 1; return 0; }
 
 # types BEGINNING [EXAMPLE REAL]... : the command that begins so, as it stands on the sheet; but for
