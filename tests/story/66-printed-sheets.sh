@@ -15,7 +15,8 @@ command -v python3 >/dev/null || no_story "no python3 here"
 mkdir ana set
 
 # --- a trustee, the third of three
-reads ana sheets/trustee.md
+reads ana sheets/trustee.md guide/09-trustees.md "A trustee's commands"
+has_seen "home abroad"
 that "the_sheet__has_commands" test "$(wc -l <.commands)" -ge 10
 page() { # a program that was built after page/build has it
     left=0
@@ -125,6 +126,7 @@ that "  which_the_member_carries_in" by_ed "mail carry reply.age"
 mv keepers/1 elsewhere
 that "a_moved_keeper__is_chosen" types "keeper choose NAME FOLDER" "NAME FOLDER" "k1 ../elsewhere"
 mv elsewhere keepers/1
+that "motions__are_explained" types "help motion"
 # A browser writes that key file, and tests/page/test_trustee.py types this with it.
 echo "safelight trustee accept KEY.txt" >>.typed
 that "the_sheet__has_no_other_command" left_out
