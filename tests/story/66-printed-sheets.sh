@@ -142,20 +142,22 @@ that "the_production__gives_a_kit" as maker kit camera --out set/cam.kit \
     --new-passphrase-file set.words
 small_card card
 line="offload /media/ana/A001 --kit cam.kit --to camera --roll A001 --connected-only"
-offloads() { # CODE [OPTION]: the guide's command, with an option from its table
-    { [ $# = 1 ] || grep -qF "| \`$2\` |" "$sheet"; } &&
+offloads() { # CODE [OPTION]: the guide's command, with an option that the guide names
+    { [ $# = 1 ] || grep -qF "\`$2\`" "$sheet"; } &&
         ends "$1" "$line" /media/ana/A001 "$work/card" '$' " ${2:-}"
 }
-orders() { is "$(tail -n 1 .heard)" "$1"; }
+quotes() { grep -qF "| \`$(echo "$1" | sed 's/ 5 disks/ 3 disks/')\` |" "$sheet"; }
+orders() { quotes "$1" && is "$(tail -n 1 .heard)" "$1"; }
+explains() { quotes "$1" && hears "$1"; }
 mv keepers away
 that "offload__without_a_network" offloads 7
 that "  leaves_the_tape_on" orders "do not format: A001"
-that "  and_says_why" hears "copied to this machine, not yet safe"
+that "  and_says_why" explains "copied to this machine, not yet safe"
 spoken=$(grep -oE '[0-9]{3}-[0-9]{3}-[0-9]{3}' .heard | head -n 1)
 mkdir keepers && mv away/1 away/2 keepers
 that "the_same_line__with_two_keepers" offloads 7
 that "  still_leaves_it_on" orders "do not format: A001"
-that "  for_another_reason" hears "verified at 2 of 5 keepers, not yet safe"
+that "  for_another_reason" explains "verified at 2 of 5 keepers, not yet safe"
 mv away/* keepers
 that "send__brings_the_rest" types "send --kit cam.kit"
 that "the_same_line__once_more" offloads 0
@@ -164,7 +166,6 @@ that "  takes_the_tape_off__where_the_disks_are_what_was_said" \
 that "the_line_that_makes_small_copies__counts_as_well" offloads 0 --shrink
 that "the_line_that_clears__says_what_it_cannot_clear" offloads 5 --clear
 that "  a_folder_on_this_computer" hears "not overwritten"
-echo "safelight check 148-149-523" >>.commands
 that "somebody_abroad__asks_by_the_number" types "check 148-149-523" 148-149-523 "$spoken" \
     "safelight" "safelight --home ../homes/abroad"
 that "  and_hears_the_same" is "$(tail -n 1 .heard)" \
