@@ -2,6 +2,7 @@
 """The libraries in the pages: which of their files are compiled, how they are configured, and
 their licence notices. page/build fetches their sources from Debian.
 """
+import json
 import pathlib
 import re
 from typing import NamedTuple
@@ -158,6 +159,14 @@ def libmd(tools: Toolchain, group: str, flags: list[str]) -> Library:
                                            [*flags, *includes, "-w", "-Imd", "-O3"]))
 
 
+def substitutes(sources: pathlib.Path) -> list[str]:
+    """Each library that is not the pinned version, because Debian has replaced that."""
+    records = {file.stem: json.loads(file.read_text("utf-8"))
+               for file in sorted(sources.glob("*.substitute"))}
+    return [f"{package} {record['pin']['version']} instead of the pinned {record['replaces']}"
+            for package, record in records.items()]
+
+
 def notices(sources: pathlib.Path, wanted: dict[str, str]) -> str:
     """The libraries' licence notices, as a comment for the end of a page."""
     places = [sources, pathlib.Path(run("em-config", "EMSCRIPTEN_ROOT").strip())]
@@ -169,6 +178,11 @@ def notices(sources: pathlib.Path, wanted: dict[str, str]) -> str:
         texts.append(f"{name}:\n\n" + re.sub(r"-{2,}", "", files[0].read_text("utf-8")).strip())
     return ("<!--\nThis page contains code of " + ", ".join(wanted) + ".\n\n" +
             "\n\n".join(texts) + "\n-->\n")
+
+
+def substitutes_notice(sources: pathlib.Path) -> str:
+    """Explains why this page differs from the release's. It is empty if nothing was replaced."""
+    return "".join(f"<!-- Built with {text} -->\n" for text in substitutes(sources))
 
 
 def mediabunny_notice(sources: pathlib.Path) -> str:

@@ -221,8 +221,9 @@ def main() -> None:
     compiler = SmallPages(tools, [PAGES[name] for name in small]) if small else None
     app = engine.Engine(tools) if APP in names else None
     tools.compile()
+    substitutes = libraries.substitutes_notice(sources)
     if compiler:
-        notices = libraries.notices(sources, libraries.NOTICES)
+        notices = libraries.notices(sources, libraries.NOTICES) + substitutes
         loader = tools.generate("loader.js", bundle("common/wasm.ts", "--global-name=loader"))
         for name in small:
             words = catalogue(PAGES[name], given.po.resolve(), tools.work)
@@ -236,7 +237,7 @@ def main() -> None:
         library = sources / "mediabunny"  # Without it, the app makes no proxies.
         page = app_page(words, app.module(given.quick), (out / TRUSTEE).read_bytes(),
                         engine.converter_element(library) if library.is_dir() else "")
-        page += libraries.notices(sources, libraries.APP_NOTICES)
+        page += libraries.notices(sources, libraries.APP_NOTICES) + substitutes
         if library.is_dir():
             page += libraries.mediabunny_notice(sources)
         (out / APP).write_text(page, "utf-8")

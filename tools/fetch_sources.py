@@ -9,6 +9,10 @@ usage: fetch_sources.py FOLDER PACKAGE...               unpack them, or verify w
 The files come from this machine's Debian mirror, or from the folder that SL_SOURCE_FILES names.
 With --update, PACKAGE/RELEASE (zlib/trixie) moves the pin to that release of Debian.
 
+If Debian has replaced a pinned version, the first form takes the newest version of the same release
+of Debian, says so, and records it in FOLDER/PACKAGE.substitute. It never does that if
+SL_SOURCE_FILES or SL_SOURCE_ARCHIVE is set, and --download never does.
+
 If the mirror fails, the addresses in SL_SOURCE_ARCHIVE (separated by spaces) are tried in order.
 In an address, {name} is a file's name, {sha1} and {sha256} are its hashes, and {pool} is its folder
 in a Debian pool (z/zlib). For Debian's snapshot archive, use https://HOST/file/{sha1}.
@@ -42,8 +46,18 @@ class Pin(TypedDict):
     release: NotRequired[str]
 
 
+class Substitute(TypedDict):
+    """A higher version that a build uses, because Debian no longer serves the pinned one."""
+    replaces: str
+    pin: Pin
+
+
 class Failure(Exception):
     """Stops the build with a message."""
+
+
+class NotOnMirror(Failure):
+    """The mirror does not deliver the pinned files, and the user has named no other origin."""
 
 
 def run(*command: str, cwd: pathlib.Path) -> str:
@@ -80,6 +94,10 @@ def verify(path: pathlib.Path, pinned: str) -> None:
                       "  if this is a stored copy, delete it and try again; otherwise report it")
 
 
+def is_higher(version: str, other: str) -> bool:
+    return subprocess.call(["dpkg", "--compare-versions", version, "gt", other]) == 0
+
+
 class Mirror:
     """This machine's Debian mirrors, asked for sources. apt's own settings and lists stay."""
 
@@ -113,18 +131,16 @@ class Mirror:
         (self.work / "sources.list").write_text("\n".join(suites) + "\n", "utf-8")
         return run(*command, *self.options, f"-oAPT::Sandbox::User={getpass.getuser()}", cwd=cwd)
 
-    def newest_version(self, package: str, release: str) -> str:
+    def versions(self, package: str, release: str) -> list[str]:
+        """All that fresh indexes list, from the lowest to the highest."""
         suites = self.suites(release)
         # An unreachable suite may be the one with the security updates.
         self.apt(suites, "apt-get", "update", "--error-on=any", cwd=self.work)
         text = self.apt(suites, "apt-cache", "showsrc", package, cwd=self.work)
-        newest = ""
-        for version in re.findall(r"^Version: (\S+)", text, re.M):
-            if subprocess.call(["dpkg", "--compare-versions", version, "gt", newest]) == 0:
-                newest = version
-        if not newest:
+        found = re.findall(r"^Version: (\S+)", text, re.M)
+        if not found:
             raise Failure(f"the mirror lists no source package '{package}'")
-        return newest
+        return sorted(found, key=lambda one: sum(is_higher(one, other) for other in found))
 
     def download(self, package: str, release: str, version: str) -> pathlib.Path:
         """A new folder with the package's files. apt checks them against Debian's signed index."""
@@ -140,6 +156,17 @@ class Mirror:
             except Failure as error:
                 errors.add(str(error))
         raise Failure("\n".join(sorted(errors)))
+
+
+def advice(package: str, pin: Pin) -> str:
+    return (
+        f"cannot fetch {package} {pin['version']}\n"
+        "  if the network works, the mirror is out of date, or Debian has replaced this version\n"
+        f"  to pin the newest one: run 'tools/fetch_sources.py --update {package}', and commit\n"
+        "  to build this commit as it is, set one of these:\n"
+        "    SL_SOURCE_ARCHIVE='https://HOST/file/{sha1}', with the host of Debian's snapshot "
+        "archive\n"
+        "    SL_SOURCE_FILES=PATH/library-sources, unpacked from a release's library-sources.tar")
 
 
 def archive_addresses(package: str, pin: Pin, name: str) -> list[str]:
@@ -172,14 +199,12 @@ def archived_file(package: str, pin: Pin, name: str) -> bytes:
             raise Failure(f"'{address}' does not match the pin of {name} in tools/sources.json\n"
                           "  correct this address in SL_SOURCE_ARCHIVE, or use another archive")
         return content
-    raise Failure(
-        f"cannot fetch {package} {pin['version']}\n"
-        "  if the network works, Debian no longer serves this version\n"
-        f"  to use a newer one: run 'tools/fetch_sources.py --update {package}', and commit\n"
-        "  to build this commit as it is, set one of these:\n"
-        "    SL_SOURCE_ARCHIVE='https://HOST/file/{sha1}', with the host of Debian's snapshot "
-        "archive\n"
-        "    SL_SOURCE_FILES=PATH/library-sources, unpacked from a release's library-sources.tar")
+    raise Failure(advice(package, pin))
+
+
+def names_other_origin() -> bool:
+    """A user who does that wants the pinned bytes, and no substitute."""
+    return bool(os.environ.get("SL_SOURCE_FILES") or os.environ.get("SL_SOURCE_ARCHIVE"))
 
 
 def get_files(package: str, pin: Pin, mirror: Mirror, out: pathlib.Path) -> None:
@@ -191,6 +216,8 @@ def get_files(package: str, pin: Pin, mirror: Mirror, out: pathlib.Path) -> None
         try:
             origin = mirror.download(package, pin.get("release", ""), pin["version"])
         except Failure as error:
+            if not names_other_origin():
+                raise NotOnMirror(f"{error}\n{advice(package, pin)}") from None
             print(error, file=sys.stderr)
             origin = pathlib.Path(tempfile.mkdtemp(dir=mirror.work))
             for name in pin["files"]:
@@ -214,23 +241,62 @@ def unpack(files: pathlib.Path) -> pathlib.Path:
     return folder
 
 
+def unpack_and_pin(files: pathlib.Path, version: str) -> Pin:
+    hashes = {file.name: file_hash(file) for file in sorted(files.iterdir())}
+    folder = unpack(files)
+    return Pin(version=version, files=hashes,
+               sha1={name: file_hash(files / name, "sha1") for name in hashes},
+               folder=folder.name, unpacked=folder_hash(folder))
+
+
+def hashes_of(pin: Pin) -> dict[str, str]:
+    return {**pin["files"], pin["folder"]: pin["unpacked"]}
+
+
+def fetch(package: str, pin: Pin, mirror: Mirror, out: pathlib.Path) -> Pin:
+    """Unpacks the pinned version in `out`, or the one that replaced it. Returns what it got."""
+    try:
+        get_files(package, pin, mirror, out)
+    except NotOnMirror:
+        release = pin.get("release", "")
+        listed = mirror.versions(package, release)
+        # A listed version that does not arrive means a bad mirror, and a lower one an old mirror.
+        if pin["version"] in listed or not is_higher(listed[-1], pin["version"]):
+            raise
+        shutil.copytree(mirror.download(package, release, listed[-1]), out, dirs_exist_ok=True)
+        return unpack_and_pin(out, listed[-1])
+    unpack(out)
+    return pin
+
+
 def provide(package: str, pin: Pin, mirror: Mirror, out: pathlib.Path) -> None:
-    """Afterwards `out` has this version of the package, verified, and no other."""
-    hashes = {**pin["files"], pin["folder"]: pin["unpacked"]}
+    """Afterwards `out` has one version of the package, verified, and no other."""
+    record, used = out / f"{package}.substitute", pin
+    if record.exists() and not names_other_origin():
+        earlier: Substitute = json.loads(record.read_text("utf-8"))
+        if earlier["replaces"] == pin["version"]:
+            used = earlier["pin"]
     folders = list(out.glob(f"{package}-*"))
-    if len(folders) != 1 or not all((out / name).exists() for name in hashes):
+    if len(folders) != 1 or not all((out / name).exists() for name in hashes_of(used)):
         with tempfile.TemporaryDirectory(dir=out, prefix=".") as temporary:
             new = pathlib.Path(temporary)
-            get_files(package, pin, mirror, new)
-            unpack(new)
+            used = fetch(package, pin, mirror, new)
             for file in out.glob(f"{package}_*"):
                 file.unlink()
             for folder in folders:
                 shutil.rmtree(folder)
-            for name in hashes:
+            if used != pin:
+                record.write_text(json.dumps(Substitute(replaces=pin["version"], pin=used)),
+                                  "utf-8")
+            for name in hashes_of(used):
                 (new / name).rename(out / name)
-    for name, pinned in hashes.items():
+    for name, pinned in hashes_of(used).items():
         verify(out / name, pinned)
+    if used == pin:
+        record.unlink(missing_ok=True)
+    else:
+        print(f"note: Debian has replaced {package} {pin['version']}, so this build uses "
+              f"{used['version']}: its fingerprint will differ from the release's", file=sys.stderr)
 
 
 def update(pins: dict[str, Pin], requests: list[str], mirror: Mirror) -> None:
@@ -242,17 +308,13 @@ def update(pins: dict[str, Pin], requests: list[str], mirror: Mirror) -> None:
         if not release and package in pins:
             release = pins[package].get("release", "")
         try:
-            version = version or mirror.newest_version(package, release)
+            version = version or mirror.versions(package, release)[-1]
             files = mirror.download(package, release, version)
         except Failure as error:
             print(error, file=sys.stderr)
             failed.append(request)
             continue
-        hashes = {file.name: file_hash(file) for file in sorted(files.iterdir())}
-        folder = unpack(files)
-        pin = Pin(version=version, files=hashes,
-                  sha1={name: file_hash(files / name, "sha1") for name in hashes},
-                  folder=folder.name, unpacked=folder_hash(folder))
+        pin = unpack_and_pin(files, version)
         if release:
             pin["release"] = release
         print(f"{package} {version}: {'unchanged' if pins.get(package) == pin else 'new pin'}")

@@ -59,7 +59,7 @@ that "added_source_in_the_cache__stops" stops "demo-1' does not match" fetch c d
 publish 1 changed
 that "other_bytes_on_the_mirror__stop" stops "does not match its pin" fetch new demo
 rm mirror/demo_1.*
-that "withdrawn_version__stops_with_advice" stops "--update demo" fetch new demo
+that "listed_version_that_does_not_arrive__stops_with_advice" stops "--update demo" fetch new demo
 that "failures__leave_no_source" is "$(ls -A new)" ""
 that "cache__needs_no_mirror" provides cache first
 that "saved_files__replace_the_mirror" with_saved_files provides new first
@@ -97,6 +97,53 @@ that "other_bytes_in_an_archive__are_not_kept" is "$(ls -A old)" ""
 that "address_without_a_field__is_refused" with_archive "$host/" stops "cannot use" fetch old demo
 that "address_with_an_unknown_field__is_refused" \
     with_archive "$host/{md5}/{name}" stops "cannot use" fetch old demo
+
+# Debian replaces the pinned version: the index no longer lists it.
+publish 2 second
+is_substituted() { # FOLDER
+    provides "$1" second >output 2>&1
+    status=$?
+    cat output
+    [ "$status" = 0 ] && ! grep "failed" output &&
+        grep "^note: .* demo 1, .* uses 2: its fingerprint will differ from the release's" output
+}
+records() { # FOLDER TEXT
+    is "$(PYTHONPATH=$SL_SOURCE/page python3 -Bc 'import libraries, pathlib, sys
+print(libraries.substitutes_notice(pathlib.Path(sys.argv[1])))' "$1")" "$2"
+}
+cp tools/sources.json before
+that "replaced_version__gives_way_to_the_higher_one" is_substituted later
+that "substitute__is_recorded_for_the_pages" \
+    records later "<!-- Built with demo 2 instead of the pinned 1 -->"
+that "substitute__leaves_the_pin" cmp before tools/sources.json
+that "download_for_a_release__takes_no_substitute" stops "cannot fetch demo 1" fetch --download e
+that "archive__is_preferred_to_a_substitute" with_archive "$host/file/{sha1}" falls_back
+that "archive_without_the_file__takes_no_substitute" \
+    with_archive "$host/{name}" stops "cannot fetch demo 1" fetch old demo
+mv mirror away
+that "substitute_in_the_cache__is_named_again" is_substituted later
+mv away mirror
+cp -r later f && flip f/demo-2/demo.c 0
+that "changed_substitute_in_the_cache__stops" stops "demo-2' does not match" fetch f demo
+that "saved_files__replace_a_substitute" with_saved_files provides later first
+that "pinned_version__is_not_recorded" records later ""
+
+flip mirror/demo_2.tar.gz 20
+that "substitute_with_a_wrong_hash__stops" stops "Hash Sum mismatch" fetch e demo
+publish 2 second
+sed -i.insecure /AllowInsecure/d apt.conf
+that "unsigned_index__stops" stops "is not signed" fetch e demo
+mv apt.conf.insecure apt.conf
+cp -r mirror/dists/test mirror/dists/test-security
+sed -i 's/^Suite: test/&-security/' mirror/dists/test-security/Release
+echo "deb [arch=amd64] copy:$work/mirror test-security main" >>sources.list
+that "security_suite__is_readable" apt-get update
+rm -r mirror/dists/test-security
+that "unreachable_suite__stops" stops "test-security" fetch e demo
+sed -i /test-security/d sources.list
+rm mirror/demo_2.* && publish 0.9 earlier
+that "lower_version__stops" stops "cannot fetch demo 1" fetch e demo
+that "refused_substitutes__leave_nothing" is "$(ls -A e)" ""
 
 flip saved/demo_1.tar.gz 20
 that "changed_saved_files__stop" with_saved_files stops "does not match its pin" fetch d demo
