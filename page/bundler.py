@@ -15,11 +15,12 @@ def extension_options() -> list[str]:
     return [f"--define:{name}={text}" for name, text in lists]
 
 
+@functools.cache
 def version_option() -> str:
-    """Defines the program's version for ui/shell/start.ts."""
+    """Defines the program's version and commit for ui/shell/start.ts."""
     header = (TOP / "include/safelight.h").read_text("utf-8")
-    text, = re.findall(r'#define SL_VERSION_TEXT +("[^"]*")', header)
-    return f"--define:SL_VERSION_TEXT={text}"
+    version, = re.findall(r'#define SL_VERSION_TEXT +"([^"]*)"', header)
+    return f'--define:SL_VERSION_TEXT="{version} ({run(TOP / "tools/commit.sh").strip()})"'
 
 
 @functools.cache

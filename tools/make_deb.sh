@@ -5,7 +5,7 @@
 set -eu
 cd "$(dirname "$0")/.."
 tools/make_changelog.py CHANGELOG.md "$(sed -n 's/^Maintainer: //p' debian/control)" \
-    "$(git rev-parse --short=12 HEAD)" "$(git log -1 --format=%ct)" >debian/changelog
+    "$(tools/commit.sh)" "$(tools/commit.sh --time)" >debian/changelog
 
 # The .buildinfo lists only what Build-Depends leads to, and our list is in tools/packages.txt.
 packages=$(sed -En 's/^(build|package|page|windows): //p' tools/packages.txt | xargs | tr ' ' ,)

@@ -12,7 +12,7 @@ import configured
 from configured import CC, HOST
 from cross_compiler import CrossCompiler
 from exe_libraries import UNALIGNED_STACK, UNICODE, all_libraries
-from libraries import folder
+from libraries import folder, substitutes
 from toolchain import TOP, run, system_sources
 
 PROGRAMS = {"safelight.exe": "windows/main.c",
@@ -42,12 +42,13 @@ LINK_FLAGS = ["-municode", "-static", "-fstack-protector-strong",
 
 def build_text(tools: CrossCompiler) -> str:
     """What --version prints after the version."""
-    commit = run("sh", "-c", "git describe --tags --always --dirty --abbrev=12 || true").strip()
+    commit = run(TOP / "tools/commit.sh").strip()
     versions = (f"{name} {folder(tools, package).split('-')[1]}" for name, package in (
         ("libsodium", "libsodium"), ("OpenSSL", "openssl"), ("zstd", "libzstd"),
         ("ISA-L", "libisal")))
-    return ", ".join(["preview for Windows, tested under Wine only", commit or "release",
-                      "gcc " + run(CC, "-dumpversion").strip(), *versions])
+    return ", ".join(["preview for Windows, tested under Wine only", commit,
+                      "gcc " + run(CC, "-dumpversion").strip(), *versions,
+                      *substitutes(tools.work / "sources")])
 
 
 def root_certificates() -> str:

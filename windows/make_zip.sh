@@ -31,6 +31,6 @@ for licence in Apache-2.0 GPL-2 LGPL-2.1; do # Debian's notices refer to these
 done
 
 chmod -R u=rwX,go=rX "$folder"
-find "$folder" -exec touch -d "@$(git log -1 --format=%ct)" {} +
+find "$folder" -exec touch -d "@$(tools/commit.sh --time)" {} +
 (cd build-windows && find safelight -type f | LC_ALL=C sort | TZ=UTC zip -qX9 "$out/$name" -@)
 echo "$name"

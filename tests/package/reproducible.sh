@@ -5,7 +5,7 @@
 # As root, by .ci/run --reproducible. The builds stay in /var/tmp.                     Prints TAP.
 export SAFELIGHT=/bin/true # none is built yet
 . "$SL_SOURCE/tests/story/tap.sh"
-"$SL_SOURCE/tools/need.sh" package reproducible || exit 1
+"$SL_SOURCE/tools/need.sh" package clone reproducible || exit 1
 first=$(mktemp -d /var/tmp/first.XXX)
 second=$(mktemp -d /var/tmp/second-with-a-longer-name.XXX)
 chmod 755 "$first"
@@ -39,6 +39,13 @@ that "release__is_verified_by_a_stranger" \
     as_stranger "$second/a clone/release" check "$first/release" --keep "$second/other/work"
 print_result
 that "every_file__has_the_same_bytes" diff -r "$first/release" "$second/other/work/files"
+makes_the_same_app() { # FOLDER
+    SL_SOURCE_FILES=$second/library-sources "$1/package" app &&
+        cmp "$1/app.html" "$first/release/app.html"
+}
+that "clone__makes_the_app_of_the_release" makes_the_same_app "$second/a clone"
+tar -C "$first" -xf "$first"/release/safelight_*_source.tar.gz
+that "source_archive__makes_it_too" makes_the_same_app "$(echo "$first"/safelight-*)"
 compilers_recorded() {
     for package in gcc-12 emscripten gcc-mingw-w64-x86-64-posix libsodium-dev; do
         grep "^ $package (= " "$first"/release/*.buildinfo || return 1

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Start, "Open my film", the side bar and the lock, in the app. Prints TAP."""
 import pathlib
+import re
 import sys
 import tempfile
 
@@ -21,6 +22,7 @@ def a_kit_opens_three_places_and_the_lock_forgets_it(world):
     with AppUser() as page:
         page.at("start")
         page.look("start")
+        assert re.search(r"Safelight [\d.]+ \([0-9a-f]{12}(-dirty)?\)", page.text(".start-notes"))
         page.click("open-film")
         page.choose_folders(world.top / "out")
         page.reads("No key was found in out", ".wrong")

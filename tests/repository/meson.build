@@ -19,6 +19,8 @@ test('cross_packages', find_program('test_cross_packages.sh'), args: [meson.proj
   suite: 'main', protocol: 'tap')
 test('release', find_program('test_release.sh'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 300)
+test('package_app', find_program('test_package_app.sh'), args: [meson.project_source_root()],
+  suite: 'long', protocol: 'tap')
 test('workflows', find_program('test_workflows.sh'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 300)
 test('source pins', find_program('test_source_pins.sh'), args: [meson.project_source_root()],

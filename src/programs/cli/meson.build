@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The verbs. build.c is made anew when the commit changes; a tarball without git says "release".
+# The verbs. build.c is made anew when the commit changes.
 fill = configuration_data({
   'VCS_TAG': '@VCS_TAG@',
   'COMPILER': cc.get_id() + ' ' + cc.version(),
@@ -12,9 +12,8 @@ fill = configuration_data({
 })
 build_c = vcs_tag(
   input: configure_file(input: 'build.c.in', output: 'build.c.in', configuration: fill),
-  output: 'build.c', fallback: 'release',
-  command: ['git', '-C', meson.project_source_root(), 'describe', '--tags', '--always', '--dirty',
-            '--abbrev=12'])
+  output: 'build.c', fallback: 'unknown',
+  command: [meson.project_source_root() / 'tools/commit.sh'])
 sources = files(
   'approve_refuse.c',
   'args.c',
