@@ -6,6 +6,7 @@ import { make } from "../common/dom";
 import { _ } from "../common/language";
 import { heading, warning } from "../ui/core/parts";
 import { named, say } from "../ui/core/text";
+import { compareReceivedApp } from "../ui/people/app_comparison";
 import { call } from "./calls";
 import { codeGrid, paragraph, step, title } from "./screens";
 
@@ -27,6 +28,7 @@ export async function showMotion(file: Uint8Array) {
             codeGrid("code-" + i,
                 { words: motion[`words-${i}`], numbers: motion[`numbers-${i}`] }))),
         heading(_("If you want to vote for the motion")),
-        paragraph(_("You cannot vote on this page. To vote, ask anybody in the team for the Safelight app and a journal file. The app accepts your key file.")),
+        paragraph(_("You cannot vote on this page. To vote, ask anybody in the team for the Safelight app and a journal file. The app accepts your key file."),
+            " ", compareReceivedApp()),
         paragraph(_("To oppose the motion, do nothing. You do not have to tell anybody."))]);
 }

@@ -5,6 +5,7 @@
 import { archiveAdvice, richTextAdvice } from "../common/containers";
 import { _ } from "../common/language";
 import { say } from "../ui/core/text";
+import { compareReceivedApp } from "../ui/people/app_comparison";
 
 export class Problem extends Error {
     /** @param position of the wrong word in a recovery phrase */
@@ -61,7 +62,8 @@ const SENTENCES: Record<string, () => string> = {
     "no-days": () => _("Type a number of days in each of the two fields."),
     "too-early": () => _("It is too early to sign. Come back when the author of the text has been out of contact for long enough."),
     "not-clip": () => _("This is not an encrypted clip. Choose the file that they sent you, unchanged."),
-    "no-clip": () => _("This file is for the Safelight app, so this page leaves it encrypted. Ask the sender for the app."),
+    "no-clip": () => _("This file is for the Safelight app, so this page leaves it encrypted. Ask the sender for the app.") +
+        " " + compareReceivedApp(),
     "clip-locked": () => _("This file has a passphrase of its own. Is it your key file? Choose the clip that they sent you."),
     "clip-for-another": () => _("This clip is for somebody else: your key cannot decrypt it. Ask for one that is encrypted for your contact file."),
     "clip-too-large": () => _("This clip is too large for a browser. Ask for a shorter or smaller copy, or decrypt it with the program called age."),

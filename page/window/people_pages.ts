@@ -18,6 +18,7 @@ import { lockerContents } from "../ui/core/terms";
 import { named, say } from "../ui/core/text";
 import { warningNotes } from "../ui/core/warnings";
 import { type PageJob } from "../ui/people/answers";
+import { appComparison } from "../ui/people/app_comparison";
 
 /** `address` opens the page, and is absent if the job failed. */
 type WrittenPage = AnswerOf<PageJob> & { address?: string };
@@ -30,14 +31,17 @@ async function writePage(job: PageJob, key?: Key): Promise<WrittenPage> {
     return { ...answer, address: ticket && "/ticket/" + ticket };
 }
 
-/** @param opens false for the app, which runs only from a file */
-function pageLinks(page: WrittenPage, file: string, opens = true) {
+/** The app runs only from a file, and its receiver compares it with the system's own tool. */
+function pageLinks(page: WrittenPage, file: string) {
+    const isApp = file === "app.html";
     return !page.address ? problemOf(page) : [actions(
-        opens && make("a button", { href: page.address, target: "_blank", rel: "noopener" },
+        !isApp && make("a button", { href: page.address, target: "_blank", rel: "noopener" },
             say(_("Open %s"), file)),
         make("a button", { href: page.address, download: file },
             _("Save the page to give to someone"))),
-    small(say(_("The page's fingerprint, to read aloud: %s"), page.digits)), warningNotes(page)];
+    isApp ? [appComparison(), small(make("code", { id: "app-sha256", dir: "ltr" }, page.sha256))]
+        : small(say(_("The page's fingerprint, to read aloud: %s"), page.digits)),
+    warningNotes(page)];
 }
 
 /** Testimony is encrypted only to the locker `notes`, never to the footage's. */
@@ -68,7 +72,7 @@ export async function showPagesForOthers(key = session.key): Promise<void> {
         panel("shield", _("For a trustee, or the recipient of an encrypted clip"),
             pageLinks(trustee, "safelight.html")),
         panel("laptop", _("For an editor on a Mac or Windows, or a trustee who votes"),
-            pageLinks(app, "app.html", false)),
+            pageLinks(app, "app.html")),
         panel("paper", _("For a witness who wants to give testimony"),
             key ? testimonyLinks(testimony) : button("unlock", _("Continue"), done))),
     back(done)]) === BACK)

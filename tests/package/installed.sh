@@ -51,8 +51,8 @@ writes_pages() {
 }
 that "package__has_both_pages_for_browsers" writes_pages
 writes_app() {
-    safelight app --out app.html && grep -q 'id="engine-module">H4sI' app.html &&
-        grep -q libxml2 app.html
+    safelight app --out app.html >said && grep -q 'id="engine-module">H4sI' app.html &&
+        grep -q libxml2 app.html && grep "$(sha256sum <app.html | cut -c-64)" said
 }
 that "package__has_the_app" writes_app
 writes_letter() ( # founded with three trustees, who sign it

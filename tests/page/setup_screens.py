@@ -222,6 +222,7 @@ class Director(User):
         language, direction, text = self.user.run(
             "['lang', 'dir', 'value'].map((name) => part('message')[name])")
         assert text and (direction == "rtl") == (language in ("fa", "ar")) == ("ا" in text)
+        assert ("SHA-256" in text) == bool(self.user.count("#compare-app"))
         file = self.download() if self.user.count("[data-does=save]") else None
         self.user.click("sent")
         return file

@@ -7,6 +7,7 @@ usage: test_web_film.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE; it 
 from __future__ import annotations
 
 import contextlib
+import hashlib
 import os
 import pathlib
 import re
@@ -391,6 +392,10 @@ def the_page_for_testimony_is_for_notes(laptop: Laptop) -> None:
     laptop.say("", "record", "page", "--locker", "notes", "--out", "1.html")
     links = window.run("[...document.querySelectorAll('a[target]')].map((one) => one.href)")
     assert len(links) == 2 and window.count("a[download='app.html']") == 1
+    laptop.say("", "app", "--out", "app.html")
+    assert window.text("#app-sha256") == hashlib.sha256(
+        (laptop.top / "app.html").read_bytes()).hexdigest()
+    assert "compare the file's SHA-256" in window.text("#compare-app")
     for number, link in enumerate(links):
         page = window.run(f"fetch('{link}').then((reply) => reply.text())")
         assert page == (laptop.top / f"{number}.html").read_text("utf-8")

@@ -21,6 +21,7 @@ import { confirmOrCancel } from "../keepers/parts";
 import { addRemoteKeeper } from "../keepers/remote_keeper";
 import { startNewFilm } from "../setup/start";
 import { type Holder, type ListedPerson } from "./answers";
+import { appComparison } from "./app_comparison";
 import { askFiles, explainFailure, leaveFor, NOT_FOR_ME, tell } from "./parts";
 import {
     compareContactCode, contactFields, invitePerson, proposeAdministrator, proposeTrustees,
@@ -158,7 +159,8 @@ async function explainVote(name: string, title: () => string, steps: () => strin
                 say(_("They open it in Chrome or Edge, and click “%1$s”, then “%2$s”."),
                     _("Somebody asked me to help"),
                     _("I have a key file from %s").replace("%s", "safelight.html")),
-                _("They send you a reply file. Each of their steps needs a new journal file.")])),
+                _("They send you a reply file. Each of their steps needs a new journal file.")]),
+            appComparison()),
         button("continue", _("Continue"), done, "main"), back(done)]) !== BACK;
 }
 

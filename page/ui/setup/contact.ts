@@ -14,6 +14,7 @@ import { big, folded, heading, sixNumbers, small, soft, warning } from "../core/
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, draw, question, type View, within } from "../core/screen";
 import { say } from "../core/text";
+import { appComparison } from "../people/app_comparison";
 import { codeCheck, neededVersion, runForFile } from "../people/parts";
 import { type SetupPerson } from "./answers";
 import { openStep, type SetupStep, type StepCard } from "./rows";
@@ -56,6 +57,7 @@ async function messageCard(setup: Setup, to: Addressee): Promise<StepCard> {
             dir: ["fa", "ar"].includes(to.language) ? "rtl" : "ltr", "aria-label": _("Message") },
         made.message),
         to.send === "app" && !blob && big(say(_("Attach the file of this page: %s."), file)),
+        to.send === "app" && appComparison(),
         to.send === "invitation" && neededVersion(made),
         to.send === "kit" && warning(
             _("Hand over the kit. Say its passphrase in a call; never write it in a message.")),

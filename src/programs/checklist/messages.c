@@ -31,25 +31,28 @@ static const char *const TEXTS[][SL_CHECKLIST_LANGUAGES] = {
     },
     [SL_MESSAGE_ASK_EDITOR] = {
         [SL_CHECKLIST_EN] =
-            "To give you access, I need your contact file. Have a USB stick ready. Open "
-            "the attached page in Chrome or Edge. Under “Somebody asked me to "
-            "help”, click “First time: make my contact file”, and send me that file. We "
-            "will need one short call later.",
+            "To give you access, I need your contact file. Call me before you open the attached "
+            "page, so that we can compare its SHA-256. Have a USB stick ready. Then open the page "
+            "in Chrome or Edge. Under “Somebody asked me to help”, click “First time: make my "
+            "contact file”, and send me that file. We will need another short call later.",
         [SL_CHECKLIST_FA] =
-            "برای دادن دسترسی، فایل تماس شما را لازم دارم. یک فلش آماده کنید. "
-            "صفحهٔ پیوست را در Chrome یا Edge باز کنید. در «کسی از من کمک خواسته»، «بار "
+            "برای دادن دسترسی، فایل تماس شما را لازم دارم. پیش از باز کردن صفحهٔ پیوست به من زنگ "
+            "بزنید تا SHA-256 آن را مقایسه کنیم. یک فلش آماده کنید. سپس "
+            "صفحه را در Chrome یا Edge باز کنید. در «کسی از من کمک خواسته»، «بار "
             "اول: ساختن فایل تماس من» را بزنید و آن فایل را برایم بفرستید. بعداً یک تماس "
-            "کوتاه لازم داریم.",
+            "کوتاه دیگر لازم داریم.",
         [SL_CHECKLIST_AR] =
-            "لأمنحك الوصول أحتاج إلى ملف جهة الاتصال الخاص بك. جهّز ذاكرة USB. افتح "
-            "الصفحة المرفقة في Chrome أو Edge. في «طلب مني أحدهم المساعدة» اضغط "
+            "لأمنحك الوصول أحتاج إلى ملف جهة الاتصال الخاص بك. اتصل بي قبل أن تفتح الصفحة "
+            "المرفقة، لنقارن بصمتها SHA-256. جهّز ذاكرة USB. ثم افتح "
+            "الصفحة في Chrome أو Edge. في «طلب مني أحدهم المساعدة» اضغط "
             "«أول مرة: إنشاء ملف جهة الاتصال الخاص بي» وأرسل إليّ ذلك الملف. سنحتاج لاحقًا "
-            "إلى مكالمة قصيرة واحدة.",
+            "إلى مكالمة قصيرة أخرى.",
         [SL_CHECKLIST_FR] =
-            "Pour vous donner accès, il me faut votre fichier de contact. Préparez une clé "
-            "USB. Ouvrez la page jointe dans Chrome ou Edge. Sous « On m'a demandé "
+            "Pour vous donner accès, il me faut votre fichier de contact. Appelez-moi avant "
+            "d'ouvrir la page jointe, pour que nous comparions son SHA-256. Préparez une clé "
+            "USB. Ouvrez ensuite la page dans Chrome ou Edge. Sous « On m'a demandé "
             "de l'aide », cliquez sur « La première fois : créer mon fichier "
-            "de contact » et envoyez-moi ce fichier. Il faudra un bref appel plus tard.",
+            "de contact » et envoyez-moi ce fichier. Il faudra un autre bref appel plus tard.",
     },
     [SL_MESSAGE_ASK_KEEPER] = {
         [SL_CHECKLIST_EN] =

@@ -34,10 +34,12 @@ sl_rc sl_cmd_app(struct sl_cli *c, struct sl_err *err)
     sl_cli_print_wrapped(
         &c->out,
         _("The app is in '%s'. Open it in Chrome or Edge; it works offline.\n"
-          "  its fingerprint, to read aloud: %s\n"
-          "Hand it over in person. Anyone who altered it on the way could steal keys "
-          "and footage.\n"),
-        sl_cli_escape(out).text, page.digits);
+          "  its SHA-256: %s\n"
+          "An altered app could steal keys and footage. Hand it over in person, or compare its "
+          "SHA-256 by another route, such as a call. The receiver types one of these:\n"
+          "  in PowerShell on Windows: Get-FileHash FILE\n"
+          "  in Terminal on a Mac: shasum -a 256 FILE\n"),
+        sl_cli_escape(out).text, page.sha256);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "app");
     sl_cli_json_name(writer, "out", "out64", out);
     sl_json_put_string(writer, "digits", page.digits);
