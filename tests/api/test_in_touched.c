@@ -315,18 +315,16 @@ static void age_state(struct world *w)
 
 /* SAFE-35: only packing lists have this roll's checksums. Without them, a run that would count its
  * disks copies the card again. */
-static void goes_on_until_disks_must_be_read(struct world *w, bool has_packing_lists)
+static void goes_on_until_disks_must_be_read(struct world *w)
 {
     struct sl_os without_proof = *sl_os_real();
     struct sl_verdict v;
 
     without_proof.cannot_bypass_cache = true;
+    folder_remove(world_path(w, "on-set/productions/film/packing"));
     CHECK(world_offload(w, &without_proof, "A001", &v) == SL_E_UNSAFE && v.resumed_bytes > 0);
     CHECK_EQ(rolls(w), 1);
-    if (!has_packing_lists)
-        folder_remove(world_path(w, "on-set/productions/film/packing"));
-    CHECK_EQ(world_offload(w, NULL, "A001", &v), SL_OK);
-    CHECK_EQ(v.resumed_bytes > 0, has_packing_lists);
+    CHECK(world_offload(w, NULL, "A001", &v) == SL_OK && v.resumed_bytes == 0);
     again_comes_back(w, "camera/A001~1", "was");
 }
 
@@ -348,7 +346,10 @@ static void offload__of_release_0_1_goes_on(void)
             VISITS[i](&w);
             set_time(&w, "card", i == 0 ? NOON : NOON - 12600);
         }
-        goes_on_until_disks_must_be_read(&w, i % 2 == 1);
+        if (i % 2 == 1)
+            goes_on(&w, i >= 2);
+        else
+            goes_on_until_disks_must_be_read(&w);
         world_end(&w);
     }
 }
