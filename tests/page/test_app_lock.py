@@ -95,8 +95,10 @@ def a_backup_reaches_its_verdict_without_reading_keys(user, film):
         user.look("locked-verdict")
     unlock(user, film)
     user.has("#at-backup .verdict.green")
+    # The command goes on a little after its verdict, and a lock keeps a running backup in view.
+    user.wait("world.runs.every((one) => one.ended)")
     leave_alone(user)
-    assert "A001" not in user.text()
+    assert "A001" not in user.text(), user.text()
     film.run("restore", "A001", "back")
     assert files_in(card / "DCIM") == files_in(film.top / "back/DCIM")
 
