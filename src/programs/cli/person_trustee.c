@@ -80,7 +80,7 @@ static sl_rc run_new_contact(struct sl_cli *c, const struct person_args *args, s
                      _("This key folder already had keys, so the contact file uses those.\n"));
     sl_cli_print_wrapped(
         &c->out, "%s",
-        _("The contact file is public. Give it to the person who sets up the production, and\n"
+        _("The contact file is public. Give it to the person who sets up the production, and "
           "compare its verification code aloud. Your private keys stay in this key folder.\n"));
     sl_json_put_bool(args->writer, "found", contact.person.found);
     sl_cli_json_name(args->writer, "out", "out64", args->out);
