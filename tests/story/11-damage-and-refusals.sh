@@ -17,8 +17,9 @@ chunk=65552
 broken() {
     rm -f out out.part
     "$SAFELIGHT" unseal -i ana.key -o out "$1"
-    is $? 4 && [ ! -e out ] && is "$(wc -c <out.part)" "$2" && cmp -n "$2" out.part plain &&
-        "$SAFELIGHT" unseal -i ana.key "$1" >streamed
+    is $? 4 && [ ! -e out ] && is "$(wc -c <out.part)" "$2" && cmp -n "$2" out.part plain ||
+        return 1
+    "$SAFELIGHT" unseal -i ana.key "$1" >streamed
     is $? 4 && cmp streamed out.part
 }
 

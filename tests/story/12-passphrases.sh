@@ -65,9 +65,8 @@ no_terminal() {
 }
 that "passphrase__without_a_terminal_the_options_are_named" no_terminal
 not_in_messages() {
-    ! grep -r -q 'apples' .said 2>/dev/null
-    "$SAFELIGHT" -v unseal --passphrase-file lf -o y sealed 2>.e
-    ! grep -q apples .e
+    "$SAFELIGHT" -v unseal --passphrase-file lf -o y sealed 2>.e || return 1
+    ! grep -q apples .said .e
 }
 that "passphrase__is_never_repeated" not_in_messages
 

@@ -223,7 +223,8 @@ exits 1 "part__of_a_wrong_share_is_none" opening part lockers camera wrong.share
 exchanged() { # sound's locker where camera's should be: C of one, name of the other
     grep -v '^sealed' lockers >bare && is "$(grep -c '^sealed' lockers)" 2 &&
         sealed=$(grep '^sealed' lockers | tail -1) &&
-        awk -v sealed="$sealed" '{ print } / camera / { print sealed }' bare >exchanged
+        awk -v sealed="$sealed" '{ print } / camera / { print sealed }' bare >exchanged ||
+        return 1
     opening open exchanged camera bo.share cy.share 2>.why && return 1
     grep -q 'camera is not what was sealed to this quorum' .why
 }

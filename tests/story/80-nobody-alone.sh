@@ -52,7 +52,7 @@ invitation_words() {
     here=$(words_of ' (invitation)' founded | head -1)
     grep -q "^Then delete every copy of the invitation" .accepted || { cat .accepted; return 1; }
     there=$(words_of ' (invitation)' .accepted)
-    six "$here" && is "$there" "$here"
+    six "$here" && is "$there" "$here" || return 1
     is "$(words_of ' (contact file)' founded | head -1)" \
         "$("$SAFELIGHT" trustee show cards/ana.card | sed -n 's/^ *verification code: *//p')"
 }

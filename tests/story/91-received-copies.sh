@@ -158,7 +158,8 @@ late() { as far receive late to; advises far "keeper fill NAME"; }
 that a_late_parcel__brings_the_advice_back late
 that fill__takes_the_late_parcel fails 4 "copied: 1 shard" as far keeper fill x
 gives_up() {
-    leaves 4 as far keeper fill y && advises_no_fill 0 status && as far repair --lost camera/BIG
+    leaves 4 as far keeper fill y && advises_no_fill 0 status && as far repair --lost camera/BIG ||
+        return 1
     as far repair && yields 0 "j.health.level == 'good' and j.rotation.fill == []" as far status &&
         ! grep 'keeper fill' .heard .json
 }
