@@ -259,7 +259,10 @@ def fetch(package: str, pin: Pin, mirror: Mirror, out: pathlib.Path) -> Pin:
         get_files(package, pin, mirror, out)
     except NotOnMirror:
         release = pin.get("release", "")
-        listed = mirror.versions(package, release)
+        try:
+            listed = mirror.versions(package, release)
+        except Failure as error:
+            raise Failure(f"{error}\n{advice(package, pin)}") from None
         # A listed version that does not arrive means a bad mirror, and a lower one an old mirror.
         if pin["version"] in listed or not is_higher(listed[-1], pin["version"]):
             raise
@@ -286,8 +289,9 @@ def provide(package: str, pin: Pin, mirror: Mirror, out: pathlib.Path) -> None:
             for folder in folders:
                 shutil.rmtree(folder)
             if used != pin:
-                record.write_text(json.dumps(Substitute(replaces=pin["version"], pin=used)),
-                                  "utf-8")
+                text = json.dumps(Substitute(replaces=pin["version"], pin=used))
+                (new / record.name).write_text(text, "utf-8")
+                (new / record.name).replace(record)
             for name in hashes_of(used):
                 (new / name).rename(out / name)
     for name, pinned in hashes_of(used).items():
@@ -309,6 +313,8 @@ def update(pins: dict[str, Pin], requests: list[str], mirror: Mirror) -> None:
             release = pins[package].get("release", "")
         try:
             version = version or mirror.versions(package, release)[-1]
+            if request in pins and is_higher(pins[package]["version"], version):
+                raise Failure(f"the mirror has only {package} {version}, which is below the pin")
             files = mirror.download(package, release, version)
         except Failure as error:
             print(error, file=sys.stderr)

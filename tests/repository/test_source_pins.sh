@@ -140,9 +140,11 @@ echo "deb [arch=amd64] copy:$work/mirror test-security main" >>sources.list
 that "security_suite__is_readable" apt-get update
 rm -r mirror/dists/test-security
 that "unreachable_suite__stops" stops "test-security" fetch e demo
+that "unreachable_suite__names_other_origins" grep SL_SOURCE_FILES output
 sed -i /test-security/d sources.list
 rm mirror/demo_2.* && publish 0.9 earlier
 that "lower_version__stops" stops "cannot fetch demo 1" fetch e demo
+that "update__never_lowers_a_pin" stops "below the pin" fetch --update
 that "refused_substitutes__leave_nothing" is "$(ls -A e)" ""
 
 flip saved/demo_1.tar.gz 20
