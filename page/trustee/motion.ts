@@ -6,7 +6,7 @@ import { make } from "../common/dom";
 import { _ } from "../common/language";
 import { heading, warning } from "../ui/core/parts";
 import { named, say } from "../ui/core/text";
-import { compareReceivedApp } from "../ui/people/app_comparison";
+import { compareReceivedApp, howToSeeSha256 } from "../ui/people/app_comparison";
 import { call } from "./calls";
 import { codeGrid, paragraph, step, title } from "./screens";
 
@@ -30,5 +30,6 @@ export async function showMotion(file: Uint8Array) {
         heading(_("If you want to vote for the motion")),
         paragraph(_("You cannot vote on this page. To vote, ask anybody in the team for the Safelight app and a journal file. The app accepts your key file."),
             " ", compareReceivedApp()),
+        howToSeeSha256(),
         paragraph(_("To oppose the motion, do nothing. You do not have to tell anybody."))]);
 }

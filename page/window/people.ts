@@ -12,6 +12,7 @@ import { nameOf } from "../ui/core/paths";
 import { type Back, BACK, moment, question, within } from "../ui/core/screen";
 import { say } from "../ui/core/text";
 import { type Disk, world } from "../ui/core/world";
+import { compareReceivedApp } from "../ui/people/app_comparison";
 import { type PeopleHost } from "../ui/people/host";
 import { unmountedDisks } from "../ui/shoot/disk_trouble";
 
@@ -61,7 +62,8 @@ export const peopleHost: PeopleHost = {
         return !always || question<true | Back>("plug-keeper", (done) => [
             world.plugs !== plugs && done(true), heading(_("Connect a keeper")),
             big(_("Plug in a keeper's disk, or check the network.")), unmountedDisks(),
-            soft(_("Is the keeper a folder on this computer? Ask for the Safelight app, where you can choose that folder.")),
+            soft(_("Is the keeper a folder on this computer? Ask for the Safelight app, where you can choose that folder."),
+                " ", compareReceivedApp()),
             actions(button("continue", _("Try again"), () => done(true), "main"), back(done))]);
     },
     lookAgain: () => within(host.lookAround()),
