@@ -5,4 +5,4 @@ asan_tests = ['dav', 'dav_claim', 'sftp', 'sftp_agent', 'sftp_sleep',
               'sftp_ways'] # Debian's Apache and sshd
 long_tests = ['contract_bad'] # our daemon and two stores, behind servers that break promises
 long_tests += ['s3_ceph', 'contract_far'] # every kind of server, Debian's Ceph among them
-fuzzers = ['access', 'multistatus', 'remote_replies', 's3_page']
+fuzzers = ['access', 'multistatus', 'remote_replies', 's3_page', 'error_page', 'pasted_address']

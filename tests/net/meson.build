@@ -2,7 +2,7 @@
 unit_tests = ['address', 'outage', 'proxy', 'sleep']
 tsan_tests = unit_tests
 asan_tests = ['http', 'limits', 'tls']
-fuzzers = ['address']
+fuzzers = ['address', 'response_headers']
 
 # Whether anything passes beside a proxy: a network of its own, which takes root to make.
 dial = executable('dial', 'dial.c', include_directories: ['..'], dependencies: module_dep[module])

@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-fuzzers = ['record']
+fuzzers = ['record', 'receiver_message']
