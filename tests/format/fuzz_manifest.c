@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Fuzz target: the lines of a manifest as text, packed here so that any of them reaches the walk.
- * What is handed out stays within its part.
+ * What is handed out stays within its part, in both versions of a part.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -16,18 +16,20 @@
 static sl_rc see(void *who, const struct sl_manifest_line *line, struct sl_err *err)
 {
     const struct sl_part *part = who;
+    struct sl_manifest_cursor cursor = { 0 };
+    struct sl_extent piece;
     uint64_t sum = 0;
 
     (void)err;
     if (line->path_bytes == 0 || line->path_bytes > SL_PATH_MAX || line->path[0] == '/' ||
         memchr(line->path, 0, line->path_bytes) != NULL)
         abort();
-    for (size_t i = 0; line->type == SL_MANIFEST_FILE && i < line->extent_count; i++) {
-        sum += line->extents[i].bytes;
-        bool here = !sl_extent_is_in_earlier_part(&line->extents[i]);
-        if (here && (line->extents[i].pack > 1 || line->extents[i].offset >= 4189056))
+    while (line->type == SL_MANIFEST_FILE && sl_manifest_next_piece(line, &cursor, &piece)) {
+        sum += piece.bytes;
+        bool here = !sl_extent_is_in_earlier_part(&piece);
+        if (here && (piece.pack > 1 || piece.offset >= 4189056))
             abort();
-        if (line->extents[i].offset + line->extents[i].bytes > 67026832)
+        if (piece.offset + piece.bytes > 67026832)
             abort();
     }
     if (line->type == SL_MANIFEST_FILE && sum != line->until - line->from)
@@ -53,6 +55,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     part.manifest_bytes = len;
     part.manifest_raw_bytes = size;
     sl_sha256_of(view_of(packed, len), part.manifest_hash);
+    (void)sl_manifest_walk(view_of(packed, len), &part, 1, see, &part, &err);
+    part.is_long = true;
     (void)sl_manifest_walk(view_of(packed, len), &part, 1, see, &part, &err);
     return 0;
 }

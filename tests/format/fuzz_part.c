@@ -21,6 +21,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
             memcmp(back.at, data, size) != 0)
             abort();
         back.len = 0;
+        for (size_t i = 0; i < part.pack_count; i++)
+            if (sl_part_find_pack(&part, sl_part_pack_at(&part, i).number) != i)
+                abort();
     }
     if (sl_part_journal_body_read(in, &care, &err) == SL_OK &&
         (sl_part_journal_body_write(&care, &back, &err) != SL_OK || back.len != size ||

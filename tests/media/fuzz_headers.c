@@ -7,9 +7,11 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
+#include "fuzz/memory_file.h"
 #include "media/headers.h"
 #include "media/take.h"
 #include "media/time_span.h"
+#include "media/wave.h"
 
 static bool read_input(void *ctx, uint64_t at, size_t count, uint8_t *to)
 {
@@ -19,6 +21,20 @@ static bool read_input(void *ctx, uint64_t at, size_t count, uint8_t *to)
         abort();
     memcpy(to, in->at + at, count);
     return true;
+}
+
+static void find_headers_in_file(struct sl_view in)
+{
+    struct memory_file file = { in, in.len };
+    const struct sl_os os = memory_file_os(&file);
+    struct media_headers mp4 = { 0 }, matroska = { 0 };
+    struct sl_media_info info = { 0 };
+
+    (void)media_headers_read_mp4(&os, 0, &mp4, NULL);
+    (void)media_headers_read_matroska(&os, 0, &matroska, NULL);
+    (void)sl_wave_read_start(&os, 0, &info, NULL);
+    if (mp4.count > MEDIA_TRACKS_MAX || matroska.count > MEDIA_TRACKS_MAX)
+        abort();
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -45,5 +61,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         abort();
     if (sl_time_span_read(&(struct sl_time_span_file){ &in, read_input, size }).start_s >= 86400)
         abort();
+    find_headers_in_file(in);
     return 0;
 }
