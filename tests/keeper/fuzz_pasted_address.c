@@ -21,13 +21,15 @@ static void require_printable(const char *text)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static const char *const PROTOCOLS[] = { "", "sftp", "webdav", "s3" };
-    char *text = strndup(size > 0 ? (const char *)data : "", size);
+    char *text = calloc(size + 1, 1);
     struct sl_keeper_info keeper = { 0 };
     struct sl_pasted_address address;
     struct sl_err err;
 
     if (text == NULL)
         abort();
+    if (size > 0)
+        memcpy(text, data, size);
     (void)sl_keeper_parse_setup_spec(text, &keeper, &err);
     free(text);
     for (size_t i = 0; i < sizeof PROTOCOLS / sizeof *PROTOCOLS; i++)

@@ -128,10 +128,12 @@ static void read_back_cut_request(const uint8_t *data, size_t size)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     SL_AUTO_CLEAR(cut_request) request = { 0 };
-    char *text = strndup(size > 0 ? (const char *)data : "", size);
+    char *text = calloc(size + 1, 1);
 
     if (text == NULL)
         abort();
+    if (size > 0)
+        memcpy(text, data, size);
     (void)sl_cut_request_find((struct sl_view){ data, size }, PRODUCTION, &request, NULL);
     sl_cut_request_hide_digits(text);
     find_arrival_codes(text);
