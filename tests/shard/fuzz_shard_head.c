@@ -27,7 +27,7 @@ static void start(void)
         abort();
 }
 
-/* A shard is too large for an input, so the input only says which byte of a valid one is altered. */
+/* A shard is too large for an input, so the input only picks the byte to alter in a valid one. */
 static void alter_whole_shard(const struct sl_shard_id *id, unsigned offset)
 {
     static uint8_t shard[SL_SHARD_BYTES];
