@@ -92,6 +92,8 @@ static void leave_disks_elsewhere(void)
 
 static void begin_life(unsigned cards)
 {
+    /* Nobody offloads twice within a second, and such rolls would be in random order (PART-30). */
+    desk.m.now_ns += 60000 * FAULT_TICK;
     desk_plug_all();
     for (unsigned i = 0; i <= CARD; i++)
         desk.m.disks[i].full = desk.m.disks[i].torn = false;
