@@ -191,7 +191,7 @@ static bool comes_back(void)
 /* Returns how many of the packs since `packs_before` were encrypted in vain. */
 static uint64_t finish(uint64_t packs_before)
 {
-    trial.kill_at = 0;
+    trial.kill_at = trial.failing_writes = 0; /* With threads, a run may end before its fault. */
     const sl_rc rc = offload("A001", (struct open_part){ 0 });
     const uint64_t wasted = key_watch.packs - packs_before - desk.v.packs;
 
