@@ -21,7 +21,12 @@ def all_asked(life, due, questions):
 
 
 def all_listed(life, view, report):
+    """While no keeper answers, only the keepers are asked about (ASK-4)."""
     model = life.model
+    if not view.disks:
+        all_asked(life, {("added", one) for one in view.uncontacted
+                         & model.unconfirmed_keepers(view)}, questions_in(model, report))
+        return
     missing = (count(model.trust.undecided(view.seen).values())
                - collections.Counter(map(group, report.get("undecided_work", []))))
     life.expect(not missing, "work-hidden", f"the undecided work lacks {dict(missing)}")
@@ -188,7 +193,7 @@ def check_spread(life, home, key, result):
 def listing(life, home):
     life.administrator(home)
     view = life.model.view(home)
-    require(view.disks and life.model.authority <= view.seen)
+    require(view.disks | view.uncontacted and life.model.authority <= view.seen)
     report = life.run(home, "confirm").json
     all_listed(life, view, report)
     return view, report
@@ -228,7 +233,7 @@ def confirm_once(life, home, view, replies):
     model = life.model
     answers = typed_answers(life, view, replies, takes_office=False)
     disks = {record[1] for record, given in answers.items()
-             if record[0] == "added" and given == {YES}} & view.disks
+             if record[0] == "added" and given == {YES}} & (view.disks | view.uncontacted)
     require(view.writable or disks)
     result = type_replies(life, home, ["confirm"], replies)
     life.expect(result.ok, "answer-refused", f"{home}: {result} {result.messages[-200:]}")

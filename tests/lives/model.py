@@ -120,6 +120,7 @@ class View:
     addresses: dict
     records: set = empty(set)  # those of `seen` that are sure to have an effect
     writable: set = empty(set)  # those of `disks` that are sure to be trusted
+    uncontacted: set = empty(set)  # servers in reach that may be cancelled (ARREST-4)
 
     def all(self, kind):
         return {record[1] for record in self.records if record[0] == kind}
@@ -248,16 +249,17 @@ class Model:
         self.plugged = {name: disk.address for name, disk in self.disks.items() if name in disks}
         self.blank = self.wiped & set(disks)
 
-    def view(self, name, searches=True):
+    def view(self, name, searches=True, uncontacted=frozenset()):
         """Follows the records of added and moved disks as far as they lead. Kits read nothing."""
         home = self.homes[name]
-        view = View(set(), set(home.records), dict(home.addresses))
+        view = View(set(), set(home.records), dict(home.addresses), uncontacted=uncontacted)
         if self.is_mixed and searches and not home.is_kit:  # AWAY-1
             view.addresses |= {disk: address for disk, address in self.plugged.items()
                                if self.sets[disk] and ("added", disk) in self.disks[disk].records}
         for _ in range(len(self.disks) + 1):
             view.disks = {disk for disk, address in self.plugged.items()
                           if view.addresses.get(disk) == address} - self.new_servers(name)
+            view.disks -= uncontacted
             if home.is_kit:
                 break
             found = home.records.union(*(self.disks[disk].records for disk in view.disks))
@@ -270,7 +272,9 @@ class Model:
                     view.addresses[disk] = self.plugged[disk]
         view.records = {one for one in view.seen if self.trust.binds(one, view.seen)}
         view.writable = view.disks if home.is_kit else view.disks & self.trusted_keepers(view)
-        return view
+        cancelled = {server for server in self.servers & view.disks - view.writable
+                     if self.standing(("added", server), view) != {YES}}
+        return self.view(name, searches, uncontacted | cancelled) if cancelled else view
 
     def learn(self, name, searches=True):
         view, home = self.view(name, searches), self.homes[name]

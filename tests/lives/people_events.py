@@ -284,10 +284,10 @@ def seized(life, name, key, policy="enter"):
     require(("named", key) in model.depends and key not in (home.key, *model.trustees))
     life.steal(key)
     view, result = model.view(name), report_seizure(life, name, key, policy)
-    waiting = {disk for disk in model.unconfirmed_keepers(view) & view.disks
+    waiting = {disk for disk in model.unconfirmed_keepers(view) & (view.disks | view.uncontacted)
                if not model.trust.work["added", disk].forged}
-    is_named = key in view.all("named") or key in model.invitations and (
-        model.trust.undecided(view.seen).keys() & {("named", key)})
+    is_named = key in view.all("named") | model.trust.former_administrators or (
+        key in model.invitations and model.trust.undecided(view.seen).keys() & {("named", key)})
     if not result.ok and is_named and view.writable | waiting and (
             waiting or model.standing(("named", key), view) == {UNSURE}):
         if waiting:

@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: nobody who knows of its cancellation contacts a server, the health does not
-# depend on it, and a Yes brings it back (ARREST-4).
+# depend on it, and a Yes brings it back (ARREST-4), also if no other keeper answers (ASK-4).
 # shellcheck disable=SC2154 # $work is set by vault.sh
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
@@ -32,7 +32,7 @@ stop_server() { kill "$server" && wait "$server" 2>/dev/null; }
 pick() { python3 -c 'import json, sys; j = json.load(sys.stdin); print(eval(sys.argv[1]))' "$1"; }
 prepare() {
     small_production && cp -a homes/ed homes/unaware && as maker keeper add backup=@line &&
-        appoint ed ana bo && as ed ls && as ed ls
+        appoint ed ana bo && as ed ls && as ed ls && as ana requests
 }
 
 "$SAFELIGHT" keep invite --root server --address "127.0.0.1:$port" >line 2>/dev/null
@@ -41,6 +41,24 @@ trap 'stop_server; tidy' EXIT
 that production__is_prepared prepare
 id=$(as ed --json motion settle --dry-run 2>/dev/null |
     pick 'next(i["id"] for i in j["work"] if i["kind"] == "keeper")')
+
+# A successor abroad presses Enter at the only keeper that she reaches.
+stop_server
+mkdir before && cp -a homes server before && mv keepers before
+start_server
+that enter__cancels_the_only_keeper as ed motion settle --reply=none
+that "  and_the_error_names_confirm" says "runs safelight confirm" as ed ls
+that "  also_for_a_trustee" says "journal file" as ana requests
+exits 6 no__cannot_be_stored as ed confirm "$id" --reject
+that question__is_still_asked says "Is this server yours" as ed confirm
+that yes__needs_no_other_keeper as ed confirm "$id"
+that "  and_brings_the_server_back" as ed ls
+brings_news() { as ed mail make --out yes && as "$1" mail open yes --yes && as "$1" requests; }
+that "  also_for_that_trustee" brings_news ana
+stop_server
+rm -r homes server && mv before/* .
+start_server
+
 stored=$(find server -type f | wc -l)
 that settle__cancels_it as ed motion settle --answer "$id=no"
 that "  after_giving_it_the_revocation" test "$(find server -type f | wc -l)" -gt "$stored" # ASK-4
@@ -71,6 +89,10 @@ that recovery_record__is_stored as ed person words --way-back
 on_paper ed >paper 2>/dev/null
 that phrase__recovers from_paper paper again --keeper "$work/keepers/1"
 that recovered_key_folder__has_the_doubt doubts again
+mv keepers away
+that no__can_be_changed_without_keepers says "Is this server yours" as ed confirm --rejected
+exits 6 confirm__needs_a_keeper_for_the_rest as ed confirm
+mv away keepers
 that server__was_not_contacted test ! -s calls
 
 stop_server

@@ -33,20 +33,22 @@ sl_rc sl_keepers_adopt_changes(struct sl *sl, struct sl_production *prod, struct
     return SL_OK;
 }
 
-bool sl_keepers_follow_remembered_moves(struct sl *sl, struct sl_production *prod,
-                                        enum sl_timeout_policy policy)
+bool sl_keepers_follow_remembered_changes(struct sl *sl, struct sl_production *prod,
+                                          enum sl_timeout_policy policy)
 {
     SL_AUTO_FREE(journal) *remembered = NULL;
     struct sl_err cause = { 0 };
-    bool moved = false;
+    bool changed = false;
 
     if (sl_received_copy_read_policy(prod->vault) == SL_RECEIVED_ONLY)
         return false;
-    if (sl_remembered_load_journal(prod->home, prod->vault, &remembered, &cause) == SL_OK)
-        sl_moved_keepers_follow(sl, prod, remembered, policy != SL_TIMEOUT_SKIP_SLOW, &moved);
-    else
+    if (sl_remembered_load_journal(prod->home, prod->vault, &remembered, &cause) != SL_OK ||
+        (prod->vault->cancelled != 0 &&
+         sl_cancelled_keepers_update(sl, prod, remembered, &changed, &cause) != SL_OK))
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
-    return moved;
+    else if (!changed)
+        sl_moved_keepers_follow(sl, prod, remembered, policy != SL_TIMEOUT_SKIP_SLOW, &changed);
+    return changed;
 }
 
 sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,

@@ -19,10 +19,10 @@ sl_rc sl_keepers_adopt_changes(struct sl *sl, struct sl_production *prod, struct
 sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
                                      enum sl_timeout_policy policy, struct sl_err *err);
 
-/* For a home that reaches none of its keepers: tries the moves that it remembers. If it returns
- * true, load the journal again. */
-bool sl_keepers_follow_remembered_moves(struct sl *sl, struct sl_production *prod,
-                                        enum sl_timeout_policy policy);
+/* For a home that reaches none of its keepers: applies each Yes to a keeper, and tries each move,
+ * that it remembers. If it returns true, load the journal again. */
+bool sl_keepers_follow_remembered_changes(struct sl *sl, struct sl_production *prod,
+                                          enum sl_timeout_policy policy);
 
 /* Works like sl_production_find_keeper(), but looks for an unknown name in the journal and on the
  * connected disks too. */

@@ -531,7 +531,7 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
     sl_rc rc = load_journal_from_keepers(prod, options, ret, err);
     if (rc != SL_E_RETRY)
         return rc;
-    bool found = sl_keepers_follow_remembered_moves(sl, prod, options.policy);
+    bool found = sl_keepers_follow_remembered_changes(sl, prod, options.policy);
     if (!found)
         SL_TRY(search_disks_once(sl, prod, options, searched, &found, err));
     if (found)
@@ -546,7 +546,15 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
     if (sl_meaning_is_refusal(&err->meaning))
         return rc;
     const struct sl_err cause = *err;
-    return sl_fail_as(err, rc, SL_CAUSE(&cause, .code = options.mail_fallback ? cause.kind : NULL),
+    const struct sl_tag *tag = SL_CAUSE(&cause, .code = options.mail_fallback ? cause.kind : NULL);
+    if (sl_cancelled_keepers_is_server_unconfirmed(prod))
+        return sl_fail_as(
+            err, rc, tag,
+            _("%s\n"
+              "  an unconfirmed server is not contacted: the administrator runs safelight confirm, "
+              "and then sends the others a journal file (safelight mail make --out FILE)"),
+            cause.text);
+    return sl_fail_as(err, rc, tag,
                       _("%s\n"
                         "  if a keeper is in another folder: safelight keeper choose NAME FOLDER"),
                       cause.text);

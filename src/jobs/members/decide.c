@@ -13,6 +13,7 @@
 #include "context/cancelled_keepers.h"
 #include "members/decision_writer.h"
 #include "members/revoke.h"
+#include "members/work_journal.h"
 #include "members/work_list.h"
 
 struct decision_run {
@@ -28,6 +29,7 @@ struct decision_run {
     bool writes;   /* false while the answers are only checked */
     uint64_t sessions;
     struct sl_err left_out;
+    struct sl_err unreachable; /* set if `j` has only the remembered entries */
 };
 
 static void decision_run_clear(struct decision_run *run)
@@ -140,6 +142,18 @@ static sl_rc find_work(struct decision_run *run, struct sl_err *err)
     free(found);
     SL_TRY(rc);
     return sl_key_work_list_by_entries(run->j, &entries, &run->work, err);
+}
+
+/* While no keeper answers, only a Yes to a keeper can be stored: at that keeper. */
+static sl_rc find_remembered_keepers(struct decision_run *run, struct sl_err *err)
+{
+    if (run->job->decision == SL_DECISION_ACCEPT && find_work(run, NULL) == SL_OK) {
+        const size_t count = run->work.count;
+        sl_work_journal_keep_only_keepers(&run->work);
+        if (run->work.count == count)
+            return SL_OK;
+    }
+    return sl_fail_from(err, run->unreachable.rc, &run->unreachable);
 }
 
 static bool is_rejected_without_id(const struct decision_run *run, const struct sl_journal_entry *e)
@@ -301,12 +315,13 @@ static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, sl_kind_set
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &run.prod, err));
     for (size_t i = 0; !all_unknown && (i == 0 || i < job->id_count); i++)
         SL_TRY(check_id(job->id_count > 0 ? job->ids[i] : "", err));
-    run.prod.asks_questions = true;
-    SL_TRY(sl_production_sync_journal(sl, &run.prod, true, &run.j, err));
+    SL_TRY(sl_work_journal_load(sl, &run.prod, true, &run.j, &run.unreachable, err));
     /* The journal may have just shown that this administrator was replaced. */
     SL_TRY(sl_production_require_admin(run.prod.vault, err));
 
-    if (!all_unknown)
+    if (run.unreachable.rc != SL_OK)
+        SL_TRY(find_remembered_keepers(&run, err));
+    else if (!all_unknown)
         SL_TRY(find_work(&run, err));
     SL_TRY(answer_items(&run, err));
     ret->sessions = run.sessions;

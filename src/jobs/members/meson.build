@@ -36,5 +36,6 @@ sources = files(
   'stale_credentials.c',
   'trusted_entries.c',
   'trustee_signing_key.c',
+  'work_journal.c',
   'work_list.c',
 )

@@ -20,6 +20,7 @@
 #include "journal/roles.h"
 #include "members/questions.h"
 #include "members/revoke.h"
+#include "members/work_journal.h"
 
 void sl_work_list_clear(struct sl_work_list *list)
 {
@@ -317,17 +318,22 @@ static sl_rc load_and_list(struct sl *sl, const struct sl_home_at *at, bool reje
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(key_work) work = { 0 };
+    struct sl_err unreachable = { 0 };
 
     *ret = (struct sl_work_list){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
-    prod.asks_questions = true;
-    SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_work_journal_load(sl, &prod, false, &j, &unreachable, err));
     if (reader != NULL) {
         reader->administrator = sl_production_require_admin(prod.vault, NULL) == SL_OK;
         reader->dropped_entries = j->dropped_entries;
         reader->silent_count = sl_revoke_list_silent_keepers(j, reader->silent);
     }
     SL_TRY((rejected ? sl_key_work_list_rejected : sl_key_work_list_undecided)(j, &work, err));
+    if (unreachable.rc != SL_OK) {
+        sl_work_journal_keep_only_keepers(&work);
+        if (work.count == 0)
+            return sl_fail_from(err, unreachable.rc, &unreachable);
+    }
     SL_TRY(sl_work_list_describe(j, &work, ret, err));
     return sl_questions_add(j, &work, ret, err);
 }

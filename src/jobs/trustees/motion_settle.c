@@ -15,6 +15,7 @@
 #include "journal/roles.h"
 #include "members/identity.h"
 #include "members/revoke.h"
+#include "members/work_journal.h"
 
 struct takeover {
     const struct sl_order_settle *job;
@@ -130,9 +131,10 @@ static void read_own_revocation(struct sl *sl, struct takeover *takeover)
     struct sl_err cause = { 0 };
 
     sl_journal_free(SL_TAKE(takeover->journal));
-    if (sl_production_sync_journal(sl, &takeover->prod, false, &takeover->journal, &cause) == SL_OK)
+    if (sl_work_journal_load(sl, &takeover->prod, false, &takeover->journal, &cause, &cause) ==
+        SL_OK)
         sl_access_copies_warn_of_revocations(sl, takeover->prod.home, takeover->journal);
-    else
+    if (cause.rc != SL_OK)
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
 }
 

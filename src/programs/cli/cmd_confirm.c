@@ -61,8 +61,17 @@ static sl_rc load_work(struct sl_cli *c, bool rejected, struct sl_work_list *ret
 static sl_rc ask_and_record(struct sl_cli_replies *replies, size_t *count, struct sl_err *err)
 {
     SL_AUTO_CLEAR(work_list) list = { 0 };
+    struct sl_err cause = { 0 };
+    const sl_rc rc = load_work(replies->c, false, &list, NULL, &cause);
 
-    SL_TRY(load_work(replies->c, false, &list, NULL, err));
+    /* All replies so far are stored. A no among them may have blocked the only server in reach. */
+    if (rc != SL_OK && sl_meaning_has_kind(&cause.meaning, "no-keeper-reachable")) {
+        sl_cli_warn(&replies->c->out, SL_CAUSE(&cause), "%s", cause.text);
+        *count = 0;
+        return SL_OK;
+    }
+    if (rc != SL_OK)
+        return sl_fail_from(err, rc, &cause);
     SL_TRY(sl_cli_replies_get(replies, &(struct sl_cli_reply_options){ 0 }, &list, count, err));
     return sl_work_record_replies(replies->c->sl, &replies->c->at, &list, err);
 }
