@@ -45,12 +45,20 @@ def entitled(life, home, items):
     return items
 
 
+def locker_name(life, home, roll):
+    """The first locker's name covers only its trusted replacements (LATER-5)."""
+    model = life.model
+    standing = model.standing(("locker", model.items[roll].locker), model.view(home))
+    return "camera" if standing == {YES} else "camera*"
+
+
 def fetch(life, home, rolls, *options):
     """Restores rolls. Returns those that did not come back, and the result."""
     everything = len(rolls) > 1 and set(rolls) == life.model.rolls().keys()
     names = ["camera*/*"] if everything else [
         f"camera*/{roll}*" if roll in life.model.namesakes.values()
-        else f"camera/{life.model.roll_names.get(roll, roll)}" for roll in rolls]
+        else f"{locker_name(life, home, roll)}/{life.model.roll_names.get(roll, roll)}"
+        for roll in rolls]
     result = life.run(home, "restore", *names, life.machine.out, *options)
     clips = {path.stem: path.read_bytes() for path in life.machine.out.rglob("*.BIN")}
     missing = [roll for roll in rolls if clips.get(roll) != content(roll)]

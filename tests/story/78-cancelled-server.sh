@@ -49,8 +49,12 @@ start_server
 that enter__cancels_the_only_keeper as ed motion settle --reply=none
 that "  and_the_error_names_confirm" says "runs safelight confirm" as ed ls
 that "  also_for_a_trustee" says "journal file" as ana requests
-exits 6 no__cannot_be_stored as ed confirm "$id" --reject
+that no__is_not_stored says "answer is not stored" as ed confirm "$id" --reject
+stop_server
+that "  nor_a_yes_while_the_server_is_down" says "answer is not stored" as ed confirm "$id"
+start_server
 that question__is_still_asked says "Is this server yours" as ed confirm
+that "  and_the_others_wait" says "only the questions about keepers" as ed confirm
 that yes__needs_no_other_keeper as ed confirm "$id"
 that "  and_brings_the_server_back" as ed ls
 brings_news() { as ed mail make --out yes && as "$1" mail open yes --yes && as "$1" requests; }
@@ -91,7 +95,8 @@ that phrase__recovers from_paper paper again --keeper "$work/keepers/1"
 that recovered_key_folder__has_the_doubt doubts again
 mv keepers away
 that no__can_be_changed_without_keepers says "Is this server yours" as ed confirm --rejected
-exits 6 confirm__needs_a_keeper_for_the_rest as ed confirm
+that "  as_the_error_says" says "add --rejected" as ed confirm
+exits 6 "  without_an_open_question" as ed confirm
 mv away keepers
 that server__was_not_contacted test ! -s calls
 

@@ -20,7 +20,6 @@
 #include "format/control_bodies.h"
 #include "home/lost_keepers.h"
 #include "home/secret_files.h"
-#include "journal/decisions.h"
 #include "journal/remembered.h"
 #include "keeper/sets.h"
 
@@ -118,17 +117,13 @@ sl_rc sl_cancelled_keepers_load(struct sl *sl, struct sl_production *prod, struc
     return SL_OK;
 }
 
-bool sl_cancelled_keepers_is_server_unconfirmed(const struct sl_production *prod)
+bool sl_cancelled_keepers_include_server(const struct sl_vault *v)
 {
-    SL_AUTO_FREE(journal) *j = NULL;
-    const struct sl_vault *v = prod->vault;
-    bool has_server = false;
-
     for (size_t i = 0; i < v->keeper_count; i++)
-        has_server |= sl_vault_keeper_is_cancelled(v, i) &&
-                      sl_moved_keeper_is_network_address(v->keepers[i].url);
-    return has_server && sl_remembered_load_journal(prod->home, v, &j, NULL) == SL_OK &&
-           sl_decision_is_keeper_undecided(j);
+        if (sl_vault_keeper_is_cancelled(v, i) &&
+            sl_moved_keeper_is_network_address(v->keepers[i].url))
+            return true;
+    return false;
 }
 
 sl_rc sl_cancelled_keepers_refuse(const struct sl_vault *v, size_t keeper_index, struct sl_err *err)

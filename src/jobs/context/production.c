@@ -546,18 +546,17 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
     if (sl_meaning_is_refusal(&err->meaning))
         return rc;
     const struct sl_err cause = *err;
-    const struct sl_tag *tag = SL_CAUSE(&cause, .code = options.mail_fallback ? cause.kind : NULL);
-    if (sl_cancelled_keepers_is_server_unconfirmed(prod))
-        return sl_fail_as(
-            err, rc, tag,
-            _("%s\n"
-              "  an unconfirmed server is not contacted: the administrator runs safelight confirm, "
-              "and then sends the others a journal file (safelight mail make --out FILE)"),
-            cause.text);
-    return sl_fail_as(err, rc, tag,
-                      _("%s\n"
-                        "  if a keeper is in another folder: safelight keeper choose NAME FOLDER"),
-                      cause.text);
+    return sl_fail_as(
+        err, rc, SL_CAUSE(&cause, .code = options.mail_fallback ? cause.kind : NULL),
+        sl_cancelled_keepers_include_server(prod->vault)
+            ? _("%s\n"
+                "  if a keeper is in another folder: safelight keeper choose NAME FOLDER\n"
+                "  an unconfirmed or blocked server is not contacted; if it is yours, the "
+                "administrator runs safelight confirm (after a no, add --rejected)\n"
+                "  other people then need a journal file: safelight mail make --out FILE")
+            : _("%s\n"
+                "  if a keeper is in another folder: safelight keeper choose NAME FOLDER"),
+        cause.text);
 }
 
 static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,

@@ -144,6 +144,12 @@ static sl_rc find_work(struct decision_run *run, struct sl_err *err)
     return sl_key_work_list_by_entries(run->j, &entries, &run->work, err);
 }
 
+static sl_rc fail_not_stored(const struct sl_err *cause, struct sl_err *err)
+{
+    return sl_fail_as(err, cause->rc, SL_CAUSE(cause), _("your answer is not stored: %s"),
+                      cause->text);
+}
+
 /* While no keeper answers, only a Yes to a keeper can be stored: at that keeper. */
 static sl_rc find_remembered_keepers(struct decision_run *run, struct sl_err *err)
 {
@@ -153,7 +159,19 @@ static sl_rc find_remembered_keepers(struct decision_run *run, struct sl_err *er
         if (run->work.count == count)
             return SL_OK;
     }
-    return sl_fail_from(err, run->unreachable.rc, &run->unreachable);
+    return fail_not_stored(&run->unreachable, err);
+}
+
+/* A Yes in the spool would be final, and yet no command would send it to its cancelled server. */
+static sl_rc require_reopened_keeper(struct decision_run *run, struct sl_err *err)
+{
+    SL_AUTO_FREE(journal) *j = NULL;
+    struct sl_err cause = { 0 };
+
+    return sl_journal_load_control_entries(run->prod.home, run->prod.vault, SL_TIMEOUT_INTERACTIVE,
+                                           &run->prod.reporter, &j, &cause) == SL_OK
+               ? SL_OK
+               : fail_not_stored(&cause, err);
 }
 
 static bool is_rejected_without_id(const struct decision_run *run, const struct sl_journal_entry *e)
@@ -336,6 +354,8 @@ static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, sl_kind_set
 
     for (size_t i = 0; job->decision == SL_DECISION_ACCEPT && i < run.work.act_count; i++)
         SL_TRY(sl_cancelled_keepers_reopen(sl, &run.prod, run.j, &run.work.acts[i].entry, err));
+    if (run.unreachable.rc != SL_OK)
+        SL_TRY(require_reopened_keeper(&run, err));
     run.writer = (struct sl_decision_writer){ .sl = sl, .prod = &run.prod, .journal = run.j };
     run.writes = true;
     SL_TRY(all_unknown ? sl_decision_writer_add(&run.writer, job->decision, NULL, NULL, err)

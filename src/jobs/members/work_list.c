@@ -333,6 +333,8 @@ static sl_rc load_and_list(struct sl *sl, const struct sl_home_at *at, bool reje
         sl_work_journal_keep_only_keepers(&work);
         if (work.count == 0)
             return sl_fail_from(err, unreachable.rc, &unreachable);
+        sl_warn(sl, SL_TAG("journal-incomplete"),
+                _("no keeper answers, so only the questions about keepers are shown"));
     }
     SL_TRY(sl_work_list_describe(j, &work, ret, err));
     return sl_questions_add(j, &work, ret, err);
