@@ -91,7 +91,7 @@ static uint32_t keepers_adding_a_disk(const struct sl_health_keepers *k,
 static uint32_t find_awaited_keepers(const struct sl_health_keepers *k,
                                      const struct sl_health_copies *c)
 {
-    return k->unreachable & ~k->lost & (c->is_entry ? ~(k->stored | k->spare) : c->eligible);
+    return k->unreachable & ~k->lost & (c->is_entry ? ~k->put_away : c->eligible);
 }
 
 /* Without an extra copy that confirms the others, repair waits until every keeper has answered

@@ -16,10 +16,11 @@
 struct sl_health_keepers {
     unsigned count;
     uint32_t unreachable, lost;
-    uint32_t stored, spare; /* unreachable disks of other sets, with rolls and without (SHOOT-9) */
-    uint32_t overflowed;    /* see sl_findings_keepers_with_dropped_findings() */
-    uint32_t blocked;       /* the last attempt to store something there failed */
-    uint32_t out_of_names;  /* of these: because all names of a file hold damaged copies */
+    uint32_t spare;      /* unreachable disks of other sets without rolls (SHOOT-9) */
+    uint32_t put_away;   /* disks of other sets, of which no disk answers: a repair does not wait */
+    uint32_t overflowed; /* see sl_findings_keepers_with_dropped_findings() */
+    uint32_t blocked;    /* the last attempt to store something there failed */
+    uint32_t out_of_names; /* of these: because all names of a file hold damaged copies */
     struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX];
     struct sl_verify_round rounds[SL_KEEPERS_MAX];
     int64_t now;

@@ -474,7 +474,7 @@ static void load_keeper_states_for_grading(struct sl_survey *s)
         (struct sl_health_keepers){ .count = (unsigned)j->keeper_count,
                                     .unreachable = s->unreachable,
                                     .lost = s->lost,
-                                    .stored = s->stored,
+                                    .put_away = (s->stored | s->spare) & sl_disk_sets_put_away(j),
                                     .spare = s->spare,
                                     .overflowed =
                                         sl_findings_keepers_with_dropped_findings(j->findings),
