@@ -390,9 +390,11 @@ def proxies_follow_the_verdict_and_continue_after_a_stop(laptop: Laptop) -> None
                    check=True)
     (desk.places["G001"] / CLIP / "G001C003.MXF").write_text("no browser reads this", "ascii")
 
-    def back_up_card() -> None:
+    def back_up_card(is_first: bool) -> None:
         page.list_folder(desk.places["G001"])
         page.reads("for about 1 minute", ".proxy-choice")
+        if is_first:  # This kit has packed no parcels, so proxies are off until they are chosen.
+            page.click(".proxy-choice input:not(:checked)")
         assert page.text("#unsupported-clips ul") == "G001C003.MXF"
         page.see("roll", "roll-proxies")
         name_card(page, desk.places["G001"], "G001")
@@ -409,9 +411,9 @@ def proxies_follow_the_verdict_and_continue_after_a_stop(laptop: Laptop) -> None
             const policy = trustedTypes.createPolicy("test", { createScriptURL: (url) => url });
             window.Worker = class extends Worker { constructor(url, options) {
                 const script = hang && scripts.get(String(url));
-                super(script ? policy.createScriptURL(address(new Blob([hang, script]))) : url,
-                      options); } }; true""")
-        back_up_card()
+                const hanging = script && address(new Blob([hang, script], { type: script.type }));
+                super(hanging ? policy.createScriptURL(hanging) : url, options); } }; true""")
+        back_up_card(is_first=True)
         page.see("making-proxies")
         line = page.text(".verdict")
         assert page.filled() == {"green"} and page.count("[data-does=next-card]") == 0
@@ -426,7 +428,7 @@ def proxies_follow_the_verdict_and_continue_after_a_stop(laptop: Laptop) -> None
         assert page.filled() == {"green"} and page.text(".verdict") == line
         page.run("hang = ''")
         page.click("resume-proxies")
-        back_up_card()
+        back_up_card(is_first=False)
         page.result("safe", "proxies-made")
         assert "Proxy clips made: 1" in page.details()
         page.click("send-abroad")
