@@ -167,9 +167,7 @@ def a_save_that_waits_loses_its_key_and_continues_later(user, film):
 
 def a_download_is_finished_behind_the_lock(user, film):
     """In a browser that cannot write into a folder."""
-    user.call("Page.addScriptToEvaluateOnNewDocument", source=(
-        "delete window.showDirectoryPicker; delete Window.prototype.showDirectoryPicker"))
-    user.again()
+    user.again("delete window.showDirectoryPicker; delete Window.prototype.showDirectoryPicker")
     for folder in (film.stick, *film.disks):
         user.run(f"addFolder({{files: {user.listing_of(folder)}}}).then(() => true)")
     user.click("open-film")
