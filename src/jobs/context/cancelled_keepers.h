@@ -31,6 +31,7 @@ sl_rc sl_cancelled_keepers_note_chosen_path(const struct sl_production *prod,
 /* If a cancelled keeper has this name, gives it another one in the open vault. */
 void sl_cancelled_keepers_free_name(struct sl_vault *v, const char *name);
 
+/* Returns whether a cancelled keeper is a server, which no command contacts. */
 bool sl_cancelled_keepers_include_server(const struct sl_vault *v);
 /* Returns SL_E_REFUSED, with advice, if this keeper is cancelled. */
 sl_rc sl_cancelled_keepers_refuse(const struct sl_vault *v, size_t keeper_index,

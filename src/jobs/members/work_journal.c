@@ -6,6 +6,7 @@
 #include "members/work_journal.h"
 
 #include "base/message.h"
+#include "context/cancelled_keepers.h"
 #include "journal/remembered.h"
 
 sl_rc sl_work_journal_load(struct sl *sl, struct sl_production *prod, bool thorough,
@@ -17,7 +18,7 @@ sl_rc sl_work_journal_load(struct sl *sl, struct sl_production *prod, bool thoro
     const sl_rc rc = sl_production_sync_journal(sl, prod, thorough, ret, &cause);
     if (rc == SL_OK)
         return SL_OK;
-    if (rc != SL_E_RETRY || prod->vault->cancelled == 0)
+    if (rc != SL_E_RETRY || !sl_cancelled_keepers_include_server(prod->vault))
         return sl_fail_from(err, rc, &cause);
     *unreachable = cause;
     return sl_remembered_load_journal(prod->home, prod->vault, ret, err);

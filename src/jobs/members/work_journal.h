@@ -8,7 +8,7 @@
 #include "context/production.h"
 #include "journal/key_work.h"
 
-/* If no keeper answers and one is cancelled, *ret has only the entries that the key folder
+/* If no keeper answers and a server is cancelled, *ret has only the entries that the key folder
  * remembers, and *unreachable has the keepers' error. The caller owns *ret. */
 sl_rc sl_work_journal_load(struct sl *sl, struct sl_production *prod, bool thorough,
                            struct sl_journal **ret, struct sl_err *unreachable, struct sl_err *err);
