@@ -68,9 +68,12 @@ export function moreKeepersButton(then: () => unknown, kind = "") {
         () => host.chooseKeepers(true).then(() => then()), kind);
 }
 
-/** Whether nothing went wrong, except that the cut uses clips that are not stored. */
-export function lacksOnlyClips(answer: Answer) {
-    return answer.error_kind === "clips-missing" || answer.error_kind === "not-uploaded";
+/**
+ * Whether nothing went wrong, except that the cut uses clips that are not stored. Only a cut has
+ * cutReport() to name them, so a roll that is not uploaded needs the cause of a failed save.
+ */
+export function lacksOnlyClips({ error_kind: kind, media }: Restored) {
+    return kind === "clips-missing" || (kind === "not-uploaded" && media !== undefined);
 }
 
 /** Whether all video was saved, but a folder in the cut may be a card that is not stored. */
