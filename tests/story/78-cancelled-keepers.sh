@@ -75,6 +75,9 @@ that copy__is_made as ed home abroad --out homes/copy --new-no-passphrase
 exits 1 copy__lacks_them knows copy attic
 that nothing__was_written_there untouched
 that spool__did_not_go_there is "$(snapshot keepers/barn)" "$barn"
+mv keepers away
+exits 6 questions__need_a_keeper as ed confirm # Only a cancelled server is an exception (ASK-4).
+mv away keepers
 
 # --- Only a wrongly cancelled disk has the footage
 mkdir shelf && mv keepers/attic keepers/barn keepers/shed keepers/s1 keepers/s2 shelf
