@@ -14,7 +14,7 @@ if 'cli' in module_dep
                          'keepers': 'long', 'messages': 'long', 'scanner': 'long', 'lock': 'long',
                          'engine': 'long', 'network': 'root', 'people': 'long', 'parcels': 'long',
                          'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long',
-                         'editor': 'long', 'raid': 'long', 'computer': 'long',
+                         'editor': 'long', 'raid': 'long', 'computer': 'root',
                          'abroad': 'long', 'clicks': 'long', 'sets': 'long', 'shoot': 'long',
                          'unlock': 'long', 'webkit': 'long', 'proxies': 'long',
                          'evening': 'long', 'routine': 'long', 'mishaps': 'long',
