@@ -145,6 +145,8 @@ def reading_costs_the_same_with_more_rolls(user: AppUser, film: Film) -> None:
     def file_calls() -> list[int]:
         open_film(user, film)
         found = [run_job(user, film, "rolls")[1] for _ in range(2)][1:]
+        for disk in film.stick, *film.disks:  # Otherwise allowWriting() waits for a click.
+            user.run(f"testPermissions.allow({user.handle_of(disk)})")
         user.run("host.allowWriting()")
         found += [run_job(user, film, name, overview="1")[1]
                   for name in ("rolls", "rolls", "people")][1:]
