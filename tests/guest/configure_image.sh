@@ -29,7 +29,8 @@ END
     write 755 etc/rc.local <<'END'
 #!/bin/sh
 chown ana /dev/hvc1 /dev/hvc2
-setsid --fork --ctty console <>/dev/hvc0 >&0 2>&0
+# If this shell opened the console, it would become its terminal, and be hung up when it exits.
+setsid --fork sh -c 'exec console <>/dev/hvc0 >&0 2>&0'
 END
 }
 
