@@ -10,6 +10,7 @@ import pathlib
 import subprocess
 import sys
 import tempfile
+import time
 
 import app
 from app_film import Production, dismiss, files_in, open_footage, result, save_to
@@ -23,6 +24,7 @@ class Film(Production):
         for clip in "C1", "C2":
             self.put(f"one/CLIP/{clip}.MXF", os.urandom(3000))
             self.offload("one", "A001")
+            time.sleep(1)  # Namesakes of the same second are numbered by their random IDs.
         self.put("half/CLIP/C1.MXF", os.urandom(3000))
         os.truncate(pulled := self.put("half/CLIP/C2.MXF"), 128 << 20)
         subprocess.run(["cc", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", top / "faults.so",
