@@ -89,6 +89,7 @@ def three_days(page, top, language):
     page.click("save-roll-A002")
     save_to(page, world.top / "cut")
     assert result(page) == "failed" and late.name in page.text("[data-save]"), page.text()
+    assert "warnings below" not in page.text(), page.text()
     blames_no_disk(page)
     page.size(1366, 650)
     assert page.run(SCROLLING_PARTS) == 0

@@ -192,9 +192,11 @@ function notSaved(one: Run, answer: Restored, aside: Library["aside"]) {
     const save = saveOf(one.run), { failed_files: missing = 0 } = answer;
     const resume = () => save && saveAgain(one, save, aside);
     const path = save?.request.fields.what;
+    // Files that are still on their way get no warning each.
+    const areNamed = !one.stopped && answer.error_kind !== "not-uploaded";
     return [whyNotSaved(one, answer, path), keeperReport(answer, path),
         !one.stopped && cutReport(answer),
-        missing > 0 && !one.stopped && warning(
+        missing > 0 && areNamed && warning(
             say(_("Files that are missing: %s. The warnings below name them."), missing)),
         one.errand !== "seal" &&
             small(_("Files that were saved are verified, and are not fetched again."), " ", !save &&
