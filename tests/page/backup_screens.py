@@ -69,9 +69,11 @@ def prove(page, card, disks):
     page.gone("#at-making-proxies")
 
 
-def back_up(page, card, roll, disks):
+def back_up(page, card, roll, disks, chooses_proxies=False):
     """From the place "Back up" to the green verdict."""
     page.at("card")
     page.list_folder(card)
+    if chooses_proxies:
+        page.click(".proxy-choice input:not(:checked)")
     name_card(page, card, roll)
     prove(page, card, disks)

@@ -73,7 +73,7 @@ def two_cards_are_backed_up_and_restored_from_one_disk(user, top):
     film_passphrase, kit_passphrase = set_up(user, key, kit, *disks)
     with unplugged(key):
         user.click("on")
-        back_up(user, cards[0], "A001", disks)
+        back_up(user, cards[0], "A001", disks, chooses_proxies=True)
         user.again()
         user.open_film(kit, disks, kit_passphrase)
         back_up(user, cards[1], "A002", disks)
