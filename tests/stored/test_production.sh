@@ -13,7 +13,12 @@ export TMPDIR=/var/tmp # keepers in memory prove nothing
 mkdir program checks && cp "$stored/$1" checks && ln -s "$stored"/*.tar checks || exit 1
 find "${SAFELIGHT%/*}" -maxdepth 1 -type f -name 'safelight*' -perm -u+x -exec cp -t program {} +
 
-# Stored requests expire, and verifications grow old, so each run begins on the same day.
+# Stored requests expire, and verifications grow old, so each run begins on the same day. That day
+# must not be before the production was written.
+case $1 in
+check-96cae1c.sh) day=2027-01-06 ;;
+*) day=2026-12-31 ;;
+esac
 that "production__opens_whole_and_continues" env DONT_FAKE_MONOTONIC=1 NO_FAKE_STAT=1 \
-    faketime "2026-12-31 12:00 UTC" sh "checks/$1" program/safelight
+    faketime "$day 12:00 UTC" sh "checks/$1" program/safelight
 the_end
