@@ -70,6 +70,7 @@ def store_film(top: pathlib.Path, rolls: str, cards: int, layout: list[str]) -> 
     (top / "card/clip.mov").write_bytes(os.urandom(3000))
     run(top, KEY + "init film --need=1 --locker=camera " +
         " ".join(f"--keeper={name}={top / name},device={name}" for name in KEEPERS))
+    run(top, KEY + "home abroad --out=spare-key --new-no-passphrase")
     run(top, KEY + "kit camera --out=kit/cards.kit --new-no-passphrase")
     subprocess.run([rolls, "kit/cards.kit", "0", str(cards), *layout, "linked"], cwd=top,
                    check=True)

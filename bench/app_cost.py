@@ -90,6 +90,7 @@ def new_film(program: str, top: pathlib.Path) -> None:
         (top / name).mkdir()
     for args in (["init", "film", "--no-passphrase", "--need=1", "--locker=camera",
                   *(f"--keeper={name}={top / name},device={name}" for name in "abc")],
+                 ["home", "abroad", "--out=spare-key", "--new-no-passphrase"],
                  ["kit", "camera", "--out=stick/set.kit", "--new-no-passphrase"]):
         common.timed([program, "--home=home", *args], good=(0, 7), at=top)
     (top / "c").rename(top / "c.away")

@@ -73,6 +73,7 @@ def measure(program: str, top: pathlib.Path, long_s: int) -> None:
         (top / name).mkdir()
     run(program, "--home home init film --no-passphrase --need 2 --locker camera " +
         " ".join(f"--keeper={name}={top / name},device={name}" for name in KEEPERS))
+    run(program, "--home home home abroad --out=spare-key --new-no-passphrase")
     run(program, "--home home kit camera --out stick/page.kit --new-no-passphrase")
     print("| source | length | FFmpeg | app | ratio | tab's peak memory | 2.2 hours take |\n"
           "|---|---|---|---|---|---|---|")

@@ -29,6 +29,8 @@ class Production:
                       "--locker", "camera",
                       *(f"--keeper={name}={top / name},device={name}" for name in self.keepers)],
                      at=top)
+        common.timed([program, "--home", "home", "home", "abroad", "--out", "spare-key",
+                      "--new-no-passphrase"], at=top)
         common.timed([program, "--home", "home", "kit", "camera", "--out", "stick/kit",
                       "--new-no-passphrase"], at=top)
         self.offload = [program, *"--json --home stick/state offload card --kit stick/kit "

@@ -122,6 +122,7 @@ class Production:
         specs = [w for k in keepers for w in ("--keeper", k)]
         run([*self.words, "init", "bench", *specs, "--need", "3", "--locker", "camera",
              "--no-passphrase"])
+        run([*self.words, "home", "abroad", f"--out={home}-spare", "--new-no-passphrase"])
 
     def offload(self, card, roll):
         return run([*self.words, "offload", card, "--to", "camera", "--roll", roll], (0, 7))[0]

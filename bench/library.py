@@ -46,6 +46,7 @@ def store_film(top: pathlib.Path, rolls: int) -> None:
     (top / "passphrase").write_text(PASSPHRASE)
     run("init film --need=2 --locker=camera " +
         " ".join(f"--keeper={name}={top / name},device={name}" for name in KEEPERS))
+    run("home abroad --out=spare-key --new-no-passphrase")
     subprocess.run(f"ffmpeg -v error -f lavfi -i testsrc2=s=1920x1080 -frames:v {ROLL_CLIPS} -g 1 "
                    "-c:v libx264 -preset ultrafast -crf 40 -f segment -segment_time 0.01 "
                    "-reset_timestamps 1 card/C%04d.MP4".split(), cwd=top, check=True)

@@ -29,6 +29,8 @@ class Subject:
                    for port in far.free_ports(2)]
         common.timed([*self.command, "init", "bench", *keepers, "--need", 1, "--locker", "camera",
                       "--no-passphrase"])
+        common.timed([*self.command, "home", "abroad", "--out", servers.at / f"{name}-spare",
+                      "--new-no-passphrase"])
         libraries = subprocess.check_output(["ldd", program], text=True).count("=>")
         self.record("shared libraries beside the keys", libraries)
 

@@ -29,6 +29,7 @@ def measure(given: argparse.Namespace, top: pathlib.Path, cards: int,
     (top / "card/clip.mov").write_bytes(os.urandom(3000))
     run("--home=home init film --need=1 --locker=camera --no-passphrase " +
         " ".join(f"--keeper={name}={top / name},device={name}" for name in KEEPERS))
+    run("--home=home home abroad --out=spare-key --new-no-passphrase")
     run("--home=home kit camera --out=cards.kit --new-no-passphrase")
     common.timed([given.rolls.resolve(), "cards.kit", 0, cards, *layout], at=top)
     run("--home=state offload card --kit=cards.kit --to=camera --roll=REAL")

@@ -204,6 +204,7 @@ class Film:
         need = max(len(kinds) - 1, 1)
         far.run([*self.words, "init", "bench", "--keeper", f"near={at}/near,device=e", *keepers,
                  "--need", need, "--locker", "camera", "--no-passphrase"])
+        far.run([*self.words, "home", "abroad", "--out", at / "spare-key", "--new-no-passphrase"])
         common.make_card(at / "card", mib)
         line.shape(True)
         far.run([*self.words, "offload", at / "card", "--to", "camera", "--roll", "A001"],

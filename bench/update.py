@@ -21,6 +21,7 @@ def offload_without_green(ours: Safelight, mib: int, work: pathlib.Path) -> None
         keepers += ["--keeper", f"{name}={work / name},device={name}"]
     ours.run(ours.abroad, "init", "bench", *keepers, "--need", "1", "--locker", "camera",
              "--no-passphrase")
+    ours.run(ours.abroad, "home", "abroad", f"--out={ours.abroad}-spare", "--new-no-passphrase")
     ours.run(ours.abroad, "home", "on-set", "--out", ours.on_set, "--new-no-passphrase")
     ours.run(ours.on_set, "offload", work / "card", "--to", "camera", "--roll", "A001",
              "--without", "green")

@@ -135,10 +135,10 @@ struct sl_kit_made {
     char alias[65];
     /* trustees with a correct answer for the test locker; the quorum (t) */
     unsigned accepted, need;
-    bool opened;               /* their answers unlocked the test locker */
-    enum sl_only_key only_key; /* of the home that made it */
+    bool opened; /* their answers unlocked the test locker */
 };
-/* Make a kit. Returns SL_E_REFUSED until t acceptances have unlocked the test locker. */
+/* Make a kit. Returns SL_E_REFUSED until t acceptances have unlocked the test locker or, without
+ * trustees, until the key has a copy or a tested recovery phrase. */
 sl_rc sl_kit_make_one(struct sl *sl, const struct sl_kit_make *job, struct sl_kit_made *ret,
                       struct sl_err *err);
 /* sl_kit_revoke_one() revokes a kit. Sessions that its key starts afterwards are listed, but marked

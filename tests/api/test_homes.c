@@ -33,7 +33,7 @@ static void home__that_is_there_is_believed_whenever_its_making_died(void)
     unsigned there = 0;
 
     world_bare(&w, 2, 1);
-    CHECK_EQ(world_found(&w, NULL), SL_OK);
+    CHECK_EQ(world_found_only_key(&w, NULL), SL_OK);
     world_folder(&w, "on-set");
     world_file(&w, "card/a.bin", 1, 1000);
     here = &w;
@@ -109,7 +109,7 @@ static void copy__that_was_cut_off_is_made_by_the_next_run(void)
     int ended = WORLD_KILLED;
 
     world_bare(&w, 2, 1);
-    CHECK_EQ(world_found(&w, NULL), SL_OK);
+    CHECK_EQ(world_found_only_key(&w, NULL), SL_OK);
     world_folder(&w, "on-set");
     CHECK_EQ(key_of(&w, "abroad"), SL_KEY_HERE);
     here = &w;
@@ -141,7 +141,7 @@ static void copy__lies_on_another_disk_than_the_home(void)
     char out[SL_KIT_PATH_BYTES];
 
     world_bare(&w, 2, 1);
-    CHECK_EQ(world_found(&w, NULL), SL_OK);
+    CHECK_EQ(world_found_only_key(&w, NULL), SL_OK);
     world_folder(&w, "stick");
     world_file(&w, "stick/safelight/letter.txt", 1, 10); /* somebody's own, and stays */
     CHECK_EQ(copy_to(&w, NULL, "stick", out), SL_OK);

@@ -33,7 +33,7 @@ static void init__says_which_keeper_takes_no_film(void)
     struct world w;
 
     world_bare(&w, 3, 1);
-    CHECK_EQ(world_found(&w, with_a_small_one()), SL_OK); /* the disk can be emptied */
+    CHECK_EQ(world_found_only_key(&w, with_a_small_one()), SL_OK); /* the disk can be emptied */
     CHECK(world_said(&w, "keeper 'k3' failed a test write and cannot store footage: "));
     CHECK(world_said(&w, "No space left"));
     CHECK(strstr(w.heard, "'k2' failed a test write") == NULL);

@@ -108,6 +108,8 @@ class Laptop:
         if "--passphrase-file" not in options:
             arguments.append("--no-passphrase")
         self.run(*arguments)
+        unlocking = options[:2] if "--passphrase-file" in options else ()
+        self.run("home", "abroad", "--out", f"{self.home}-spare", "--new-no-passphrase", *unlocking)
         return self
 
 

@@ -400,11 +400,6 @@ static inline sl_rc world_found_as(struct world *w, const struct sl_os *os,
     return world_finish(w, sl, sl_init_production(sl, &job, NULL, &w->err));
 }
 
-static inline sl_rc world_found(struct world *w, const struct sl_os *os)
-{
-    return world_found_as(w, os, &(struct sl_init){ 0 });
-}
-
 static inline sl_rc world_home(struct world *w, const struct sl_os *os, enum sl_home_kind kind,
                                const char *name)
 {
@@ -416,6 +411,20 @@ static inline sl_rc world_home(struct world *w, const struct sl_os *os, enum sl_
                                 .new_no_passphrase = true };
 
     return sl == NULL ? w->rc : world_finish(w, sl, sl_home_make_one(sl, &job, &w->err));
+}
+
+/* A production whose only key has no copy, so that it makes no kit and calls no card safe. */
+static inline sl_rc world_found_only_key(struct world *w, const struct sl_os *os)
+{
+    return world_found_as(w, os, &(struct sl_init){ 0 });
+}
+
+static inline sl_rc world_found(struct world *w, const struct sl_os *os)
+{
+    if (world_found_only_key(w, os) == SL_OK)
+        (void)world_home(w, os, SL_HOME_ABROAD, "spare-key");
+    folder_remove(world_path(w, "spare-key"));
+    return w->rc;
 }
 
 /* Folders and keepers, nothing founded. */

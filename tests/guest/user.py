@@ -32,7 +32,8 @@ def set_up(laptop, **keepers):
     options = " ".join(f"--keeper {name}={disk.folder}" for name, disk in keepers.items())
     laptop.terminal.run(f"safelight --home key init night {options} --need 1 --locker camera "
                         "--no-passphrase </dev/null")
-    laptop.desktop.run("cp -a key abroad && sync")
+    laptop.terminal.run("safelight --home key home abroad --out abroad --new-no-passphrase")
+    laptop.desktop.run("sync")
 
 
 def offload_command(card):

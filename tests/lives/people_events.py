@@ -38,6 +38,8 @@ def init(life, need, disks, trustees=""):
         options += ["--trustee", contact(life, "trustee", name)]
     life.must("admin", "init", "film", "--no-passphrase", "--need", need, "--locker", "camera",
               "--locker", "notes", *options)
+    if not trustees:
+        life.must("admin", "home", "abroad", "--out", "spare-key", "--new-no-passphrase")
     for name in model.trustees:
         life.must(name, "trustee", "accept", f"{name}.invite", "--yes")
     for name in ("admin", *model.trustees):

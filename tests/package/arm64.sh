@@ -44,6 +44,7 @@ done
 mkdir near
 safelight --home home init film --keeper "far=@$PWD/invitation,device=a" \
     --keeper "near=$PWD/near,device=b" --need 1 --locker camera --no-passphrase
+safelight --home home home abroad --out spare-key --new-no-passphrase
 safelight --home home home on-set --out on-set --new-no-passphrase
 # An emulator does not read past the cache: there no card is safe to format.
 safelight --home on-set offload card --to camera --roll A001 || true

@@ -32,6 +32,7 @@ umask 077
 cp ~/invitation ~/in
 safelight --home ~/home init film --keeper "far=@$HOME/in,device=a" \
     --keeper "near=$HOME/near,device=b" --need 1 --locker camera --no-passphrase
+safelight --home ~/home home abroad --out ~/spare-key --new-no-passphrase
 safelight --home ~/home home on-set --out ~/on-set --new-no-passphrase
 mkdir ~/card
 head -c 3000000 /dev/urandom >~/card/clip.mov

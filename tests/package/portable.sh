@@ -35,6 +35,7 @@ that "manual__has_no_dead_link" "$SL_SOURCE/tests/repository/test_manual.py" --l
     "root/$folder/manual"
 that "init__works" inside init film --need 1 --locker camera --keeper a=/home/a,device=a \
     --keeper b=/home/b,device=b
+that "key__is_copied" inside home abroad --out /home/spare --new-no-passphrase
 mv root/home/card root/card
 that "offload__works" prints "safe to format: A001" offload /card --to camera --roll A001
 rm -r root/home/a
@@ -74,6 +75,7 @@ uses_keeper() {
         chmod 600 root/home/login-c &&
         inside --home /home/two init two --need 1 --locker camera \
             --keeper c=@/home/login-c,device=c --keeper d=/home/d,device=d &&
+        inside --home /home/two home abroad --out /home/two-spare --new-no-passphrase &&
         prints "safe to format: A001" --home /home/two offload /card --to camera --roll A001 &&
         rm -r root/home/d && inside --home /home/two restore camera/A001 /home/from-keeper &&
         cmp root/card/clip.mov root/home/from-keeper/clip.mov

@@ -54,6 +54,7 @@ class Production:
         (top / "passphrase").write_text(self.passphrase)
         keepers = [f"--keeper=k{n}={place},device=d{n}" for n, place in enumerate(places)]
         self.run("init", self.name, *keepers, "--need=2", "--locker=camera", "--low-memory")
+        self.run("home", "abroad", "--out", top / "spare-key", "--new-no-passphrase")
         self.keepers = [next(place.iterdir()) for place in places]
 
     def run(self, *words: Any, home: pathlib.Path | None = None) -> Any:

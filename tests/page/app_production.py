@@ -37,6 +37,7 @@ class World:
                     *(f"--keeper={name}={top / name}" +
                       (f",device={name}" if declares_disks else "")
                       for name in KEEPERS))
+        self.native("home", "abroad", "--out=spare-key", "--new-no-passphrase")
 
     def native(self, *args: str | pathlib.Path, codes: Sequence[int] = (0,)) -> Any:
         """The JSON of the installed program."""

@@ -161,7 +161,8 @@ class Laptop:
         told: dict[str, Any] = json.loads(done.stdout)
         return told
 
-    def found(self, who: str = "maker", *more: str, need: int = 3) -> None:
+    def found(self, who: str = "maker", *more: str, need: int = 3,
+              only_key: bool = False) -> None:
         """A production of five keepers, any `need` of which suffice."""
         keepers = []
         for city in ("Paris", "Berlin", "Oslo", "Lisbon", "Lyon")[:5 - more.count("--keeper")]:
@@ -170,6 +171,13 @@ class Laptop:
             keepers += ["--keeper", f"{city}={self.top / city},device={city},country={land}"]
         self.say(who, "init", "film", *keepers, "--need", str(need), "--locker", "camera",
                  "--no-passphrase", *more)
+        if not only_key and not any(word.startswith("--trustee") for word in more):
+            self.copy_key(who)
+
+    def copy_key(self, who: str = "maker", *more: str) -> None:
+        """A film's only key makes no kit and calls no card safe. No window finds the copy."""
+        self.say(who, "home", "abroad", "--out=spare-key", "--new-no-passphrase", *more)
+        shutil.rmtree(self.top / "spare-key")
 
     def kit(self, passphrase: str = "") -> pathlib.Path:
         """One in this laptop's home."""

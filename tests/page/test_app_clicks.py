@@ -324,6 +324,7 @@ def people_looks_for_old_kits_only_after_a_change(user: AppUser, film: Film) -> 
     team = TeamFilm(top, user)
     team.run("maker", "init", "film", *team.new_keepers(), "--need=1", "--locker=camera",
              "--no-passphrase")
+    team.run("maker", "home", "abroad", "--out=spare-key", "--new-no-passphrase")
     team.newcomer("person", "ed")
     team.run("maker", "invite", "ed.card", "--grant=camera")
     team.run("maker", "kit", "camera", "--out=old.kit", "--name=old", "--new-no-passphrase")

@@ -54,6 +54,7 @@ class Desk:
         keepers = [f"--keeper={name}={self.places[name]}/film,device={name}" for name in KEEPERS]
         laptop.say("maker", "init", "film", *keepers, f"--need={need}", "--locker=camera",
                    "--no-passphrase")
+        laptop.copy_key()
         (laptop.top / "words").write_text(passphrase, "utf-8")
         laptop.say("maker", "kit", "camera", "--out", self.stick / "set.kit", "--low-memory",
                    "--new-passphrase-file=words" if passphrase else "--new-no-passphrase")
@@ -542,6 +543,7 @@ def a_member_backs_up_without_a_kit(laptop: Laptop) -> None:
         disk.mkdir()
     laptop.say("maker", "init", "film", *(f"--keeper={disk.name}={disk}" for disk in disks),
                "--need=1", "--locker=camera", "--no-passphrase")
+    laptop.copy_key()
     laptop.card("CARD", "G001")
     with AppUser() as page:
         page.open_film(laptop.top / "maker", disks)

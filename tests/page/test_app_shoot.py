@@ -38,6 +38,7 @@ class Shoot:
         (top / "words").write_text(PASSPHRASE, "utf-8")
         self.native("init", "film", "--no-passphrase", "--need=1", "--locker=camera",
                     *(f"--keeper={name}={top}/set/{name},device={name}" for name in OLD))
+        self.native("home", "abroad", "--out=spare-key", "--new-no-passphrase")
         self.native("kit", "camera", "--out=KIT/first.kit", "--new-passphrase-file=words",
                     "--low-memory")
         self.carry(["green"], "safe")

@@ -30,6 +30,7 @@ def a_seizure_and_a_new_kit(film: Film) -> None:
     steps, user = film.steps, film.user
     film.run("maker", "init", "film", *film.new_keepers(), "--need=1", "--locker=camera",
              "--no-passphrase")
+    film.run("maker", "home", "abroad", "--out=spare-key", "--new-no-passphrase")
     film.newcomer("person", "ed")
     film.run("maker", "invite", "ed.card", "--grant=camera")
     editor = film.run("maker", "person", "list")["people"][1]
@@ -63,6 +64,7 @@ def a_phrase_puts_the_key_on_a_new_stick(film: Film) -> None:
     steps, user, disk = film.steps, film.user, film.stick("RED")
     film.run("alone", "init", "shoot", "--need=1", "--locker=camera", "--no-passphrase",
              *(f"--keeper={name}={film.stick(name)},device={name}" for name in ("RED", "GREY")))
+    film.run("alone", "home", "abroad", "--out=alone-spare", "--new-no-passphrase")
     film.run("alone", "offload", "card", "--to=camera", "--roll=A2")
     film.newcomer("person", "stranger")
     other = " ".join(one["word"] for one in film.run("stranger", "person", "words")["words"])

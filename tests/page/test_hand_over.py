@@ -70,6 +70,7 @@ class Director:
             keepers += ["--keeper", f"k{n}={self.top}/k{n},device=d{n}"]
         self.run("film", "init", "film", *keepers, "--need", "2", "--locker", "camera",
                  "--no-passphrase")
+        self.run("film", "home", "abroad", "--out=spare-key", "--new-no-passphrase")
         self.run("film", "invite", "reza.card")
         self.run("film", "offload", card, "--to", "camera", "--roll", "A001")
         for name in CLIPS:

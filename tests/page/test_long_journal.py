@@ -29,6 +29,7 @@ def shoot(laptop, cards, packs=1):
     Returns its phrase."""
     laptop.say("", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
                *(f"--keeper={name}={laptop.plug(name)},device={name}" for name in "abc"))
+    laptop.copy_key("")
     laptop.say("", "kit", "camera", "--out=set.kit", "--new-no-passphrase")
     laptop.say("", "person", "words", "--way-back")
     words = laptop.say("", "person", "words")["words"]

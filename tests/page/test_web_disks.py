@@ -126,6 +126,7 @@ def repair_names_an_overwritten_entry(laptop: Laptop) -> None:
     """Also while its other copy is away; and no longer once it is replaced."""
     keepers = [f"--keeper={name}={laptop.plug(name)},device={name}" for name in "ab"]
     laptop.say("maker", "init", "film", *keepers, "--need=1", "--locker=camera", "--no-passphrase")
+    laptop.copy_key()
     laptop.kit()
     before = set(laptop.top.glob("a/*/s/*/*"))
     laptop.card("CARD", "A001")

@@ -125,6 +125,7 @@ def a_set_is_prepared_and_a_replacement_keeps_its_set(laptop: Laptop) -> None:
     """SHOOT-7, SHOOT-8. The new disks share one socket, and appear at the same path."""
     laptop.say("", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
                *(f"--keeper={name}={laptop.plug(name)},device={name}" for name in ("a", "b")))
+    laptop.copy_key("")
     laptop.card("CARD", "A001")
     laptop.say("", "offload", "CARD", "--to=camera", "--roll=A001")
     window = keepers_window(laptop)
@@ -158,6 +159,7 @@ def a_disk_is_filled_to_the_brim_only_on_purpose(laptop: Laptop) -> None:
     """SHOOT-8"""
     laptop.say("", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
                *(f"--keeper={name}={laptop.plug(name)},device={name}" for name in ("a", "b")))
+    laptop.copy_key("")
     laptop.card("CARD", "A001", 60_000_000)
     laptop.say("", "offload", "CARD", "--to=camera", "--roll=A001")
     laptop.mount("--mkdir", laptop.attach("NEW", "mkfs.ext4", "-q", "-m0"), "/media/mina/NEW")

@@ -17,10 +17,12 @@ from window import (Window, axe_finds_nothing_on_any_screen,
 DISKS = ("Silver", "Black", "Small")
 
 
-def three_disks(laptop: Laptop, need: int, who: str = "") -> None:
+def three_disks(laptop: Laptop, need: int, who: str = "", only_key: bool = False) -> None:
     keepers = [f"--keeper={name}={laptop.plug(name)},device={name}" for name in DISKS]
     laptop.say(who, "init", "SaltRoad", *keepers, f"--need={need}", "--locker=camera",
                "--no-passphrase")
+    if not only_key:
+        laptop.copy_key(who)
 
 
 def shoot(laptop: Laptop, roll: str, *more: str) -> None:
@@ -67,8 +69,9 @@ def the_advice_saves_a_film_that_needs_one_disk(laptop: Laptop) -> None:
 
 
 def the_next_step_is_the_most_urgent(laptop: Laptop) -> None:
-    three_disks(laptop, 2)
-    shoot(laptop, "A001")
+    three_disks(laptop, 2, only_key=True)
+    laptop.card("A001", "A001")
+    laptop.say("", "offload", "A001", "--to=camera", "--roll=A001", exits=7)
     window = Window(laptop)
     window.open_film()
     window.has(".amber[data-step=key] .main")

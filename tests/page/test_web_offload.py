@@ -320,7 +320,7 @@ def a_disk_that_stores_nothing_is_not_out_of_reach(laptop: Laptop) -> None:
 def a_key_in_memory_is_copied_first(laptop: Laptop) -> None:
     """As on a live system, whose spool is in memory too."""
     laptop.mount("-t", "tmpfs", "none", str(laptop.person))
-    laptop.found("")
+    laptop.found("", only_key=True)
     (laptop.top / "Oslo").rename(laptop.top / "away")
     laptop.card("EARLIER", "A000")  # The window itself spools nothing for a disk that is elsewhere.
     laptop.start("offload", "EARLIER", "--to=camera", "--roll=A000").communicate()
@@ -567,6 +567,7 @@ def ntfs_disks_get_a_guided_offload(laptop: Laptop) -> None:
     """Also after an ordinary one, which began before they were plugged in."""
     laptop.say("maker", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
                *[f"--keeper={name}={laptop.plug_ntfs(name)},device={name}" for name in "ab"])
+    laptop.copy_key()
     laptop.kit()
     laptop.card("CARD", "A001")
     laptop.plug("CARD")

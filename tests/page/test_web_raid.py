@@ -15,6 +15,7 @@ from window import Window
 def shoot_and_lose_disk_a(laptop: Laptop, who: str, *options: str) -> None:
     laptop.say(who, "init", "film", "--need=1", "--locker=camera", "--no-passphrase", *options,
                *(f"--keeper={name}={laptop.plug(name)},device={name}" for name in "abc"))
+    laptop.copy_key(who)
     laptop.say(who, "kit", "camera", "--out=set.kit", "--new-no-passphrase", "--before-acceptance")
     laptop.say(who, "person", "words", "--way-back")
     laptop.card("OLD", "A001")

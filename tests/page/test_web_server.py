@@ -377,6 +377,7 @@ def a_backup_keeps_no_reading_key(laptop: Laptop) -> None:
     keepers = [f"--keeper={name}={laptop.plug(name)},device={name}" for name in "ab"]
     laptop.say("", "init", "film", *keepers, "--need=1", "--locker=camera", "--locker=sound",
                "--low-memory", "--passphrase-file=words")
+    laptop.copy_key("", "--passphrase-file=words")
     secrets = reading_keys.secrets_of(laptop.home, words)
     laptop.card("CARD", "A001")
     card, one = laptop.plug("CARD"), Caller(laptop)

@@ -318,6 +318,7 @@ def every_loss_has_a_way_on(laptop: Laptop) -> None:
     maker = "KEY/safelight"
     laptop.say(maker, "init", "film", "--need=1", "--locker=notes", "--no-passphrase",
                *(f"--keeper={disk}={laptop.top / disk},device={disk}" for disk in ("RED", "BLUE")))
+    laptop.copy_key(maker)
     laptop.say(maker, "kit", "notes", "--out=sam.kit", "--new-no-passphrase")
     kit = holders(laptop, maker)["sam"]["key"]
     for disk in ("RED", "BLUE"):

@@ -25,6 +25,7 @@ def an_evening_survives_a_closed_window(laptop: Laptop) -> None:
     """As on Windows, where each card gets the reader's letter. The last card is skipped."""
     laptop.say("maker", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
                *[f"--keeper={name}={laptop.plug_ntfs(name)},device={name}" for name in "ab"])
+    laptop.copy_key()
     laptop.kit()
     rolls = "A001", "A002", "A003"
     for roll in rolls:

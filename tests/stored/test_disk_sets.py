@@ -120,6 +120,7 @@ def misjudged_rolls(program, release, top):
     shutil.copy2(top / "LONG/Z.MP4", top / "REUSE/R.MP4")
     run(release, "init", "film", "--no-passphrase", "--need", "1", "--locker", "camera",
         *(f"--keeper={disk}={top / disk},device={disk}" for disk in "ab"))
+    run(program, "home", "abroad", "--out", "spare-key", "--new-no-passphrase")
     shutil.copytree(top / "home", top / "writer")
     wrong = [roll for roll in ("SMALL", "LONG")
              if run(program, "offload", roll, "--to", "camera", "--roll", roll, home="writer")]

@@ -28,6 +28,7 @@ mkdir disk-a disk-b
 echo "A text." >text.txt
 that "names__have_a_production" "$SAFELIGHT" --home film init film --no-passphrase --need 1 \
     --keeper "a=$PWD/disk-a,device=a" --keeper "b=$PWD/disk-b,device=b" --locker notes
+that "the_key__is_copied" copy_key "$SAFELIGHT" --home film
 that "names__open_is_unlock" same_json unlock open notes
 that "names__order_is_motion" same_json motion order
 that "names__say_is_sign" same_json sign say text.txt --mine --dry-run

@@ -35,6 +35,7 @@ set_up() {
         plug "$disk" && set -- "$@" --keeper "$disk=/media/$disk,device=$disk" || return 1
     done
     admin init film "$@" --need 1 --locker camera --no-passphrase && mkdir -p "$home" &&
+        copy_key admin &&
         admin kit camera --out "$home/cam.kit" --new-no-passphrase && pull green &&
         shoot A001 --connected-only && pull blue && plug green
 }

@@ -40,6 +40,7 @@ set_up() {
         plug "$disk" && set -- "$@" --keeper "$disk=/media/$disk,device=$disk" || return 1
     done
     admin init film "$@" --need 1 --locker camera --no-passphrase &&
+        copy_key admin &&
         admin kit camera --out cam.kit --new-no-passphrase && shoot A001 && pull green
 }
 

@@ -17,6 +17,7 @@ set_up() {
         set -- "$@" --keeper "$disk=$work/disks/$disk,device=$disk"
     done
     as director init film "$@" --need 1 --locker camera --no-passphrase &&
+        copy_key as director &&
         as director kit camera --out set.kit --new-no-passphrase &&
         as runner person new --name Runner --out runner.card --no-passphrase &&
         as director invite runner.card && as runner person accept runner.invite --yes

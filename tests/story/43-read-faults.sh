@@ -22,6 +22,7 @@ set_up() { # two rolls, a third from a revoked kit, and a disk that is away
     mkdir -p homes keepers/a keepers/b keepers/c first second &&
         as maker init film --need 1 --locker camera --locker sound --no-passphrase \
             --keeper "$(disk a)" --keeper "$(disk b)" --keeper "$(disk c)" &&
+        copy_key as maker &&
         cp -a homes/maker homes/far &&
         as maker kit camera --out cam.kit --new-no-passphrase &&
         as maker kit camera --out lost.kit --new-no-passphrase &&

@@ -24,6 +24,7 @@ released() { [ ! -e bin/systemd-inhibit.held ] && [ ! -e bin/gnome-session-inhib
 
 that production__is_created "$SAFELIGHT" init uprising --need 1 --locker camera --no-passphrase \
     --keeper "a=$work/a,device=a" --keeper "b=$work/b,device=b" --keeper "c=$work/c,device=c"
+that "the_key__is_copied" copy_key "$SAFELIGHT"
 that short_command__takes_no_inhibitor test ! -e bin/systemd-inhibit.log
 mv c away
 that offload__succeeds "$SAFELIGHT" offload card --to camera --roll A001

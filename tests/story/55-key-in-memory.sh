@@ -35,8 +35,7 @@ that "status__lists_the_roll_as_not_safe" \
     yields 0 "[(r.safe_by_lists, r.kept) for r in j.rolls] == [(False, False)]" as live status
 that "report__withholds_it" says "do not format: A001" as live report A001
 that "json__names_the_reason" says '"key-memory"' as live check --json
-that "kit__warns" says "is in memory" as live kit camera --out cam.kit --new-no-passphrase
-that "a_kit__gets_its_verdict" as crew offload card --kit cam.kit --to camera --roll K001
+exits 5 "kit__is_refused" as live kit camera --out cam.kit --new-no-passphrase
 
 that "a_copy_in_memory__causes_a_warning" \
     says "does not count" as live home abroad --out "$memory/second" --new-no-passphrase
@@ -50,6 +49,7 @@ before=$(shards)
 that "offload__gives_the_verdict_then" no_warning 0 shoot live
 that "offload__sent_no_shard_again" is "$(shards)" "$before"
 that "check__gives_it_too" no_warning 0 as live check
+that "kit__is_made_then" as live kit camera --out cam.kit --new-no-passphrase
 that "a_home_on_a_disk__is_copied_to_memory" \
     abroad home abroad --out "$memory/third" --new-no-passphrase
 that "that_copy__gives_the_verdict" no_warning 0 as third check

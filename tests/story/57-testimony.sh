@@ -17,6 +17,7 @@ begins() {
         abroad init case --keeper "k1=$work/keepers/1,device=d1" --need 1 --no-passphrase \
             --keeper "k2=$work/keepers/2,device=d2" --keeper "k3=$work/keepers/3,device=d3" \
             --locker camera --locker notes &&
+        copy_key abroad &&
         abroad kit notes --out spare.kit --new-no-passphrase
 }
 that "a_friend_abroad__has_a_locker_for_it" begins

@@ -58,6 +58,7 @@ begins() {
     for _ in $(seq 600); do [ -e tsa/authorities ] || sleep 0.1; done
     as one init case --keeper "k1=$work/keepers/1,device=d1" --need 1 --no-passphrase \
         --keeper "k2=$work/keepers/2,device=d2" --locker notes &&
+        copy_key as one &&
         cp -a homes/one homes/two && cp -a homes/one homes/three &&
         as member person new --name Member --out member.card --no-passphrase &&
         as one invite member.card && as member person accept member.invite &&

@@ -12,6 +12,7 @@ set_up() {
         as maker init case --need 1 --locker notes --no-passphrase \
             --keeper "a=$work/keepers/a,device=a" --keeper "b=$work/keepers/b,device=b" \
             --keeper "c=$work/keepers/c,device=c" --keeper "d=$work/keepers/d,device=d" &&
+        copy_key as maker &&
         as friend person new --name Friend --out friend.card --no-passphrase &&
         as maker invite friend.card --grant notes && as friend person accept friend.invite --yes
 }

@@ -29,6 +29,7 @@ refuses() { # TEXT ARGUMENT...
 set_up() {
     mkdir homes a b && as admin init film --need 1 --locker camera --no-passphrase \
         --keeper "a=$work/a,device=a" --keeper "b=$work/b,device=b" &&
+        copy_key as admin &&
         as friend person new --name Friend --out friend.card --no-passphrase &&
         as admin invite friend.card && as friend person accept friend.invite --yes &&
         as admin kit camera --out cam.kit --new-no-passphrase

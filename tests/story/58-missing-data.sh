@@ -13,6 +13,7 @@ set_up() {
     mkdir homes drawer a b c && as admin init film --need 2 --locker camera --no-passphrase \
         --keeper "a=$work/a,device=a" --keeper "b=$work/b,device=b" \
         --keeper "c=$work/c,device=c" && find a b -path '*/s/*' -type f >setup &&
+        copy_key as admin &&
         shoot A001 C0001 && store A001 && as admin status
 }
 that "the_story__has_a_safe_card" set_up

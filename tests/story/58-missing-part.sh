@@ -14,7 +14,8 @@ mkdir -p homes a b "$deep" card/N && echo first >card/A.MP4 && echo last >card/N
 (cd "$deep" && seq -f %g.DNG 2500 | xargs touch)
 set_up() {
     as admin init film --need 1 --locker camera --no-passphrase --keeper "a=$work/a,device=a" \
-        --keeper "b=$work/b,device=b" && as admin home on-set --out homes/set --new-no-passphrase &&
+        --keeper "b=$work/b,device=b" && copy_key as admin &&
+        as admin home on-set --out homes/set --new-no-passphrase &&
         cp -a homes/admin homes/far && as set offload card --to camera --roll A001 &&
         as ed person new --name ed --out ed.card --no-passphrase
 }

@@ -22,6 +22,7 @@ set_up() {
         abroad init film --keeper "disk=$work/disk,device=d" \
             --keeper "cloud=$(cat dav/url),$(cat dav/labels),device=c" \
             --access cloud=dav/keeper.access --need 1 --locker camera --no-passphrase &&
+        copy_key abroad &&
         store card A001 && shards disk >first-roll &&
         mkdir card/C && head -c 3000 /dev/urandom >card/C/C0003.MP4 && store card A002 &&
         is "$(shards disk | wc -l)" $(($(wc -l <first-roll) + 1))

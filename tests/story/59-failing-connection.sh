@@ -38,7 +38,8 @@ founds() {
     mkdir -p keepers/1 keepers/2
     abroad init film --keeper "k1=$work/keepers/1,device=d1" \
         --keeper "k2=$work/keepers/2,device=d2" --keeper "far=@far.access,device=d3" --need 2 \
-        --locker camera --no-passphrase && abroad home on-set --out on-set --new-no-passphrase
+        --locker camera --no-passphrase && copy_key abroad &&
+        abroad home on-set --out on-set --new-no-passphrase
 }
 
 keep start far || no_story "no daemon here"

@@ -34,6 +34,7 @@ far_found() {
     done
     # shellcheck disable=SC2086 # a list of words
     abroad init film $words --need 2 --locker camera --no-passphrase &&
+        copy_key abroad &&
         abroad home on-set --out "$work/on-set" --new-no-passphrase
 }
 frames() { # PATH: pictures in it

@@ -20,6 +20,7 @@ set_up() {
     mkdir -p sender/.local/share receiver/.local/share &&
         receiver init film --keeper "a=$work/disks/a,device=a" --keeper "b=$work/disks/b,device=b" \
             --need 1 --locker camera --no-passphrase &&
+        copy_key receiver &&
         receiver kit camera --out sender/cam.kit --new-no-passphrase
 }
 shoot() { # ROLL

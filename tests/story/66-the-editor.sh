@@ -16,6 +16,7 @@ begins() {
         set -- "$@" --keeper "k$n=$work/keepers/$n,device=d$n"
     done
     as maker init film "$@" --need 2 --locker camera --no-passphrase &&
+        copy_key as maker &&
         as maker invite cards/ed.card && as ed person accept cards/ed.invite &&
         as maker locker grant camera cards/ed.card &&
         mkdir -p ed/.local/share && cp -r homes/ed ed/.local/share/safelight

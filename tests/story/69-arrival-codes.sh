@@ -18,6 +18,7 @@ set_up() {
     mkdir -p homes disks/a disks/b &&
         as admin init film --need 1 --locker camera --no-passphrase \
             --keeper "a=$work/disks/a,device=a" --keeper "b=$work/disks/b,device=b" &&
+        copy_key as admin &&
         as admin kit camera --out one.kit --new-no-passphrase &&
         as admin kit camera --out two.kit --new-no-passphrase && cp -a homes/admin homes/far &&
         first=$(store one A001) && one send --parcels out1 >sender.log &&

@@ -39,6 +39,7 @@ set_up() {
     mkdir -p homes disks/a disks/b drawer/far/away &&
         as admin init film --need 1 --locker camera --no-passphrase \
             --keeper "a=$work/disks/a,device=a" --keeper "b=$work/disks/b,device=b" &&
+        copy_key as admin &&
         cp -a homes/admin homes/far &&
         clip one/A.MOV 1 && clip one/B.MOV 13 && clip one/C.MOV 1 && store one A001 &&
         sleep 1 && tiny one/D.MOV && store one A001 &&

@@ -18,7 +18,8 @@ only() { # KEEPER...: these disks are connected
 begin() { mkdir "$work/$1" && cd "$work/$1" && mkdir a b c; }
 init() {
     for disk in a b c; do set -- "$@" --keeper "$disk=$PWD/$disk,device=$disk"; done
-    as admin init film --no-passphrase --need 1 --locker notes "$@"
+    as admin init film --no-passphrase --need 1 --locker notes "$@" &&
+        copy_key as admin
 }
 member() { # NAME OPTION...
     person=$1

@@ -35,6 +35,7 @@ shooting() {
         as maker init film --need 1 --locker camera --no-passphrase \
             --keeper "k1=$work/keepers/1,device=d1" --keeper "k2=$work/keepers/2,device=d2" \
             --keeper "ana's=@$work/server/keeper.access" &&
+        copy_key as maker &&
         joins ed && joins fay && as maker kit camera --out cam.kit --new-no-passphrase &&
         shoots cam.kit A001
 }

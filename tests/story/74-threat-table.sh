@@ -69,6 +69,7 @@ founds_alone() {
             --keeper "$(called K)=@srv/keeper.access,device=c" \
             --keeper "$(called K)=dav://127.0.0.1:$plain/good,tls=no,device=d" --need 2 \
             --proxy "socks5h://127.0.0.1:$proxy" --locker sound --no-passphrase &&
+        copy_key at one alone &&
         at one alone offload other --to sound --roll "$other"
 }
 locks() { # three homes, each with words of its own

@@ -9,6 +9,7 @@ set_up() {
     mkdir -p homes disks/a disks/b &&
         as admin init film --need 1 --locker camera --locker cut --no-passphrase \
             --keeper "a=$work/disks/a,device=a" --keeper "b=$work/disks/b,device=b" &&
+        copy_key as admin &&
         as editor person new --name Editor --out ed.card --no-passphrase &&
         as admin invite ed.card --grant camera --out ed.invite &&
         as editor person accept ed.invite --yes &&

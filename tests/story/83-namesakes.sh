@@ -24,6 +24,7 @@ set_up() {
     mkdir -p homes disks/a disks/b &&
         as admin init film --need 1 --locker camera --locker drone --no-passphrase \
             --keeper "a=$work/disks/a,device=a" --keeper "b=$work/disks/b,device=b" &&
+        copy_key as admin &&
         as friend person new --name Friend --out friend.card --no-passphrase &&
         as admin invite friend.card && as friend person accept friend.invite --yes &&
         shoot one camera && sleep 1 && shoot two camera && sleep 1 && shoot three camera &&
@@ -92,6 +93,7 @@ two_days() {
     mkdir -p disks/c disks/d &&
         as maker init other --need 1 --locker camera --no-passphrase \
             --keeper "c=$work/disks/c,device=c" --keeper "d=$work/disks/d,device=d" &&
+        copy_key as maker &&
         as maker kit camera --out crew.kit --new-no-passphrase && cp -a homes/maker homes/editor &&
         numbered monday C0001 && sleep 1 && numbered tuesday C0002
 }

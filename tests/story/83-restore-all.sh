@@ -15,6 +15,7 @@ set_up() {
     mkdir -p homes disks/a disks/b &&
         as admin init film --need 1 --locker camera --no-passphrase \
             --keeper "a=$work/disks/a,device=a" --keeper "b=$work/disks/b,device=b" &&
+        copy_key as admin &&
         cp -a homes/admin homes/editor &&
         as friend person new --name Friend --out friend.card --no-passphrase &&
         as admin invite friend.card && as friend person accept friend.invite --yes &&

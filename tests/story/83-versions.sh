@@ -25,6 +25,7 @@ for form in json text; do
         --trustee ed.card --quorum 2 --one-arrest-blocks
     as admin init film --no-passphrase --need 1 --locker camera --keeper "$(disk a)" \
         --keeper "$(disk b)" >said 2>&1
+    copy_key as admin
     that "${form}__invite_names_it" names_version admin invite ed.card --out member.invite
     that "${form}__a_backup_names_it" names_version admin invite --me --out own.invite
     that "${form}__kit_names_it" names_version admin kit camera --out cam.kit --new-no-passphrase

@@ -18,7 +18,8 @@ begin() { # FOLDER
 }
 init() {
     for disk in a b c; do set -- "$@" --keeper "$disk=$PWD/$disk,device=$disk"; done
-    as admin init film --no-passphrase --need 1 --locker camera "$@"
+    as admin init film --no-passphrase --need 1 --locker camera "$@" &&
+        copy_key as admin
 }
 member() {
     as "$1" person new --name "$1" --out "$1.card" --no-passphrase && as admin invite "$1.card" &&

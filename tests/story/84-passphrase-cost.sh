@@ -29,6 +29,7 @@ writes() { # FACTOR PATH COMMAND...: with one warning if the factor is 15, and o
 
 # --- with the real scrypt
 that "low_memory__creates_a_home_at_15" writes 15 small init small film --low-memory
+that "the_key__is_copied" copy_key at small
 that "a_kit__costs_18" writes 18 real.kit at small kit camera --out=real.kit $new
 peak() { # LEAST MOST ARGUMENT...: in MiB
     least=$1 most=$2

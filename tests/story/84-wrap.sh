@@ -78,7 +78,8 @@ that "an_old_message__is_no_yes" yields 0 "j.abroad.answer == 'stale'" \
     later send --arrived filled.txt
 other_film() {
     as stranger init other --need 1 --locker camera --no-passphrase --keeper "$(disk d)" \
-        --keeper "$(disk e)"
+        --keeper "$(disk e)" &&
+        copy_key as stranger
 }
 only de
 that "another_film__exists" other_film
@@ -156,6 +157,7 @@ that "damage_on_both_disks__gives_a_message_without_codes" yields 6 \
 ungranted_locker() {
     only def && as stranger init third --need 1 --locker camera --locker sound --no-passphrase \
         --keeper "$(disk e)" --keeper "$(disk f)" &&
+        copy_key as stranger &&
         for who in editor archivist; do
             as "$who" person new --name "$who" --out "$who.card" --no-passphrase || return 1
         done &&

@@ -10,7 +10,8 @@ setup() {
     mkdir a b
     "$SAFELIGHT" --home ed person new --no-passphrase --name ed --out ed.card &&
         "$SAFELIGHT" init film --no-passphrase --need 1 --locker camera \
-            --keeper "a=$work/a,device=1" --keeper "b=$work/b,device=2"
+            --keeper "a=$work/a,device=1" --keeper "b=$work/b,device=2" &&
+        copy_key "$SAFELIGHT"
 }
 
 matches() { tr -s ' \n' '  ' | grep -oE "$1"; }

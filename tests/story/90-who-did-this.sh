@@ -44,6 +44,7 @@ prepare() {
     mkdir -p homes cards keepers/1 keepers/2 &&
         as maker init film --need 1 --locker camera --locker sound --no-passphrase \
             --keeper "k1=$work/keepers/1,device=d1" --keeper "k2=$work/keepers/2,device=d2" &&
+        copy_key as maker &&
         member friend sound && member ed &&
         account=$(on_day 900 testify friend "three days" | grep -owE '[0-9a-f]{12}' | head -n 1) &&
         as maker testimony sort "$account" --heard self --may nobody &&

@@ -30,6 +30,7 @@ advises() { leaves 0 as "$1" status && tail -n 1 .heard | grep -F "$2"; } # WHO 
 set_up() {
     mkdir homes && as maker init film --need 2 --locker camera --no-passphrase \
         --keeper "$(disk a)" --keeper "$(disk b)" --keeper "$(disk c)" &&
+        copy_key as maker &&
         person ed && as maker invite ed.card --grant camera &&
         as maker person words --way-back && on_paper maker >paper &&
         echo "They came at night." >text &&
@@ -142,7 +143,7 @@ rm -r homes keepers parcels to
 interrupted() {
     mkdir homes big && head -c 9000000 /dev/urandom >big/A.MXF &&
         as maker init film --need 1 --locker camera --no-passphrase \
-            --keeper "$(disk a)" --keeper "$(disk b)" && clone maker far &&
+            --keeper "$(disk a)" --keeper "$(disk b)" && copy_key as maker && clone maker far &&
         as maker offload big --to camera --roll BIG &&
         as maker send --parcels parcels --budget 8MB &&
         as maker send --parcels late --budget 8MB && rm -r keepers || return 1

@@ -201,6 +201,7 @@ $page maker testimony page --out tell.html
 0 maker mail
 0 maker mail make --out second.mail
 0 alone init next --need 1 --locker a --no-passphrase --keeper a=$work/new1 --keeper b=$work/new2
+0 alone home abroad --out homes/spare --new-no-passphrase
 0 alone home on-set --out homes/on-set --new-no-passphrase
 0 maker home abroad --out homes/abroad --new-no-passphrase
 0 abroad passphrase change --new-passphrase-file words --low-memory

@@ -32,6 +32,7 @@ other_kit() {
     mkdir -p away/1 away/2 &&
         other init play --keeper "one=$work/away/1,device=o" --keeper "two=$work/away/2,device=t" \
             --need 1 --locker camera --no-passphrase &&
+        copy_key other &&
         other kit camera --out other.kit --new-no-passphrase
 }
 that "the_story__has_another_production" other_kit

@@ -19,7 +19,7 @@ rot() {
 set_up() { # PLACE KIND; a server keeps the test shard of `init`, which no command reads again
     rm -rf abroad a b c && mkdir a b c &&
         abroad init film --need 1 --locker camera --no-passphrase --keeper "a=$1" \
-            --keeper "b=$work/b,device=b" && stored "$2" >before &&
+            --keeper "b=$work/b,device=b" && copy_key abroad && stored "$2" >before &&
         abroad offload card --to camera --roll A001
 }
 rots_four_times() { # KIND of object

@@ -14,6 +14,7 @@ set_up() {
     mkdir -p homes keepers/1 keepers/2 &&
         as maker init film --need 1 --locker camera --no-passphrase --way-back \
             --keeper "a=$work/keepers/1,device=a" --keeper "b=$work/keepers/2,device=b" &&
+        copy_key as maker &&
         as friend person new --name Friend --out friend.card --no-passphrase &&
         as maker invite friend.card && as friend person accept friend.invite --yes &&
         as maker kit camera --out cam.kit --new-no-passphrase && on_paper maker >paper

@@ -34,8 +34,8 @@ ssh-keygen -q -H -f "$HOME/.ssh/known_hosts" >&2
 that "init__takes_what_ssh_knows_by_hash" init
 that "init__says_what_is_pinned" \
     heard "only this server key will be accepted from now on: SHA256:"
-that "home__on_set_is_made" abroad home on-set --out "$work/on-set" --new-no-passphrase
 that "home__has_a_copy" abroad home abroad --out "$work/copy" --new-no-passphrase
+that "home__on_set_is_made" abroad home on-set --out "$work/on-set" --new-no-passphrase
 rm -r "$HOME/.ssh"
 small_card card
 that "offload__reaches_it_with_no_known_hosts" offload card

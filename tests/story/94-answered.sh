@@ -59,6 +59,7 @@ writes_only() {
         --keeper "d1=$work/keepers/1,device=d1" --keeper "d2=$work/keepers/2,device=d2" \
         --keeper "dav=$(cat dav/url),device=d3,$(cat dav/labels)" \
         --access "dav=$work/dav/keeper.access" &&
+        copy_key "$SAFELIGHT" --home "$work/far" &&
         "$SAFELIGHT" --home "$work/far" kit camera --out far.kit --new-no-passphrase
 }
 that "init__takes_an_account_that_only_writes" writes_only

@@ -22,6 +22,7 @@ founded() {
             --keeper "k2=$work/keepers/2,device=d2" \
             --keeper "cloud=$(cat dav/url),$(cat dav/labels)" \
             --access "cloud=$words" --need 1 --locker camera --no-passphrase &&
+        copy_key abroad &&
         abroad home on-set --out on-set --new-no-passphrase &&
         abroad home abroad --out copy --new-no-passphrase &&
         abroad kit camera --out cam.kit --new-no-passphrase

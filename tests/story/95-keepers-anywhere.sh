@@ -79,7 +79,7 @@ found_anywhere() {
             set -- "$@" --access "$kind=$work/srv/$kind/keeper.access"
         fi
     done
-    abroad "$@" && abroad kit camera --out cam.kit --new-no-passphrase
+    abroad "$@" && copy_key abroad && abroad kit camera --out cam.kit --new-no-passphrase
 }
 that production__is_founded_on_five_kinds found_anywhere
 

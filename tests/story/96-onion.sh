@@ -64,7 +64,7 @@ founded() {
         sleep 1
     done
     cat founded
-    abroad kit camera --out cam.kit --new-no-passphrase
+    copy_key abroad && abroad kit camera --out cam.kit --new-no-passphrase
 }
 that production__is_founded_over_an_onion_service founded
 that kit__holds_the_proxy grep -q "^proxy $proxy\$" cam.kit

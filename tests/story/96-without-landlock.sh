@@ -18,6 +18,7 @@ says_nothing() { "$1" status >said && "$1" status --json >>said && ! grep -i lan
 
 that production__is_created without init film --need 1 --locker camera --no-passphrase \
     --keeper "a=$work/a,device=a" --keeper "b=$work/b,device=b"
+that "the_key__is_copied" copy_key without
 that status__says_nothing_for_folders says_nothing without
 
 that server__starts sh "$server" start "$work/keep"

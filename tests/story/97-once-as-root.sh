@@ -24,6 +24,7 @@ founds() {
     user mkdir a b c card && user sh -c 'head -c 300000 /dev/urandom >card/a.mp4' &&
         mine init night --no-passphrase --need 1 --locker camera --keeper "a=$work/own/a,device=1" \
             --keeper "b=$work/own/b,device=2" --keeper "c=$work/own/c,device=3" &&
+        mine home abroad --out spare-key --new-no-passphrase &&
         mine kit camera --out cam.kit --new-no-passphrase &&
         mine offload card --to camera --roll A001
 }

@@ -15,6 +15,7 @@ founded() {
     abroad init film --need 1 --locker camera --no-passphrase \
         --keeper "near=$work/keepers/near,device=near" \
         --keeper "far=@$work/far/keeper.access,device=far" &&
+        copy_key abroad &&
         abroad kit camera --out cam.kit --new-no-passphrase
 }
 that "the_story__has_a_production_and_a_kit" founded

@@ -77,6 +77,7 @@ def set_up():
         os.mkdir(keeper)
     run("init", "film", "--no-passphrase", "--need=1", "--locker=camera",
         *(f"--keeper=k{n}={os.getcwd()}/{n},device={n}" for n in "123"), check=True)
+    run("home", "abroad", "--out=spare-key", "--new-no-passphrase", check=True)
     for roll in "AB":
         run("offload", roll, "--to=camera", "--roll", roll, check=True)
     run("person", "new", "--name=Ed", "--out=ed.card", "--no-passphrase", home="ed", check=True)

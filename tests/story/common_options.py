@@ -196,6 +196,8 @@ def prepare() -> None:
                                f"{who}.card", "--no-passphrase"))
     must("--home", "locked", "--passphrase-file", "pass", "init", "film", "--need", "1",
          "--keeper", "a=TOP/k1,device=a", "--keeper", "b=TOP/k2,device=b", "--locker", "camera")
+    must("--home", "locked", "--passphrase-file", "pass", "home", "abroad", "--out", "spare-key",
+         "--new-no-passphrase")
     must("--home", "locked", "--passphrase-file", "pass", "setup", "start", "next", "--situation",
          "alone")
     must("--passphrase-file", "pass", "seal", "-p", "-o", "sealed.age", "text.txt")

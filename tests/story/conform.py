@@ -49,6 +49,7 @@ def found_film(need=1):
         folder.mkdir(parents=True)
     run("director", "init", "film", "--no-passphrase", f"--need={need}", "--locker=camera",
         *(f"--keeper={disk.name}={disk},device={disk.name}" for disk in disks))
+    run("director", "home", "abroad", "--out=spare-key", "--new-no-passphrase")
     run("director", "kit", "camera", "--out=cam.kit", "--new-no-passphrase")
     shutil.copytree("director", "editor")
 

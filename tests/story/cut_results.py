@@ -411,6 +411,7 @@ def main() -> int:
             "--locker=empty", "--locker=timed",
             *(f"--keeper={k}={top}/{k},device={k}" for k in "ab")
             ).check_returncode()
+        run("home", "abroad", "--out=spare-key", "--new-no-passphrase").check_returncode()
         for roll, files in ROLLS.items():
             offload("camera", roll, files)
         for roll, clips in TIMED.items():

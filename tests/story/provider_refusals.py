@@ -127,6 +127,7 @@ class World(contextlib.ExitStack):
         run("init", "night", "--no-passphrase", "--need", "1", "--locker", "camera",
             "--keeper", f"disk={os.getcwd()}/disk,device=1",
             "--keeper", f"cloud={self.address},device=2", "--access", "cloud=access")
+        run("home", "abroad", "--out=spare-key", "--new-no-passphrase")
         run("offload", "card", "--to", "camera", "--roll", "A001")
 
     def behave(self, how):

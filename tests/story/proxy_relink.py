@@ -154,6 +154,7 @@ def main(program: str, prefix: str = "") -> int:
     safelight = [program, "--home", os.path.abspath("home")]
     run(*safelight, "--quiet", "init", "film", "--no-passphrase", "--need", "1", "--locker", "cam",
         *(arg for k in "abc" for arg in ("--keeper", f"{k}={os.path.abspath(k)},device={k}")))
+    run(*safelight, "--quiet", "home", "abroad", "--out=spare-key", "--new-no-passphrase")
     messages = subprocess.run(
         [*safelight, "offload", "card", "--to", "cam", "--roll", "A001", "--proxies",
          "--progress=json"], capture_output=True, encoding="utf-8").stderr

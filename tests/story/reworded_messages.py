@@ -22,6 +22,8 @@ OFFLOAD = "offload card --to camera --roll"
 STEPS = [
     ("mkdir a b c card other; seq 9999 >card/A.mov; seq 9 >other/B.mov", "status", "no-home"),
     ("", f"init film --no-passphrase {KEEPERS} --need 2 --locker camera", "exit"),
+    ("", "kit camera --out cam.kit --new-no-passphrase", "key-not-copied"),
+    ("", "home abroad --out spare-key --new-no-passphrase", "exit"),
     ("", f"{OFFLOAD} \"l'aube\" other --roll \"l'aube\"", "l'aube"),
     ("ln -s A.mov card/link", f"{OFFLOAD} A", "links-skipped"),
     ("", "encrypt -p --passphrase-file missing -o new card/A.mov", "not-found"),

@@ -17,6 +17,7 @@ first_set() { # [OPTION...]: a production on the disks a, b and c, with a second
     for letter in a b c d e f g h i; do mkdir -p homes "keepers/$letter"; done
     as maker init film --need 1 --locker camera --no-passphrase "$@" \
         --keeper "$(disk a)" --keeper "$(disk b)" --keeper "$(disk c)" &&
+        copy_key as maker &&
         as friend person new --name Friend --out friend.card --no-passphrase &&
         as maker invite friend.card --grant camera && as friend person accept friend.invite --yes
 }

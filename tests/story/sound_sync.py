@@ -118,6 +118,7 @@ def main():
             os.mkdir(folder)
         safelight(f"init film --no-passphrase --need 1 --locker camera "
                   f"--keeper a={top}/a,device=1 --keeper b={top}/b,device=2")
+        safelight("home abroad --out=spare-key --new-no-passphrase")
         for number, case in enumerate(CASES, 1):
             try:
                 case()

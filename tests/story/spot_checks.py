@@ -201,6 +201,7 @@ def main():
             os.makedirs("drawer/shut")
             run("init film --no-passphrase --need 1 --locker camera " +
                 new_disks("abc", "--keeper "))
+            run("home abroad --out=spare-key --new-no-passphrase")
             run("kit camera --out cam.kit --new-no-passphrase")
             try:
                 case()

@@ -144,6 +144,16 @@ the_end() {
     exit $failed
 }
 
+# A film's only key makes no kit and calls no card safe. No story needs the copy itself.
+copy_key() { # RUNNER...: the program, or a function that runs it with the administrator's key
+    spare_key=$(mktemp -d -p /var/tmp) || return 1
+    "$@" home abroad --out "$spare_key/key" --new-no-passphrase >"$spare_key/said" 2>&1 </dev/null
+    copied=$?
+    [ $copied = 0 ] || cat "$spare_key/said" >&2
+    rm -rf "$spare_key"
+    return $copied
+}
+
 is() { # HAVE WANT
     [ "$1" = "$2" ] || {
         echo "have: $1"

@@ -99,6 +99,7 @@ def main(program: str) -> int:
     safelight = [program, "--home", os.path.abspath("home")]
     run(*safelight, "--quiet", "init", "film", "--no-passphrase", "--need=1", "--locker=cam",
         *(f"--keeper={k}={os.path.abspath(k)},device={k}" for k in "ab"))
+    run(*safelight, "--quiet", "home", "abroad", "--out=spare-key", "--new-no-passphrase")
     messages = subprocess.run(
         [*safelight, "offload", "card", "--to=cam", "--roll=A001", "--proxies", "--report=report",
          "--report-all-clips", "--progress=json"], capture_output=True, encoding="utf-8").stderr

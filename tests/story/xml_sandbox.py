@@ -212,6 +212,7 @@ def main() -> None:
     use_helper()
     run("init", "film", "--no-passphrase", "--need", "1", "--locker", "camera",
         *(f"--keeper={name}={os.path.abspath(name)},device={name}" for name in "ab"))
+    run("home", "abroad", "--out=spare-key", "--new-no-passphrase")
     put_listed_clip("card", "clip")
     assert offload("card", "A001")["mhl"]["agreed"] == 1
     tests = [test for name, test in globals().items() if name.startswith("test_")]

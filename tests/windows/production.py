@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shutil
 import subprocess
 import time
 
@@ -56,6 +57,12 @@ def init_arguments(w, *, linux=False, labels=True, keepers=KEEPERS):
         place = folder if linux else letter + ":\\"
         arguments += ["--keeper", f"{name}={place}" + (f",device={name}" if labels else "")]
     return arguments
+
+
+def copy_key(w, run, *arguments):
+    """A film's only key makes no kit and calls no card safe. No test needs the copy itself."""
+    must(run(*arguments, "home", "abroad", "--out", "spare-key", "--new-no-passphrase"))
+    shutil.rmtree(w.stick / "spare-key")
 
 
 def answer_steps(w, roll, answer, *options):

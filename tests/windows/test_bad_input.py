@@ -5,7 +5,7 @@ command then finishes the work."""
 import os
 
 from fixtures import held_open, remount, small_disk, wait_until
-from production import exits, init_arguments, make_card, must, same
+from production import copy_key, exits, init_arguments, make_card, must, same
 from wine import Wine, check, finish
 
 NOT_PROVED = 7
@@ -51,6 +51,7 @@ def kills(w):
     check(any(killed), "init is killed")
     if all(killed):
         exits(0, "  and then finishes", w.run(*init))
+    copy_key(w, w.run)
     new_card(w, "A", 40_000_000)
     check(any([kill_after(w, offload("A"), w.folder / drive, count)
                for drive, count in (("S", 1), ("S", 3), ("E", 1), ("G", 3))]), "offload is killed")

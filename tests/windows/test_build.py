@@ -59,6 +59,7 @@ def production(w):
     os.utime(card / "C0001.MP4", (-10**8, -10**8))
     keepers = [f"--keeper={d}={w.drive(d)},device={d}" for d in "ef"]
     linux(w, "init", "film", "--no-passphrase", "--need=1", "--locker=camera", *keepers)
+    linux(w, "home", "abroad", "--out", w.drive("H") / "spare-key", "--new-no-passphrase")
     linux(w, "offload", card, "--to=camera", "--roll", "A001")
 
 

@@ -8,7 +8,7 @@ import select
 import termios
 import time
 
-from production import exits, init_arguments, make_card, must
+from production import copy_key, exits, init_arguments, make_card, must
 from wine import Wine, check, finish
 
 PASSPHRASE = "هفت چراغ زیر بستر رودخانه"
@@ -49,6 +49,7 @@ with Wine() as w:
     (w.stick / "pass").write_text(PASSPHRASE + "\n")
     must(w.linux("--home", "safelight-home", "--passphrase-file", "pass",
                  *init_arguments(w, linux=True)))
+    copy_key(w, w.linux, "--home", "safelight-home", "--passphrase-file", "pass")
 
     c = Console(w, "locker", "list")
     c.answer("assphrase", PASSPHRASE + "\r")

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Three cards go through the drive K: in one guided offload, and return in another order."""
-from production import (answer_steps, do_step, exits, init_arguments, make_card, must, same,
-                        wait_for_drives)
+from production import (answer_steps, copy_key, do_step, exits, init_arguments, make_card, must,
+                        same, wait_for_drives)
 from wine import Wine, check, finish
 
 # The drive, the card in it, and the answer. The last card gets another letter (SAFE-28).
@@ -11,6 +11,7 @@ INSERTIONS = [("K", "A002", "roll A002"), ("K", "A003", "roll A003 at K:\\"), ("
 
 with Wine() as w:
     must(w.run(*init_arguments(w), "--no-passphrase"))
+    copy_key(w, w.run)
     cards = {roll: make_card(w.folder / roll) for roll in ("A001", "A002", "A003")}
     steps, insertions = [], iter(INSERTIONS)
 

@@ -10,7 +10,7 @@ import re
 import sys
 
 from fixtures import wait_until
-from production import ADDED_FOLDERS, exits, guided, init_arguments, make_card, must, same
+from production import ADDED_FOLDERS, copy_key, exits, guided, init_arguments, make_card, must, same
 from real_windows import Windows
 from wine import EXE, Wine, check, finish
 from wine_exfat import WineOnExfat
@@ -21,6 +21,7 @@ KEEPERS = {"a": "P", "b": "Q", "c": "R"}  # a real laptop uses the first letters
 
 def back_up(w):
     must(w.run(*init_arguments(w, labels=False, keepers=KEEPERS), "--no-passphrase"))
+    copy_key(w, w.run)
     done = w.run("offload", "K:", "--to", "camera", "--roll", "A001")
     check(done.code == 7 and "copied, not proved: do not format: A001" in done.text,
           "without unplugging, the card is copied but not safe", done)

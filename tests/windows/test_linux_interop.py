@@ -3,7 +3,7 @@
 """The exe and the Linux program each restore what the other offloaded, with a keeper missing."""
 import shutil
 
-from production import KEEPERS, exits, init_arguments, make_card, must, same
+from production import KEEPERS, copy_key, exits, init_arguments, make_card, must, same
 from wine import Wine, check, finish
 
 
@@ -19,6 +19,7 @@ def made_on_linux(w):
         return w.run("--home", home, "--passphrase-file", "S:\\notepad.txt", *arguments)
 
     must(linux(*init_arguments(w, linux=True)))
+    copy_key(w, linux)
     must(linux("kit", "camera", "--out", "set.kit", "--new-passphrase-file", "pass"))
     must(linux("offload", card, "--to", "camera", "--roll", "A001"))
     w.unplug("E")
@@ -43,6 +44,7 @@ def made_on_linux(w):
 def made_on_windows(w):
     card, out = make_card(w.drive("K")), w.drive("O")
     exits(0, "the exe creates a production", w.run(*init_arguments(w), "--no-passphrase"))
+    copy_key(w, w.run)
     exits(7, "and offloads", w.run("offload", "K:", "--to", "camera", "--roll", "A001"))
     shard = max((p for p in (w.folder / "E").rglob("*") if p.is_file()),
                 key=lambda p: p.stat().st_size)
@@ -68,6 +70,7 @@ def updated_by_a_member(w):
         return w.linux("--home", home, *arguments)
 
     must(linux("main", *init_arguments(w, linux=True), "--no-passphrase"))
+    copy_key(w, linux, "main")
     must(linux("runner", "person", "new", "--name", "Runner", "--out", "runner.card",
                "--no-passphrase"))
     must(linux("main", "invite", "runner.card"))

@@ -4,8 +4,8 @@
 import os
 import shutil
 
-from production import (KEEPERS, PERSIAN, do_step, exits, guide, init_arguments, must, same,
-                        wait_for_drives)
+from production import (KEEPERS, PERSIAN, copy_key, do_step, exits, guide, init_arguments, must,
+                        same, wait_for_drives)
 from wine import Wine, check, finish
 
 ROLL = "Harbour01"
@@ -25,6 +25,7 @@ def prepare(w, card):
         clip.parent.mkdir(parents=True)
         clip.write_bytes(os.urandom(size))
     linux("main", *init_arguments(w, linux=True), "--no-passphrase")
+    copy_key(w, linux, "main")
     linux("editor", "person", "new", "--name", "Shirin", "--out", "ed.card", "--no-passphrase")
     linux("main", "invite", "ed.card", "--grant", "camera")
     linux("editor", "person", "accept", next(w.stick.glob("*.invite")), "--yes")

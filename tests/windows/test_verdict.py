@@ -3,7 +3,7 @@
 """No command of the exe says "safe to format" without saying what that depends on (WIN-2)."""
 import re
 
-from production import exits, guided, init_arguments, make_card, must
+from production import copy_key, exits, guided, init_arguments, make_card, must
 from wine import Wine, check, finish
 
 
@@ -28,6 +28,7 @@ def later_commands(w, roll):
 for labels in True, False:
     with Wine() as w:
         must(w.run(*init_arguments(w, labels=labels), "--no-passphrase"))
+        copy_key(w, w.run)
         make_card(w.drive("K"))
         done = exits(7, f"an offload {'with' if labels else 'without'} device labels is not safe",
                      w.run("offload", "K:", "--to", "camera", "--roll", "A001"))
@@ -45,6 +46,7 @@ for labels in True, False:
 
 with Wine() as w:
     must(w.linux("--home", "safelight-home", *init_arguments(w, linux=True), "--no-passphrase"))
+    copy_key(w, w.linux, "--home", "safelight-home")
     done = must(w.linux("--home", "safelight-home", "offload", make_card(w.drive("K")),
                         "--to", "camera", "--roll", "L001", env={"HOME": "/nonexistent"}))
     check(claims(done.text), "Linux calls its roll safe", done)

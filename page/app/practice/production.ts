@@ -22,9 +22,8 @@ const IN_SAFE_PLACE = ["DISK-3", "KEY-COPY"];
 const COMMANDS = [
     ["init", ...KEEPERS.map((name) => `--keeper=${name}=/media/${name}`), "--need=1",
         "--locker=camera", "--no-passphrase", "practice"],
-    ["kit", "--out=/media/KIT/practice.kit", "--new-no-passphrase", "camera"],
-    // Without a copy of the key, Home would offer to finish the setup instead of the first card.
     ["home", "abroad", "--out=/media/KEY-COPY/safelight", "--new-no-passphrase"],
+    ["kit", "--out=/media/KIT/practice.kit", "--new-no-passphrase", "camera"],
 ];
 
 export function addSampleCard(name: string) {

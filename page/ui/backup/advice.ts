@@ -64,6 +64,8 @@ function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][]
             [_("The disk with your key or kit is unplugged or full."), makeSpace]],
         [["revoked"], [_("This laptop's key was revoked."),
             _("You need a new kit. Until then, do not format any card.")]],
+        [["only-key"], [_("If the only key is lost, the film is lost."),
+            _("Copy the key, or write down its recovery phrase. The card is not copied twice.")]],
         [["key-memory"],
             [_("The only key is in memory, and is lost when this laptop is switched off."),
                 _("Leave the laptop on, and copy the key to a USB stick.")]],

@@ -30,7 +30,7 @@ export function cures(one: Run, key: Key) {
             await within(Promise.resolve(host.backup.retry(one, key)));
         goTo("backup");
     };
-    const copies = hasReason(one, "key-memory") && !key.kit;
+    const copies = hasReason(one, "only-key", "key-memory") && !key.kit;
     return [copies && button("copy-key", _("Copy the key"), () => go(copyFirst), "main"),
         !one.pulled && button("again", _("Try again"), () => host.backup.retry(one, key),
             copies || hasReason(one, "disks-full", "counterfeit") ? "" : "main")];

@@ -15,6 +15,8 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("This key is blocked, so nobody trusts what it writes. Ask the administrator for a new kit or invitation.")],
     "key-in-memory": () =>
         [_("The only key to this film is lost when this computer is switched off. Copy it to a USB stick before you format any card.")],
+    "key-not-copied": () =>
+        [_("If the only key is lost, the film is lost. First copy the key, or write down its recovery phrase.")],
     "key-gone": () =>
         [_("The key's disk was unplugged or changed during the backup. Plug it in, and back up the card again.")],
     "key-not-found": () =>

@@ -17,6 +17,7 @@ import { alias, named, noAlias, say } from "../core/text";
 import { warnedOf, warningNotes } from "../core/warnings";
 import { type Disk } from "../core/world";
 import { confirmTeamWasAsked } from "../keepers/lost_news";
+import { copyKey } from "../setup/finish";
 import { newPassphrase } from "../setup/passphrase";
 import { type KitJob } from "./answers";
 import { explainFailure, neededVersion, tell } from "./parts";
@@ -119,6 +120,10 @@ function kitMadeView(name: string, disk: Disk | undefined, made: MadeKit, asked:
 export async function makeCrewKit(key: Key, given?: string, followsOldKit = false):
     Promise<boolean> {
     const failed = () => _("The kit was not made");
+    moment();
+    const known = await run("known-status", {}, key);
+    if (known.exit === 0 && known.only_key !== "no" && !await copyKey(key))
+        return false;
     moment();
     const list = await run("unlock", {}, key);
     if (list.exit === 0 &&

@@ -23,7 +23,7 @@ struct sl_audit_args {
     size_t reserved_bytes;
     /* why a locked locker may be impossible to unlock; NULL or SL_OK: no known reason */
     const struct sl_err *unlock_problem;
-    bool key_in_memory; /* this home has the only key, and is on a RAM disk (SAFE-23) */
+    bool only_key; /* this home may be the film's only key (SAFE-23) */
     /* Returns the keepers (bit i: keeper i) that are currently inside some card's folder, and
      * reports those that it could not reach to find out. NULL: none. */
     uint32_t (*find_keepers_on_cards)(const struct sl_os *os, const struct sl_vault *v,

@@ -143,8 +143,8 @@ static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_r
     if (args->unlock_problem != NULL && args->unlock_problem->rc != SL_OK &&
         !has_locker_key(args->vault, roll))
         sl_verdict_set_reason_from(f, SL_UNSAFE_LOCKER, args->unlock_problem);
-    if (args->key_in_memory)
-        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_KEY_IN_MEMORY);
+    if (args->only_key)
+        sl_verdict_flag_only_key(f, sl_home_is_on_ram_disk(args->home, args->vault, "."));
     for (size_t i = 0; i < args->later_roll_count; i++)
         sl_verdict_set_reason_text(
             f, SL_UNSAFE_LATER_ROLL, SL_TAG("card-has-other-roll", .roll = args->later_rolls[i]),

@@ -20,24 +20,6 @@
 
 /* ---- Checking the journal for changes ---- */
 
-/* Marks the server keepers as unreachable so that they are not contacted, and returns whether there
- * are any. */
-static bool mark_servers_unreachable(const struct sl_os *os, const struct sl_vault *v)
-{
-    struct sl_connector connector;
-    bool any = false;
-
-    sl_connector_init(&connector, os, v, SL_TIMEOUT_SKIP_SLOW);
-    for (size_t i = 0; i < v->keeper_count; i++) {
-        if (!sl_keeper_is_server_url(v->keepers[i].url))
-            continue;
-        sl_connector_record_reachability(&connector, i, SL_E_RETRY, NULL);
-        any = true;
-    }
-    sl_connector_clear(&connector);
-    return any;
-}
-
 static bool has_locker_awaiting_copies(const struct sl_vault *v)
 {
     for (int i = 0; i < (int)v->locker_count; i++)
@@ -67,40 +49,30 @@ static bool has_keeper_change(const struct sl_journal *j)
 
 /* Loads the journal without its rolls, and prints nothing. *ret stays NULL if the journal has a new
  * locker or a change of keepers that must be applied, or a read error that must be reported. */
-static sl_rc load_journal_if_same_lockers_keepers(struct sl *sl, struct sl_production *prod,
-                                                  bool local_only, struct sl_journal **ret,
-                                                  struct sl_err *err)
+static sl_rc load_journal_if_same_lockers_keepers(struct sl_production *prod,
+                                                  struct sl_journal **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(keeper_tracker) *without_servers = NULL;
     SL_AUTO_FREE(journal) *j = NULL;
     const struct sl_reporter quiet = { prod->reporter.ctx, prod->reporter.is_cancelled, NULL,
                                        NULL };
-    bool skipped = false;
-
-    if (local_only) {
-        SL_TRY(sl_keeper_tracker_new(&without_servers, err));
-        prod->vault->keeper_tracker = without_servers;
-        skipped = mark_servers_unreachable(sl_context_os(sl), prod->vault);
-    }
     const sl_rc rc = sl_journal_load_control_entries(prod->home, prod->vault, SL_TIMEOUT_SKIP_SLOW,
                                                      &quiet, &j, err);
-    prod->vault->keeper_tracker = prod->keeper_tracker;
+
     if (rc == SL_OK && !sl_unread_may_hide_entries(j) && !has_unusable_locker(j) &&
-        (skipped || !has_keeper_change(j)))
+        !has_keeper_change(j))
         *ret = SL_TAKE(j);
     /* If no keeper answered, the keepers may have moved, so let the caller load the journal fully.
      * That does not wait for any server a second time. */
-    return rc == SL_E_RETRY && !skipped ? SL_OK : rc;
+    return rc == SL_E_RETRY ? SL_OK : rc;
 }
 
 static sl_rc load_control_journal_apply_changes(struct sl *sl, struct sl_production *prod,
-                                                bool local_only, struct sl_journal **ret,
-                                                struct sl_err *err)
+                                                struct sl_journal **ret, struct sl_err *err)
 {
     const bool was_control_only = prod->control_only;
 
     if (!has_locker_awaiting_copies(prod->vault))
-        SL_TRY(load_journal_if_same_lockers_keepers(sl, prod, local_only, ret, err));
+        SL_TRY(load_journal_if_same_lockers_keepers(prod, ret, err));
     if (*ret != NULL)
         return SL_OK;
     prod->control_only = true;
@@ -121,10 +93,7 @@ static sl_rc load_journal_in_mode(struct sl *sl, struct sl_production *prod,
     case SL_READ_QUICK:
         return sl_production_sync_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret,
                                                        err);
-    case SL_READ_CHANGES:
-    case SL_READ_LOCAL_CHANGES:
-        return load_control_journal_apply_changes(sl, prod, mode == SL_READ_LOCAL_CHANGES, ret,
-                                                  err);
+    case SL_READ_CHANGES: return load_control_journal_apply_changes(sl, prod, ret, err);
     default: return sl_production_sync_journal(sl, prod, mode == SL_READ_THOROUGH, ret, err);
     }
 }

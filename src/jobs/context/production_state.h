@@ -18,7 +18,6 @@ enum sl_production_read_mode {
     /* Like SL_READ_QUICK, but reads no rolls, and prints nothing unless there is a change to
      * apply. */
     SL_READ_CHANGES,
-    SL_READ_LOCAL_CHANGES, /* the same, but contacts no server unless a folder shows a change */
 };
 
 struct sl_production_state {

@@ -86,8 +86,7 @@ sl_rc sl_copies_note_phrase_written(struct sl_home *h, const struct sl_age_ident
 }
 
 /* A successful recovery shows that both the phrase and the record exist. They count as a copy of
- * the key, so a restored home in RAM does not prevent "safe to format". A home on a disk never
- * prevents it. */
+ * the key, so the restored home does not prevent "safe to format". */
 sl_rc sl_copies_set_recoverable_by_phrase(struct sl_home *h, const struct sl_vault *v,
                                           struct sl_err *err)
 {
@@ -143,12 +142,25 @@ enum sl_only_key sl_copies_only_key_status(struct sl_home *h, const struct sl_va
     return resume.finished ? SL_KEY_ELSEWHERE : resume.interrupted ? SL_KEY_PERHAPS : SL_KEY_HERE;
 }
 
+bool sl_copies_is_only_key(struct sl_home *h, const struct sl_vault *v)
+{
+    return sl_copies_only_key_status(h, v) != SL_KEY_ELSEWHERE;
+}
+
+sl_rc sl_copies_refuse_only_key(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
+{
+    if (!sl_copies_is_only_key(h, v))
+        return SL_OK;
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-not-copied"),
+                      _("this key folder is the film's only key: every card would be lost with it\n"
+                        "  first copy it to another disk: safelight home abroad --out DIR"));
+}
+
 /* ---- Homes that exist only in RAM ---- */
 
 bool sl_copies_is_only_key_in_ram(struct sl_home *h, const struct sl_vault *v)
 {
-    return sl_vault_is_admin_without_trustees(v) && sl_home_is_on_ram_disk(h, v, ".") &&
-           sl_copies_only_key_status(h, v) != SL_KEY_ELSEWHERE;
+    return sl_copies_is_only_key(h, v) && sl_home_is_on_ram_disk(h, v, ".");
 }
 
 void sl_copies_warn_if_key_in_ram(const struct sl *sl, struct sl_home *h, const struct sl_vault *v)

@@ -30,7 +30,13 @@ sl_rc sl_copies_set_recoverable_by_phrase(struct sl_home *h, const struct sl_vau
                                           struct sl_err *err);
 /* Returns whether losing this home would lose the film, as far as the home knows. */
 enum sl_only_key sl_copies_only_key_status(struct sl_home *h, const struct sl_vault *v);
-/* Returns true if this home is, or may be, the only key and is stored in memory (SAFE-23). */
+/* Returns true if this home is, or may be, the film's only key. It then calls no card safe
+ * (SAFE-23). */
+bool sl_copies_is_only_key(struct sl_home *h, const struct sl_vault *v);
+/* Fails for such a home. A write-only key cannot know that the film has only one key, and would
+ * call its cards safe, so call this before making one. */
+sl_rc sl_copies_refuse_only_key(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);
+/* Returns true if sl_copies_is_only_key() is true, and the home is stored in memory. */
 bool sl_copies_is_only_key_in_ram(struct sl_home *h, const struct sl_vault *v);
 /* Prints a warning if sl_copies_is_only_key_in_ram() is true. */
 void sl_copies_warn_if_key_in_ram(const struct sl *sl, struct sl_home *h, const struct sl_vault *v);

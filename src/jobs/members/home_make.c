@@ -34,6 +34,7 @@ static sl_rc build_on_set_vault(struct sl *sl, const struct sl_home_make *job,
     SL_AUTO_CLEAR(production_state) state = { 0 };
     struct sl_kit_lockers lockers;
 
+    SL_TRY(sl_copies_refuse_only_key(from->home, from->vault, err));
     SL_TRY(sl_production_state_read(sl, from, SL_READ_QUICK, &state, err));
     from->journal = SL_TAKE(state.journal);
     SL_TRY(
@@ -82,6 +83,22 @@ static sl_rc store_copy_of_keys(const struct sl_production *from, struct sl_home
         sl_home_is_on_ram_disk(from->home, from->vault, "."))
         SL_TRY(sl_home_identity_store(home, name, to->person, passphrase, from->low_memory, err));
     return sl_home_store_new_vault(home, to, passphrase, from->low_memory, err);
+}
+
+/* The only key needs this note before it calls a card safe. Other homes merely lose some advice
+ * without it, and may be on a write-protected stick. */
+static void note_copy_in_original(struct sl *sl, struct sl_production *from, struct sl_home *copy)
+{
+    struct sl_err cause = { 0 };
+
+    if (!sl_copies_check_durable(sl, copy, from->vault))
+        sl_copies_warn_if_key_in_ram(sl, from->home, from->vault);
+    else if (sl_copies_note_home_copy(from->home, from->vault, true, &cause) != SL_OK &&
+             sl_copies_is_only_key(from->home, from->vault))
+        sl_warn(sl, SL_TAG("key-not-updated"),
+                _("the copy is complete, but the original could not record that: %s\n"
+                  "  use the copy to make kits and to verify cards"),
+                cause.text);
 }
 
 sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_err *err)
@@ -147,10 +164,8 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     SL_TRY(sl_setup_hold_set(home, to->alias, hold, err));
     SL_TRY(store_copy_of_keys(&prod, home, to, alias, passphrase, err));
     sl_identity_warn_weak_home_kdf(sl, passphrase, home);
-    /* Without this note, the original home would keep reporting that it is the only key. */
-    if (!on_set && sl_copies_check_durable(sl, home, to))
-        (void)sl_copies_note_home_copy(prod.home, prod.vault, true, NULL);
-    sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
+    if (!on_set)
+        note_copy_in_original(sl, &prod, home);
     return SL_OK;
 }
 

@@ -323,8 +323,7 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
     SL_TRY(choose_kit_alias(job, ret->alias, err));
     SL_TRY(sl_resume_check_path_defer_exists_error(resume, job->out, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
-    ret->only_key = sl_copies_only_key_status(prod.home, prod.vault);
-    sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
+    SL_TRY(sl_copies_refuse_only_key(prod.home, prod.vault, err));
     SL_TRY(choose_kit_lockers(&run, err));
     if (use_defaults)
         SL_TRY(pick_unused_kit_alias(&run, err));
@@ -381,6 +380,7 @@ sl_rc sl_set_kit_check(struct sl *sl, struct sl_production *prod, const struct s
     bool written = false;
     int locker = -1;
 
+    SL_TRY(sl_copies_refuse_only_key(prod->home, prod->vault, err));
     for (size_t i = 0; i < job->locker_count; i++)
         SL_TRY(sl_production_find_locker(prod->vault, job->lockers[i], &locker, err));
     return find_earlier_set_kit(&run, &written, err);

@@ -403,8 +403,7 @@ struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_pr
     sl_quorum_format_too_few_accepted_warning(prod->vault, j, unlock_problem);
     return (struct sl_audit_args){ .os = sl_context_os(sl),
                                    .unlock_problem = unlock_problem,
-                                   .key_in_memory =
-                                       sl_copies_is_only_key_in_ram(prod->home, prod->vault),
+                                   .only_key = sl_copies_is_only_key(prod->home, prod->vault),
                                    .reporter = &prod->reporter,
                                    .home = prod->home,
                                    .vault = prod->vault,

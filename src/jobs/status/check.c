@@ -455,8 +455,7 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
                 j->revoked_count);
     struct sl_audit_args args = { .os = sl_context_os(sl),
                                   .unlock_problem = &unlock_problem,
-                                  .key_in_memory =
-                                      sl_copies_is_only_key_in_ram(prod.home, prod.vault),
+                                  .only_key = sl_copies_is_only_key(prod.home, prod.vault),
                                   .reporter = &prod.reporter,
                                   .home = prod.home,
                                   .vault = prod.vault,

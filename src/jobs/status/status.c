@@ -101,8 +101,7 @@ static sl_rc summarise_rolls(struct sl *sl, const struct sl_production *prod,
     struct sl_err unlock_problem = { 0 };
     const struct sl_audit_args args = { .os = sl_context_os(sl),
                                         .unlock_problem = &unlock_problem,
-                                        .key_in_memory =
-                                            sl_copies_is_only_key_in_ram(prod->home, prod->vault),
+                                        .only_key = sl_copies_is_only_key(prod->home, prod->vault),
                                         .reporter = &prod->reporter,
                                         .home = prod->home,
                                         .vault = prod->vault,

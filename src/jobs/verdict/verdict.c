@@ -45,6 +45,11 @@ static struct reason_info lookup_guided_reason(enum sl_verdict_reason reason)
 static struct reason_info lookup_key_folder_reason(enum sl_verdict_reason reason)
 {
     const struct reason_info table[SL_UNSAFE_COUNT] = {
+        [SL_UNSAFE_ONLY_KEY] = { "only-key", 0,
+                                 _("this key folder is the film's only key, and the footage is "
+                                   "lost with it: copy it to another disk (safelight home abroad "
+                                   "--out DIR), then run: safelight check"),
+                                 .kind = "key-not-copied" },
         [SL_UNSAFE_KEY_IN_MEMORY] = { "key-memory", 0,
                                       _("the only key to this footage is in memory, and will be "
                                         "lost when this computer is switched off: copy it to a "
@@ -166,6 +171,19 @@ void sl_verdict_set_reason_from(struct sl_verdict_facts *f, enum sl_verdict_reas
                                 const struct sl_err *message)
 {
     sl_verdict_set_reason_text(f, reason, SL_CAUSE(message), "%s", message->text);
+}
+
+void sl_verdict_flag_only_key(struct sl_verdict_facts *f, bool in_memory)
+{
+    /* Where no cache can be bypassed, `check` proves nothing (SAFE-25). */
+    if (!in_memory && f->cannot_bypass_cache)
+        sl_verdict_set_reason_text(
+            f, SL_UNSAFE_ONLY_KEY, SL_TAG("key-not-copied"),
+            _("this key folder is the film's only key, and the footage is lost with it: copy it "
+              "to another disk (safelight home abroad --out DIR), then run the offload again; "
+              "the card is not copied twice"));
+    else
+        sl_verdict_flag_unsafe_reason(f, in_memory ? SL_UNSAFE_KEY_IN_MEMORY : SL_UNSAFE_ONLY_KEY);
 }
 
 uint32_t sl_verdict_flags_from_facts(const struct sl_verdict_facts *f)

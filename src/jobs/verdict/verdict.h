@@ -50,7 +50,8 @@ enum sl_verdict_reason {
     SL_UNSAFE_CARD_DIFFERS, /* caller's text */
     SL_UNSAFE_LACKS_PARTS,
     SL_UNSAFE_DISPUTED,
-    SL_UNSAFE_LOCKER, /* caller's text */
+    SL_UNSAFE_LOCKER,   /* caller's text */
+    SL_UNSAFE_ONLY_KEY, /* this and the next: see sl_verdict_flag_only_key() */
     SL_UNSAFE_KEY_IN_MEMORY,
     SL_UNSAFE_OTHER_OFFLOAD,
     SL_UNSAFE_LATER_ROLL, /* caller's text */
@@ -127,6 +128,9 @@ void sl_verdict_set_reason_text(struct sl_verdict_facts *f, enum sl_verdict_reas
                                 const struct sl_tag *tag, const char *fmt, ...) SL_PRINTF(4, 5);
 void sl_verdict_set_reason_from(struct sl_verdict_facts *f, enum sl_verdict_reason reason,
                                 const struct sl_err *message);
+/* Records that the key folder in use is the film's only key (SAFE-23). Set `cannot_bypass_cache`
+ * first, because the advice depends on it. */
+void sl_verdict_flag_only_key(struct sl_verdict_facts *f, bool in_memory);
 
 /* Decides the verdict. Fills the fields from `safe` to `far`, `reason_kinds` and `kept`. The caller
  * fills the fields that describe the card's content and what happened to it. Returns the conditions

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The warning that `init`, `kit` and `status` print while the home in use is the only key to the
- * film.
+ * The warning that `init` and `status` print while the home in use is the only key to the film.
  */
 #include "base/message.h"
 #include "cli/cmd.h"
