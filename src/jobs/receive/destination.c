@@ -229,10 +229,6 @@ static sl_rc open_destination_folder(struct sl_receive_run *run, struct sl_err *
         sl_warn(run->sl, SL_TAG("folder-in-cloud"),
                 _("a cloud service syncs '%s', so anybody with that account can delete it"),
                 name.text);
-    if (space.in_memory)
-        sl_warn(run->sl, SL_TAG("folder-in-memory"),
-                _("'%s' is on a RAM disk, and is lost when this computer is switched off"),
-                name.text);
     SL_TRY(sl_filestore_new(os, dir.fd, &run->destination, err));
     dir.fd = -1;
     return SL_OK;
@@ -270,6 +266,22 @@ static sl_rc create_destination(struct sl_receive_run *run, struct sl_err *err)
     return open_destination_folder(run, err);
 }
 
+/* The sender skips the rolls that have arrived, so they must outlast this computer's next start. */
+static sl_rc refuse_ram_disk(const struct sl_receive_run *run, const char *folder,
+                             struct sl_err *err)
+{
+    const struct sl_os *os = run->os;
+    SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, folder, FOLDER_FLAGS, 0, 0) };
+    struct sl_os_space space = { 0 };
+
+    if (dir.fd < 0 || os->space(os->self, dir.fd, &space) != 0 || !space.in_memory)
+        return SL_OK;
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("folder-in-memory"),
+                      _("'%s' is on a RAM disk, and is lost when this computer is switched off\n"
+                        "  choose a folder on a disk, and move any earlier copy there"),
+                      sl_printable(run->job->to).text);
+}
+
 sl_rc sl_receive_load_destination(struct sl_receive_run *run, struct sl_err *err)
 {
     const struct sl_parcels_receive *job = run->job;
@@ -288,6 +300,7 @@ sl_rc sl_receive_load_destination(struct sl_receive_run *run, struct sl_err *err
                           _("'%s' is inside the folder of the parcels, where others may delete it\n"
                             "  choose a folder that is not shared"),
                           sl_printable(job->to).text);
+    SL_TRY(refuse_ram_disk(run, exists ? job->to : parent.text, err));
     SL_TRY(sl_received_reject_keeper_folder(run->sl, &run->prod, job->to, err));
     if (!exists)
         return SL_OK;
