@@ -50,6 +50,8 @@ IN_WORKER = """{
                 }
                 throw new DOMException("held by a scanner", rule.error);
             }
+            if (call === "write" && (values[0].data ?? values[0]).length > 2 << 20)
+                throw new DOMException("a full disk would look like a held file", "DataError");
             const made = await real.apply(this, values);
             if (call === "write")
                 place.end = (place.end ?? 0) + (values[0].data ?? values[0]).length;

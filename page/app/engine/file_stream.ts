@@ -10,6 +10,8 @@ import { mayBeHeld, type Retrier } from "./retry";
 import { writeGate } from "./write_gate";
 
 const KEPT_BYTES_MAX = 72 << 20; // A parcel fits, but most restored clips do not.
+/** Chromium may report a full disk as AbortError after a larger write, like a file that is held. */
+const WRITE_BYTES_MAX = 2 << 20;
 
 type Change = (stream: FileSystemWritableFileStream) => Promise<void>;
 
@@ -48,8 +50,11 @@ export class FileStream {
 
     /** @param data must not change afterwards */
     async write(position: number, data: Uint8Array) {
-        await this.apply((stream) =>
-            timedWrite(() => stream.write({ type: "write", position, data })));
+        for (let at = 0; at < data.length; at += WRITE_BYTES_MAX) {
+            const piece = { type: "write", position: position + at,
+                data: data.subarray(at, at + WRITE_BYTES_MAX) } as const;
+            await this.apply((stream) => timedWrite(() => stream.write(piece)));
+        }
         this.writtenBytes += data.length;
         if (this.writtenBytes > KEPT_BYTES_MAX)
             this.changes = null;
