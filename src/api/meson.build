@@ -10,6 +10,7 @@ sources = files(
   'offload_forget.c',
   'passphrase_advice.c',
   'prepare_disk.c',
+  'private_folder.c',
   'repair.c',
   'repair_lost.c',
   'report_folder.c',

@@ -6,6 +6,7 @@
 
 #include "context/files.h"
 #include "context/library_state.h"
+#include "context/private_path.h"
 #include "keeper/keeper.h"
 
 sl_rc sl_prepare_disk(struct sl *sl, const char *path, char ret[SL_PREPARE_DISK_NAME_TEXT],
@@ -16,6 +17,7 @@ sl_rc sl_prepare_disk(struct sl *sl, const char *path, char ret[SL_PREPARE_DISK_
     struct sl_id id;
 
     SL_TRY(sl_file_absolute_path(sl, path, root, sizeof root, err));
+    SL_TRY(sl_private_path_check_new_keeper(sl, root, NULL, err));
     sl_id_generate(&id);
     const struct sl_keeper_config config = {
         .os = sl_context_os(sl), .url = root, .labels = "", .folder = &id, .create = true

@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "context/context.h"
 #include "context/files.h"
+#include "context/private_path.h"
 
 /* The result ends with a dot, so that it exists only if it is a folder. */
 static void parent_of(const char *path, char ret[SL_PATH_MAX + 1])
@@ -43,6 +44,7 @@ sl_rc sl_report_folder_create(struct sl *sl, struct sl_offload *job, const char 
         if (is_on_card)
             return SL_OK;
     }
+    SL_TRY(sl_private_path_check(sl, dir, err));
     if (job->dry_run)
         job->report.dir = parent;
     else if (os->mkdirat(os->self, SL_OS_CWD, dir, 0700) != 0)

@@ -63,9 +63,19 @@ that "cards_and_parcels__agree_on_one_loose_clip" is_card true take.braw
 that "cards_and_parcels__agree_on_an_unknown_recorder" is_card true NINJAV_S001_S001_T001.MOV
 that "cards_and_parcels__agree_on_a_folder_of_videos" is_card false Videos/holiday.mp4
 that "parcels__warn_of_those_videos" heard_kind parcels-beside-clips
-touch other/letter.odt other/memo.m4a
-that "courier__carries_no_loose_clip" \
+that "courier__carries_none_of_them" \
     with_json 2 abroad send --parcels /media/ana/other/out --courier --dry-run
+mkdir other/empty
+that "a_keeper__does_not_travel_with_them" \
+    with_json 5 abroad keeper add --dry-run new=/media/ana/other/empty
+holds_no_key() { # FOLDER: it is somewhere else on the same disk
+    cp -R "$1" other/empty && with_json 5 abroad home abroad --out /media/ana/other/key \
+        --new-no-passphrase && rm -r other/empty/* && "$SAFELIGHT" cards --private /media/ana/other
+}
+that "a_disk_with_a_keeper_in_a_folder__gets_no_key" holds_no_key keepers/1
+abroad send --parcels parcels --courier >/dev/null 2>&1
+that "a_disk_with_a_courier_s_folder__gets_no_key" holds_no_key parcels
+touch other/letter.odt other/memo.m4a
 that "cards__counts_the_clips_of_an_ordinary_disk" \
     yields 0 "j.plugged[0].other_clips == 2 and not j.plugged[0].card" \
     "$SAFELIGHT" cards --only /media/ana/other

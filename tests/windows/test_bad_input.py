@@ -114,8 +114,8 @@ def full_disks(w):
         remount(disk, "size=64m")
         exits(NOT_PROVED, "  and takes the roll once it has space", w.run(*home, *offload("C")))
         w.unplug("U")
-        exits(0, "  which a passphrase command unlocks", w.run(*home, *restore("C", "T:\\C")))
-        same(w.folder / "card-C", disk / "C", "  byte for byte")
+        exits(0, "  which a passphrase command unlocks", w.run(*home, *restore("C", "O:\\other")))
+        same(w.folder / "card-C", w.folder / "O/other", "  byte for byte")
 
 
 with Wine() as wine:

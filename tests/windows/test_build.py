@@ -91,7 +91,7 @@ def unavailable(w):
         done = w.run(*HOME, "--json", *command, env={"LANGUAGE": "fr"})
         check(done.code != 0 and done.json.get("error_kind") == "not-on-windows" and
               "on Windows: " in done.json["error"], f"refuses {' '.join(command)}", done)
-    done = w.run("scrub", "K:\\C0001.MP4", "--out", "E:\\clean")
+    done = w.run("scrub", "K:\\C0001.MP4", "--out", "H:\\clean")
     check(done.code != 0 and "Safelight on Linux" in done.err, "refuses scrub", done)
     check(before == set(w.folder.glob("[EFHK]/**/*")), "  and has written nothing")
 
@@ -137,8 +137,8 @@ def remote_keeper(w):
     done = w.run(*HOME, "offload", "L:\\", "--to=camera", "--roll", "B001", timeout=60)
     check(done.code == 7 and "cannot reach servers" in done.err,
           "offloads to the folders of a production that also has a server", done)
-    done = w.run(*HOME, "restore", "camera/B001", "K:\\out", timeout=60)
-    check(done.code == 0 and (w.folder / "K/out/clip.mov").read_bytes() == clip,
+    done = w.run(*HOME, "restore", "camera/B001", "H:\\out", timeout=60)
+    check(done.code == 0 and (w.folder / "H/out/clip.mov").read_bytes() == clip,
           "  and restores from them", done)
 
 

@@ -66,6 +66,8 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("Parcels cannot go onto a card, into a keeper, or beside your key. Choose an empty folder somewhere else.")],
     "parcels-beside-key": () =>
         [_("%s seems to be a key or kit, which must not travel with parcels. Choose another place."), "file"],
+    "courier-beside-clip": () =>
+        [_("The courier would also carry %s, which is not encrypted. Choose an empty disk."), "file"],
     "parcels-place-unreadable": () =>
         [_("%s cannot be read, and may hold a key. Choose another place."), "file"],
     "parcels-near-key": () =>

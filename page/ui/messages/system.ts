@@ -41,6 +41,13 @@ export const SYSTEM_SENTENCES: Sentences = {
         [_("This folder is in memory, and is lost when the computer is switched off. Use a disk.")],
     "folder-in-cloud": () =>
         [_("A cloud service syncs this folder, so others may read or delete it. Use a USB disk.")],
+    "place-has-keeper": () =>
+        [_("That disk holds a keeper, and must hold only encrypted data. Choose another disk.")],
+    "place-has-parcels": () =>
+        [_("That disk holds parcels, which other people carry or upload. Choose another disk.")],
+    "place-is-card": () => [_("That seems to be a camera card. Choose another disk.")],
+    "keeper-beside-private": () =>
+        [_("That disk holds %s. No key or unencrypted clip may travel with a keeper. Choose an empty disk."), "file"],
     "folder-not-empty": () =>
         [_("This folder is already in use. Choose an empty folder, or another disk.")],
     "file-exists": () =>

@@ -116,14 +116,19 @@ sl_rc sl_windows_check_not_cloud_synced(const struct sl_os *os, const char *path
         return SL_OK;
     if (os->space(os->self, folder.fd, &space) != 0)
         return sl_fail_errno(err, _("cannot examine '%s'"), escaped);
-    if (!space.cloud_synced)
-        return SL_OK;
+    return space.cloud_synced ? sl_windows_fail_cloud_synced(path, err) : SL_OK;
+}
+
+sl_rc sl_windows_fail_cloud_synced(const char *path, struct sl_err *err)
+{
+    char escaped[ESCAPED_BYTES];
+
     return sl_fail_as(
         err, SL_E_REFUSED, SL_TAG("folder-in-cloud", .code = "cloud-folder"),
         _("'%s' is in a folder that OneDrive or another cloud service uploads: keys and "
           "unencrypted files must not be stored there\n"
           "  use a folder on a USB disk instead"),
-        escaped);
+        sl_message_escape(sl_view_of(path), escaped, sizeof escaped));
 }
 
 bool sl_windows_has_no_disk(const struct sl_os *os, const char *path)

@@ -19,6 +19,8 @@ sl_rc sl_windows_check_path(const struct sl_os *os, const char *path, struct sl_
  * would be, in a folder that is uploaded. */
 sl_rc sl_windows_check_not_cloud_synced(const struct sl_os *os, const char *path,
                                         struct sl_err *err);
+/* Makes that refusal, on any system. */
+sl_rc sl_windows_fail_cloud_synced(const char *path, struct sl_err *err);
 /* Returns whether the path is, or would be, on a drive that has no physical disk. */
 bool sl_windows_has_no_disk(const struct sl_os *os, const char *path);
 

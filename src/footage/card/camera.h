@@ -56,10 +56,12 @@ bool sl_camera_is_known_name(const struct sl_card_item *item);
 /* Returns whether a folder of this name belongs to one recording format, as XDROOT does. */
 bool sl_camera_is_format_folder(struct sl_view name);
 
-/* The next two functions list folders, and return 1 for yes, 0 for no, or -1 with errno.
+/* The next three functions list folders, and return 1 for yes, 0 for no, or -1 with errno.
  * Has a camera or recorder used this folder as the root of its card? A verdict uses the more
  * cautious sl_card_folder_might_be_on_card(), for which an empty DCIM is enough. */
 int sl_camera_is_card_root(const struct sl_os *os, int folder, bool is_whole_disk);
+/* The same, but loose clips do not count. */
+int sl_camera_has_card_folders(const struct sl_os *os, int folder);
 /* Is this subfolder of `parent` one that cameras create in the root of a card? */
 int sl_camera_is_top_folder(const struct sl_os *os, int parent, const struct stat *folder);
 

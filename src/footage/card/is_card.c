@@ -327,6 +327,17 @@ int sl_camera_is_card_root(const struct sl_os *os, int folder, bool is_whole_dis
     return errnum != 0 ? -1 : 0;
 }
 
+int sl_camera_has_card_folders(const struct sl_os *os, int folder)
+{
+    struct root_counts counts = { 0 };
+    int errnum = 0;
+
+    if (folder_shows_use((struct use_search){ os, folder, ".", 0, false, &errnum, &counts }))
+        return 1;
+    errno = errnum;
+    return errnum != 0 ? -1 : 0;
+}
+
 static bool is_this_camera_folder(void *ctx, const struct sl_os_entry *entry)
 {
     const struct folder_ctx *scan = ctx;

@@ -76,7 +76,8 @@ static sl_rc fail_unless_system_file(const struct sl_key_search *search, struct 
     const char *path = search->item.path;
     char shown[SL_CARD_SHOWN_BYTES];
 
-    if (sl_system_files_find_folder(path) != NULL || sl_system_files_match_path(path) ||
+    if (search->skips_unreadable || sl_system_files_find_folder(path) != NULL ||
+        sl_system_files_match_path(path) ||
         (errno == EACCES && strncmp(path, ".Trash", strlen(".Trash")) == 0))
         return SL_OK;
     return sl_fail_errno(err, _("cannot read '%s', which may hold a key"),
@@ -90,8 +91,10 @@ static sl_rc search_file(struct sl_key_search *search, int dir, const char *name
     const bool is_clip = sl_clip_kind_of(search->item.path) != SL_CLIP_KIND_NONE &&
                          !sl_card_is_os_file(name, (uint64_t)st->st_size);
 
-    search->has_clips = search->has_clips || is_clip || sl_camera_is_known_name(&search->item);
-    search->has_clips_at_top |= is_clip && strchr(search->item.path, '/') == NULL;
+    if (is_clip && search->clip[0] == '\0')
+        (void)snprintf(search->clip, sizeof search->clip, "%s", search->item.path);
+    if (search->camera_file[0] == '\0' && sl_camera_is_known_name(&search->item))
+        (void)snprintf(search->camera_file, sizeof search->camera_file, "%s", search->item.path);
     if (!S_ISREG(st->st_mode) || st->st_size > KEY_FILE_BYTES_MAX)
         return SL_OK;
     SL_AUTO_FD file = { os, os->open(os->self, dir, name, O_RDONLY | O_NONBLOCK, 0, 0) };

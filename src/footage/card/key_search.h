@@ -16,10 +16,12 @@ struct sl_key_search {
     const struct sl_os *os;
     struct sl_reporter reporter;
     uint64_t names_left; /* the search fails after this many files and folders */
-    bool has_key, has_clips;
-    bool has_clips_at_top;    /* directly in the searched folder */
+    bool skips_unreadable;
+    bool has_key;
+    char clip[SL_PATH_MAX + 1];        /* the path of the first clip, or "" */
+    char camera_file[SL_PATH_MAX + 1]; /* the same for anything that a camera has named */
     struct sl_card_item item; /* its path is that of the key, or of what could not be read */
 };
-/* Searches an open folder and its subfolders for a key folder, a kit or an age identity. Fails if
- * anything outside an operating system's own folders cannot be read. */
+/* Searches an open folder and its subfolders for a key folder, a kit or an age identity. Unless it
+ * skips them, fails if files outside an operating system's own folders cannot be read. */
 sl_rc sl_key_search_run(struct sl_key_search *search, int folder, struct sl_err *err);

@@ -286,6 +286,8 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
                        _("missing entry id; to list the entries: safelight entry list"));
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
+    if (!job->bare)
+        SL_TRY(sl_private_path_check(sl, job->out, err));
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));

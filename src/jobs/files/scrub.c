@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/private_path.h"
 #include "context/stream.h"
 #include "media/sandbox.h"
 #include "media/scrub.h"
@@ -223,6 +224,7 @@ static sl_rc prepare_scrub(struct scrubber *s, struct sl_err *err)
     if (s->job->out == NULL || s->job->out[0] == '\0')
         return sl_fail(err, SL_E_USAGE,
                        _("give a new folder for the copies without metadata: --out DIR"));
+    SL_TRY(sl_private_path_check(s->sl, s->job->out, err));
     const char *problem = sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(os));
     if (problem != NULL)
         return sl_fail(err, SL_E_SYSTEM, _("cannot make copies on this machine: %s"), problem);

@@ -14,6 +14,7 @@
 #include "context/append_rights.h"
 #include "context/credentials.h"
 #include "context/entry_writer.h"
+#include "context/private_path.h"
 #include "format/control_bodies.h"
 #include "keepers/free_space.h"
 #include "members/resume.h"
@@ -95,6 +96,7 @@ sl_rc sl_new_keeper_append(struct sl *sl, const struct sl_keeper_add *job, struc
     SL_TRY(read_credentials(sl, job, v, keeper_index, err));
     SL_TRY(sl_keeper_kind_of(v->keepers[keeper_index].url, &kind, err));
     SL_TRY(sl_credentials_reject_keeper_in_home(sl, &job->at, &v->keepers[keeper_index], err));
+    SL_TRY(sl_private_path_check_keeper_info(sl, &v->keepers[keeper_index], job->at.home, err));
     SL_TRY(sl_credentials_pin_host_key(sl, &job->at, v, keeper_index, err));
     sl_credentials_warn_file_system(sl, &v->keepers[keeper_index]);
     sl_id_generate(&v->keepers[keeper_index].id);

@@ -14,6 +14,7 @@
 #include "base/io_error.h"
 #include "base/message.h"
 #include "context/lost_news.h"
+#include "context/private_path.h"
 #include "context/production.h"
 #include "home/lost_keepers.h"
 #include "home/secret_files.h"
@@ -364,6 +365,7 @@ static sl_rc open_or_create_folder_for_copy(const struct sl_home_held *h, const 
                          : snprintf(ret, SL_KIT_PATH_BYTES, "%s/safelight-%u", disk, i);
         if (len < 0 || (size_t)len >= SL_KIT_PATH_BYTES)
             return sl_fail(err, SL_E_USAGE, _("the path of the key folder is too long"));
+        SL_TRY(sl_private_path_check(h->sl, ret, err));
         SL_TRY(sl_home_open(sl_context_os(h->sl), ret, true, &candidate, err));
         SL_TRY(detect_existing_copy(h, candidate, copied, err));
         if (!*copied && sl_home_check_empty(candidate, err) != SL_OK)

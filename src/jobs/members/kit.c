@@ -16,6 +16,7 @@
 #include "context/files.h"
 #include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
+#include "context/private_path.h"
 #include "context/quorum.h"
 #include "context/recipients.h"
 #include "format/control_bodies.h"
@@ -321,6 +322,7 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
             err, SL_E_USAGE,
             _("name the lockers that the kit may write to, and the file to save the kit in"));
     SL_TRY(choose_kit_alias(job, ret->alias, err));
+    SL_TRY(sl_private_path_check(sl, job->out, err));
     SL_TRY(sl_resume_check_path_defer_exists_error(resume, job->out, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
     SL_TRY(sl_copies_refuse_only_key(prod.home, prod.vault, err));
@@ -357,6 +359,7 @@ static sl_rc find_earlier_set_kit(struct kit_run *run, bool *written, struct sl_
     *resume =
         (struct sl_resume){ .sl = run->sl, .home = run->prod->home, .vault = run->prod->vault };
     SL_TRY(choose_kit_alias(run->job, run->ret->alias, err));
+    SL_TRY(sl_private_path_check(run->sl, run->job->out, err));
     SL_TRY(sl_resume_check_path_defer_exists_error(resume, run->job->out, err));
     sl_resume_hash_text_arg(resume, "kit for a set");
     sl_resume_hash_text_arg(resume, run->ret->alias);

@@ -18,6 +18,7 @@
 #include "base/windows_paths.h"
 #include "context/append_rights.h"
 #include "context/credentials.h"
+#include "context/private_path.h"
 #include "format/control_bodies.h"
 #include "members/home_copies.h"
 #include "members/invitation_check.h"
@@ -375,6 +376,18 @@ static sl_rc detect_earlier_setup(struct setup_run *run, bool *exists, struct sl
     return *exists && !run->started_before ? sl_setup_fail_name_taken(run, err) : SL_OK;
 }
 
+/* It runs before the administrator's key is created, which may be the key on a keeper's disk. */
+static sl_rc check_keeper_disks(const struct setup_run *run, struct sl_err *err)
+{
+    for (size_t i = 0; i < run->job->keeper_count; i++) {
+        struct sl_keeper_info keeper = { 0 };
+        SL_TRY(sl_keeper_parse_setup_spec(run->job->keepers[i], &keeper, err));
+        SL_TRY(sl_credentials_reject_keeper_in_home(run->sl, &run->job->at, &keeper, err));
+        SL_TRY(sl_private_path_check_keeper_info(run->sl, &keeper, run->job->at.home, err));
+    }
+    return SL_OK;
+}
+
 static sl_rc create_production(struct setup_run *run, struct sl_init_done *result,
                                struct sl_err *err)
 {
@@ -387,6 +400,7 @@ static sl_rc create_production(struct setup_run *run, struct sl_init_done *resul
     sl_setup_hash_args(run);
     if (exists)
         return sl_setup_resume(run, result, err);
+    SL_TRY(check_keeper_disks(run, err));
     SL_TRY(get_admin_identity(run->sl, run->job, &home, &me, err));
     SL_TRY(generate_vault(run->sl, run->job, me.person, run->vault, err));
     if (home != NULL)

@@ -87,7 +87,7 @@ static sl_rc reject_unsuitable_ancestor(const struct sl_packing *run, int dir,
     return is_card < 0 ? fail_cannot_use_parcel_folder(run, err) : SL_OK;
 }
 
-/* Whoever uploads or carries `dir` would take its keys along. */
+/* Whoever uploads or carries `dir` would take its keys and clips along. */
 static sl_rc reject_keys(const struct sl_packing *run, int dir, struct sl_err *err)
 {
     struct sl_key_search search = { .os = run->os,
@@ -111,10 +111,16 @@ static sl_rc reject_keys(const struct sl_packing *run, int dir, struct sl_err *e
                             "  a key must never travel with parcels: choose an empty disk, or an "
                             "empty folder on this computer"),
                           sl_printable(run->job->folder).text, cause.text);
-    if (search.has_clips_at_top && run->job->courier)
-        return fail_unsuitable_parcel_folder(
-            run, _("the courier would also carry clips that are not encrypted"), err);
-    if (search.has_clips)
+    const char *clip = search.clip[0] != '\0' ? search.clip : search.camera_file;
+    if (clip[0] != '\0' && run->job->courier)
+        return sl_fail_as(err, SL_E_USAGE,
+                          SL_TAG("courier-beside-clip", .code = "parcels-folder",
+                                 .file = sl_printable(clip).text),
+                          _("parcels cannot go into '%s': the courier would also carry '%s', which "
+                            "is not encrypted\n"
+                            "  choose an empty disk: a deleted clip can often be recovered"),
+                          sl_printable(run->job->folder).text, sl_printable(clip).text);
+    if (clip[0] != '\0')
         sl_warn(run->sl, SL_TAG("parcels-beside-clips"),
                 _("the disk for the parcels also holds clips that are not encrypted\n"
                   "  if it is a camera card, or if somebody will carry it, use another disk"));

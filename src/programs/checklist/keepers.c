@@ -3,6 +3,7 @@
  * The checklist's keepers: their addresses and credentials, which of them a raid would take, and
  * how many are needed to restore the film.
  */
+#include "context/private_path.h"
 #include "keepers/raids.h"
 
 #include <stdio.h>
@@ -73,6 +74,7 @@ static sl_rc configure_keeper(struct sl_checklist_cmd *cmd, struct sl_checklist_
     }
     SL_TRY(sl_keeper_kind_of(k->url, &kind, err));
     SL_TRY(sl_credentials_reject_keeper_in_home(cmd->sl, &cmd->at, k, err));
+    SL_TRY(sl_private_path_check_keeper_info(cmd->sl, k, cmd->at.home, err));
     if (cmd->job->access != NULL)
         SL_TRY(sl_credentials_load_file(cmd->sl, v, 0, cmd->job->access, NULL, 0, err));
     SL_TRY(sl_credentials_pin_host_key(cmd->sl, &cmd->at, v, 0, err));

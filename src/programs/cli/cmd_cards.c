@@ -7,6 +7,7 @@
 
 #include <stdio.h>
 
+#include "api/private_folder.h"
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/message_json.h"
@@ -20,15 +21,17 @@ const char *sl_cmd_cards_help(void)
              "\n"
              "example: safelight cards --test /media/a\n"
              "\n"
-             "usage: safelight cards [--only FOLDER | --test FOLDER]\n"
+             "usage: safelight cards [--only FOLDER | --test FOLDER | --private FOLDER]\n"
              "\n"
              "Looks in /media, /run/media and /mnt. Reads only file names, writes nothing and\n"
              "needs no production. Also lists disks that are plugged in but not mounted, with\n"
              "the likely reason. Exit 3: nothing is mounted.\n"
              "\n"
-             "      --only FOLDER  list only this folder\n"
-             "      --test FOLDER  list nothing; test whether a keeper could store footage in\n"
-             "                     FOLDER, by writing one file and removing it\n");
+             "      --only FOLDER     list only this folder\n"
+             "      --test FOLDER     list nothing; test whether a keeper could store footage\n"
+             "                        in FOLDER, by writing one file and removing it\n"
+             "      --private FOLDER  list nothing; exit 5 if keys and unencrypted files must\n"
+             "                        not go into FOLDER\n");
 }
 
 static void print_plugged_disk(struct sl_cli_out *o, const struct sl_plugged *p)
@@ -157,15 +160,18 @@ static sl_rc test_folder_for_storage(struct sl_cli *c, const char *folder, struc
 
 sl_rc sl_cmd_cards(struct sl_cli *c, struct sl_err *err)
 {
-    const char *folder_to_test = NULL, *only = NULL;
+    const char *folder_to_test = NULL, *only = NULL, *private_folder = NULL;
     const struct sl_cli_option options[] = { { "test", .text = &folder_to_test },
                                              { "only", .text = &only },
+                                             { "private", .text = &private_folder },
                                              { 0 } };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
-    if (only != NULL && folder_to_test != NULL)
-        return sl_fail(err, SL_E_USAGE, _("--only cannot be used with --test"));
+    if ((only != NULL) + (folder_to_test != NULL) + (private_folder != NULL) > 1)
+        return sl_fail(err, SL_E_USAGE, _("use only one of --only, --test and --private"));
+    if (private_folder != NULL)
+        return sl_private_folder_check(c->sl, private_folder, err);
     if (folder_to_test != NULL)
         return test_folder_for_storage(c, folder_to_test, err);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "cards");

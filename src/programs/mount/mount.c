@@ -13,6 +13,7 @@
 #include "base/limits.h"
 #include "base/message.h"
 #include "context/library_state.h"
+#include "context/private_path.h"
 #include "mount/internal.h"
 #include "pipeline/threads.h"
 
@@ -169,6 +170,7 @@ sl_rc sl_mount_serve(struct sl *sl, const struct sl_mount *job, struct sl_err *e
     const struct sl_os *os = sl_context_os(sl);
 
     SL_TRY(sl_mount_prepare_dir(os, job->dir, err));
+    SL_TRY(sl_private_path_check(sl, job->dir, err));
     SL_TRY(check_fuse_device_exists(os, err));
     SL_TRY(sl_look_open(sl, &job->look, &m.reader, err));
     sl_rc rc = mount_fuse_session(&m, err);

@@ -10,6 +10,7 @@
 #include "base/err.h"
 #include "base/message.h"
 #include "base/own.h"
+#include "context/ancestors.h"
 #include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
 #include "rehearse/story.h"
@@ -61,7 +62,7 @@ static struct sl_work_path mail_file_path(const struct sl_rehearsal *r, enum sl_
 static sl_rc create_rehearsal_folders(struct sl_rehearsal *r, struct sl_err *err)
 {
     static const char *const folders[] = { SL_WORK_PEOPLE, SL_WORK_MAIL, SL_WORK_CAPTURE,
-                                           SL_WORK_KEEPERS };
+                                           SL_WORK_KEEPERS, SL_ANCESTORS_REHEARSAL_MARK };
     char name[64];
 
     for (size_t i = 0; i < sizeof folders / sizeof *folders; i++)

@@ -11,6 +11,8 @@
 #include "base/message.h"
 #include "base/own.h"
 #include "base/user_paths.h"
+#include "context/ancestors.h"
+#include "context/private_path.h"
 #include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
 
@@ -137,6 +139,8 @@ sl_rc sl_rehearse_create_work_dir(struct sl_rehearsal *r, struct sl_err *err)
         path = name;
     }
     SL_TRY(set_absolute_work_path(r, path, err));
+    if (r->job->card != NULL) /* The user's own footage is copied there. */
+        SL_TRY(sl_private_path_check(r->sl, r->work_dir.path, err));
     r->work_dir.created = os->mkdirat(os->self, SL_OS_CWD, r->work_dir.path, 0700) == 0;
     if (!r->work_dir.created && errno != EEXIST)
         return sl_fail_errno(err, _("'%s' cannot be created"), sl_printable(r->work_dir.path).text);
@@ -196,11 +200,12 @@ sl_rc sl_rehearse_check_free_space(struct sl_rehearsal *r, uint64_t card_bytes, 
 sl_rc sl_rehearse_remove_work_dir(struct sl_rehearsal *r, struct sl_err *err)
 {
     static const char *const folders[] = {
-        SL_WORK_CARD,         SL_WORK_AUDIO_CARD,  SL_WORK_CAPTURE,      SL_WORK_ADMIN,
-        SL_WORK_PEOPLE,       SL_WORK_MAIL,        SL_WORK_KEEPERS,      SL_WORK_SAVED_KEEPERS,
-        SL_WORK_SAVED_PEOPLE, SL_WORK_KEEPER_COPY, SL_WORK_RESTORED,     SL_WORK_SEIZED,
-        SL_WORK_FILM,         SL_WORK_FESTIVAL,    SL_WORK_EARLY_PEOPLE, SL_WORK_PARCELS,
-        SL_WORK_RECEIVED,
+        SL_WORK_CARD,        SL_WORK_AUDIO_CARD,    SL_WORK_CAPTURE,
+        SL_WORK_ADMIN,       SL_WORK_PEOPLE,        SL_WORK_MAIL,
+        SL_WORK_KEEPERS,     SL_WORK_SAVED_KEEPERS, SL_WORK_SAVED_PEOPLE,
+        SL_WORK_KEEPER_COPY, SL_WORK_RESTORED,      SL_WORK_SEIZED,
+        SL_WORK_FILM,        SL_WORK_FESTIVAL,      SL_WORK_EARLY_PEOPLE,
+        SL_WORK_PARCELS,     SL_WORK_RECEIVED,      SL_ANCESTORS_REHEARSAL_MARK,
     };
     const struct sl_os *os = r->os;
 

@@ -99,6 +99,7 @@ static const struct web_job JOBS[] = {
     { "files", 0, { "ls", "-r", "--", "{what}" } },
     { "search", 0, { "ls", "--", "{pattern}" } },
     { "browse", WEB_STREAM, { "split", "--batch" } },
+    { "test-private", WEB_KEYLESS, { "cards", "--private={disk}" } },
     { "mount", WEB_MOUNT, { "mount", "{folder}" } },
     { "restore",
       WEB_SHARED,
