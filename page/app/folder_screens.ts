@@ -16,9 +16,11 @@ import { world } from "../ui/core/world";
 import { parcelsAmong } from "../ui/parcels/dropped";
 import { takeDroppedFiles, takeParcels } from "../ui/people/drop";
 import { withoutSystemFiles } from "./card_files";
+import { askWhichDiskWasErased, erasedDiskQuestion } from "./erased_disk";
 import { handleTree, scanTree } from "./folder_scan";
 import {
     addFolder, canWriteFolders, dropFolder, type Folder, folders, type FolderSource,
+    whyFolderIsNotPrivate,
 } from "./folders";
 import { askOffline, refusesWriting, writingAdvice, requireWritable } from "./offline";
 import { parcelsInFolder } from "./parcels";
@@ -26,6 +28,8 @@ import { parcelsInFolder } from "./parcels";
 interface Choosing {
     /** the page will write there */
     write?: boolean;
+    /** keys or unencrypted files will go there */
+    isPrivate?: () => boolean;
     /** the dialog asks for the permission to write, but a read-only disk will do */
     prefersWriting?: boolean;
     /** a card, which is read from a list of its files (PAGE-2) */
@@ -36,6 +40,7 @@ interface Choosing {
     offered?: Folder;
     /** a sentence, if it is the wrong folder */
     refuse?: (disk: Folder) => Content;
+    onRefusal?: (disk: Folder) => void;
 }
 
 type Dropped = FileSystemDirectoryHandle | FileSystemFileHandle | null | undefined;
@@ -83,14 +88,16 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
         busy++;
         draw();
         const disk = await within(addFolder({ ...source, card: how.list }).catch(() => undefined));
-        const refuses = disk && how.write && !how.refuse?.(disk) &&
+        const exposes = disk && how.isPrivate?.() && await whyFolderIsNotPrivate(disk);
+        const refuses = disk && how.write && !exposes && !how.refuse?.(disk) &&
             await within(refusesWriting(disk));
         busy--;
         if (disk === undefined)
             return unreadable();
-        if (!refuses && !how.refuse?.(disk))
+        if (!exposes && !refuses && !how.refuse?.(disk))
             return took(disk), draw();
-        complain(() => refuses ? writingAdvice(disk) : how.refuse?.(disk));
+        complain(exposes || (() => refuses ? writingAdvice(disk) : how.refuse?.(disk)));
+        how.onRefusal?.(disk);
         // Its keepers may have replaced earlier choices, so they stay.
         return !before.includes(disk) && disk.keepers === 0 && dropFolder(disk);
     };
@@ -116,9 +123,9 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
         complain(() => files.length === 0 && _("That folder is empty. Choose another one."));
         return files.length > 0 && take({ files, systemFiles: all.length - files.length });
     };
-    return (words = _("Choose a folder"), kind = "main") => {
+    return (words = _("Choose a folder"), kind = "main", belowProblem?: Content) => {
         Object.assign(dropTarget(), { screen: stage.name, take: dropped });
-        return [wrong(problem()), make("div drop", { "aria-busy": String(busy > 0) },
+        return [wrong(problem()), belowProblem, make("div drop", { "aria-busy": String(busy > 0) },
             button("choose-folder", words, pick, kind),
             byList && make("input", { id: "folder-list", type: "file", webkitdirectory: "",
                 hidden: "", autocomplete: "off", onchange: listed }),
@@ -166,22 +173,35 @@ export async function askKeepers(always?: boolean): Promise<true | Back> {
     const any = () => folders().some((disk) => disk.keepers > 0);
     const useful = (disk: Folder) =>
         disk.keepers + disk.homes.length + disk.kits.length > 0;
+    const { key } = session;
+    let mayBeErased = false;
     // A kit is for backups. One prompt for writing then replaces two, and a screen between them.
-    const chooser = folderChooser({ write: session.key?.kit, refuse: (disk) => !useful(disk) && [
+    const chooser = folderChooser({ write: key?.kit, refuse: (disk) => !useful(disk) && [
         say(_("No keeper was found in %s."), disk.name), " ",
         _("A keeper is a folder whose name has 32 letters and digits. Choose it, or its disk.")],
-    }, () => {});
-    return (any() && !always) || question<true | Back>("choose-keepers", (done) => [
+    onRefusal: (disk) => { mayBeErased = !useful(disk); } }, () => { mayBeErased = false; });
+    const erased = (done: (answer: "erased") => void) =>
+        key && mayBeErased && erasedDiskQuestion(() => done("erased"));
+    if (any() && !always)
+        return true;
+    const answer = await question<true | Back | "erased">("choose-keepers", (done) => [
         heading(_("Choose the disks that store the film")),
-        big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
-        big(_("Plug in the disks that are here, and choose one after another. Leave the others where they are.")),
+        !(key && mayBeErased) && [ // The question needs their place on a small screen.
+            big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
+            big(_("Plug in the disks that are here, and choose one after another. Leave the others where they are."))],
         !any() && !session.key?.kit &&
             soft(_("If the film comes to you in parcels, choose the folder in which you store them.")),
         folders().some(useful) && make("ul folders", {},
             folders().filter(useful).map(folderRow)),
-        any() ? chooser(_("Choose another disk"), "") : chooser(),
+        any() ? chooser(_("Choose another disk"), "", erased(done))
+            : chooser(undefined, undefined, erased(done)),
         any() && button("continue", _("I have chosen all my disks"), () => done(true), "main"),
         !any() && session.key
             ? button("no-disks", _("I have no disk here"), () => done(BACK), "link")
             : back(done)]);
+    if (answer !== "erased")
+        return answer;
+    if (key)
+        await askWhichDiskWasErased(key);
+    return askKeepers(true);
 }

@@ -5,7 +5,8 @@
 
 import { keyOf } from "../ui/core/keys";
 import { bytesOf } from "../ui/core/paths";
-import { draw } from "../ui/core/screen";
+import { whyNotPrivate } from "../ui/core/private_place";
+import { draw, within } from "../ui/core/screen";
 import { type Disk, world } from "../ui/core/world";
 import { type DiskUse } from "../ui/setup/disks";
 import { isAndroid } from "./android";
@@ -166,6 +167,26 @@ export async function enclosingFolders(inner: Folder) {
     const encloses = await Promise.all(all.map((outer) => outer === inner ||
         (inner.handle && outer.handle?.resolve?.(inner.handle).catch(() => null))));
     return all.filter((_outer, i) => encloses[i]);
+}
+
+/** Asks the program about a folder, and about each chosen folder that it is in. */
+export async function whyFolderIsNotPrivate(inner: Folder) {
+    for (const disk of await within(enclosingFolders(inner))) {
+        const problem = await whyNotPrivate(disk);
+        if (problem)
+            return problem;
+    }
+    return undefined;
+}
+
+/** A handle is only a path, and another disk may have taken the drive letter or the name. */
+export async function isAnyStillThere(found: Found[]) {
+    const exists = async ({ tree }: Found) => {
+        const { handle } = tree.source();
+        await (handle?.kind === "file" ? handle.getFile() : handle?.keys().next());
+        return true;
+    };
+    return (await Promise.all(found.map((one) => exists(one).catch(() => false)))).includes(true);
 }
 
 /** Whether a folder can be read now. Linux may leave an empty one behind. */

@@ -13,9 +13,10 @@ import { useChrome } from "../ui/core/navigation";
 import { big, heading, progressRow, soft, warning, wrong } from "../ui/core/parts";
 import { nameOf } from "../ui/core/paths";
 import { timeLeft } from "../ui/core/progress";
-import { type Back, BACK, question, within } from "../ui/core/screen";
+import { type Back, BACK, moment, question, type View, within } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
 import { amount, say } from "../ui/core/text";
+import { type Disk } from "../ui/core/world";
 import { type Restored } from "../ui/footage/answers";
 import { type ClipSource, type FootageHost } from "../ui/footage/host";
 import { exactPath } from "../ui/footage/namesakes";
@@ -23,7 +24,9 @@ import { type StoredFile } from "../ui/footage/reader";
 import { notEncrypted, savedWith, type SaveRequest } from "../ui/footage/save";
 import { arrivals } from "../ui/parcels/arrivals";
 import { askFolder } from "./folder_screens";
-import { canWriteFolders, enclosingFolders, type Folder, folders } from "./folders";
+import {
+    canWriteFolders, enclosingFolders, type Folder, folders, rescan, whyFolderIsNotPrivate,
+} from "./folders";
 import { downloadClip } from "./footage_download";
 import { addJobs } from "./job_table";
 import { hostRun } from "./jobs";
@@ -138,40 +141,54 @@ async function fetchForPlayer(file: StoredFile, key: Key): Promise<ClipSource> {
     return { address: state.address, answer };
 }
 
-/** Beside a copy from parcels there may be a folder for footage: that disk is the editor's own. */
-function unfitForFootage(disk: Folder, isChosen = true) {
-    if (disk.keeperFolders.some((one) => !one.received))
-        return say(_("%s holds a keeper, and must hold only encrypted data. Choose another disk."),
-            disk.name);
+/** The app keeps a folder for one use. Footage may be in another folder of the parcels' store. */
+function hasOtherUse(disk: Folder, isChosen = true) {
     if (disk.keepers > 0 && isChosen)
         return say(_("%s stores the parcels. Choose another folder."), disk.name);
     return disk.homes.length + disk.kits.length > 0 &&
         say(_("%s holds a key or kit. Save the footage somewhere else."), disk.name);
 }
 
-async function askFootageFolder(request: SaveRequest, key: Key) {
-    let around: Folder | undefined;
+async function whyInUse(disk: Folder): Promise<View | undefined> {
+    const used = (await within(enclosingFolders(disk)))
+        .find((one) => hasOtherUse(one, one === disk));
+    return used && (() => hasOtherUse(used, used === disk));
+}
+
+/** A disk that is unplugged passes, because the save reports that. */
+async function whyNotAgain(disk: Folder) {
+    moment();
+    await within(rescan(disk).catch(() => undefined));
+    return await whyFolderIsNotPrivate(disk) ?? whyInUse(disk);
+}
+
+async function askFootageFolder(request: SaveRequest, key: Key, earlier?: Folder) {
+    const shown = { problem: earlier && await whyNotAgain(earlier) };
+    if (earlier && !shown.problem)
+        return earlier;
     const view = () => [heading(say(_("Choose a disk for %s"), request.title())),
         big(say(_("This needs %s of free space."), amount(request.bytes))), notEncrypted(),
         request.note?.() ??
             soft(_("To continue an interrupted save, choose the same folder as before.")),
-        wrong(around && unfitForFootage(around, false))];
+        wrong(shown.problem?.())];
     // The key folder remembers which rolls are saved.
     const stick = (request.job === "restore-film" || arrivals()) &&
         folders().find((one) => one === key.disk);
+    const how = { write: true, isPrivate: () => true, refuse: hasOtherUse,
+        onRefusal: () => { shown.problem = undefined; } };
     for (;;) {
-        const disk = await askFolder("save", view, { write: true, refuse: unfitForFootage });
+        const disk = await askFolder("save", view, how);
         if (disk === BACK)
             return BACK;
-        around = (await within(enclosingFolders(disk))).find((one) => unfitForFootage(one, false));
-        if (!around)
+        Object.assign(shown, { problem: await whyInUse(disk) });
+        if (!shown.problem)
             return stick && await allowWriting(stick) === BACK ? BACK : disk;
     }
 }
 
-async function askDestination(request: SaveRequest, key: Key) {
+async function askDestination(request: SaveRequest, key: Key, earlier?: Disk) {
     if (canWriteFolders)
-        return askFootageFolder(request, key);
+        return askFootageFolder(request, key, folders().find((one) => one === earlier));
     await (request.clip ? downloadClip(request.clip, key) : question<Back>("use-chrome", (done) => [
         useChrome(), big(_("In this browser, you can save one clip at a time.")), back(done)]));
     return BACK;

@@ -8,7 +8,7 @@ import { languages } from "../common/language";
 import { proxyAnswer, setWantsProxies } from "../ui/backup/proxy_choice";
 import { type KeyFile } from "../ui/core/keys";
 import { chooseLanguage, chosenLanguage } from "../ui/shell/shell";
-import { diskOfKey, kitStateFolder } from "./kit_state";
+import { diskOfKey, kitStateFolder, pluggedKit } from "./kit_state";
 import { isPermitted } from "./offline";
 import { isPractice } from "./practice/mode";
 import { mayWrite, writeInWorker } from "./runner";
@@ -44,10 +44,11 @@ export async function loadKitSettings(kit: KeyFile) {
     Object.assign(state, { current: { kit, stored: JSON.stringify({ language, proxies }) } });
 }
 
-/** Call it every second. It waits until the page may write, and tries each change once. */
+/** Call it every second. It waits until it can write to the stick, and tries each change once. */
 export async function saveKitSettings() {
     const { current } = state, text = settingsText(), disk = current && diskOfKey(current.kit);
-    if (!current || !disk || text === current.stored || !mayWrite() || !await isPermitted(disk))
+    if (!current || !disk || text === current.stored || !mayWrite() ||
+        !await isPermitted(disk) || !await pluggedKit(current.kit))
         return;
     Object.assign(current, { stored: text });
     const folder = await kitStateFolder(current.kit, true);

@@ -6,7 +6,7 @@ import { begin, ending } from "../ui/core/jobs";
 import { type Key, type KeyFile } from "../ui/core/keys";
 import { within } from "../ui/core/screen";
 import { loadStatus } from "../ui/core/status";
-import { folders } from "./folders";
+import { folders, isAnyStillThere } from "./folders";
 import { removeFolder, setFolder } from "./runner";
 
 const STATE_FOLDER = "safelight-state";
@@ -15,9 +15,15 @@ export function diskOfKey(key: KeyFile) {
     return folders().find((one) => one.path === key.disk?.path);
 }
 
+/** @returns nothing while its stick is unplugged, also if a card has taken the stick's path */
+export async function pluggedKit(key: KeyFile) {
+    const disk = diskOfKey(key), kit = disk?.found.kits[disk.kits.indexOf(key.paths.kit ?? "")];
+    return kit && await isAnyStillThere([kit]) ? kit : undefined;
+}
+
 /** @returns nothing if it does not exist, or cannot be created */
 export async function kitStateFolder(key: KeyFile, create = false) {
-    const disk = diskOfKey(key), kit = disk?.found.kits[disk.kits.indexOf(key.paths.kit ?? "")];
+    const disk = diskOfKey(key), kit = await pluggedKit(key);
     let handle = kit && disk?.handle;
     for (const name of kit && disk?.mounts.includes(disk.name) ? kit.path.slice(0, -1) : [])
         handle = await handle?.getDirectoryHandle(name).catch(() => undefined);

@@ -10,7 +10,9 @@ import { messageText } from "../ui/core/messages";
 import { big, heading, soft, wrong } from "../ui/core/parts";
 import { type Back, BACK, draw, question, within } from "../ui/core/screen";
 import { APART, named, say } from "../ui/core/text";
-import { canWriteFolders, dropFolder, type Folder, folders, mountFolder } from "./folders";
+import {
+    canWriteFolders, dropFolder, type Folder, folders, isAnyStillThere, mountFolder,
+} from "./folders";
 import { isPausedOnline } from "./jobs";
 import { isPractice } from "./practice/mode";
 import { confirmSafeBrowsingOff, mayWrite, testWriting } from "./runner";
@@ -105,8 +107,11 @@ function holdsFilmOrKey(disk: Folder) {
  * with a film or a key is left to the real work, which may need no space.
  */
 export async function refusesWriting(disk: Folder) {
+    const test = async (handle: FileSystemDirectoryHandle) => holdsFilmOrKey(disk) &&
+        !await isAnyStillThere(Object.values(disk.found).flat())
+        ? "disk-gone" : testWriting(handle);
     const obstacle = !isPractice && disk.handle && await isPermitted(disk) && mayWrite()
-        ? await testWriting(disk.handle) : undefined;
+        ? await test(disk.handle) : undefined;
     Object.assign(disk, { obstacle });
     return holdsFilmOrKey(disk) ? obstacle === "read-only" : obstacle !== undefined;
 }

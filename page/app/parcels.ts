@@ -9,7 +9,9 @@ import { say } from "../ui/core/text";
 import { type DroppedParcels, holdsParcels } from "../ui/parcels/dropped";
 import { type ParcelsHost } from "../ui/parcels/host";
 import { askFolder } from "./folder_screens";
-import { addFolder, enclosingFolders, type Folder, folders, rescan } from "./folders";
+import {
+    addFolder, enclosingFolders, type Folder, folders, isAnyStillThere, rescan,
+} from "./folders";
 import { addJobs } from "./job_table";
 import { watchUnplugging } from "./step_watch";
 
@@ -33,13 +35,18 @@ function isStore(disk: Folder) {
 
 async function chooseStore(view: View, source: string): Promise<string | Back> {
     const offered = folders().find((disk) => isStore(disk) && !refusePartlyMounted(disk));
-    for (let wasInside = false; ; wasInside = true) {
-        const disk = await askFolder("parcels-store", () => [view(),
-            wrong(wasInside && _("Choose a place outside the folder of the parcels."))],
-        { write: true, refuse: refusePartlyMounted, offered });
-        if (disk === BACK ||
-            !(await within(enclosingFolders(disk))).some((outer) => outer.path === source))
-            return chosenPath(disk);
+    for (let problem: View | undefined; ;) {
+        const shown = problem;
+        const disk = await askFolder("parcels-store", () => [view(), wrong(shown?.())],
+            { write: true, refuse: refusePartlyMounted, offered });
+        if (disk === BACK)
+            return BACK;
+        if (isStore(disk) && !await within(isAnyStillThere(disk.keeperFolders)))
+            problem = () => _("That folder cannot be read. Is its disk plugged in?");
+        else if ((await within(enclosingFolders(disk))).some((outer) => outer.path === source))
+            problem = () => _("Choose a place outside the folder of the parcels.");
+        else
+            return disk.path;
     }
 }
 

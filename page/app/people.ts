@@ -22,8 +22,6 @@ addJobs({
 });
 
 export function unfitStick(disk: Folder, fresh: boolean) {
-    if (disk.keepers > 0)
-        return say(_("%s is a keeper. Keep your key apart from the film."), disk.name);
     if (fresh)
         return disk.homes.length > 0 &&
             say(_("%s has a key already. Choose another stick, or a new folder."), disk.name);
@@ -45,7 +43,7 @@ export async function chooseOwnStick(fresh: boolean): Promise<string | Back> {
         ? [heading(_("Choose a USB stick for your new key")),
             big(_("The key stays on the stick. Nothing is stored on this computer."))]
         : [heading(_("Choose the USB stick with your key"))],
-    { write: true, refuse: (one) => unfitStick(one, fresh) });
+    { write: true, isPrivate: () => true, refuse: (one) => unfitStick(one, fresh) });
     if (disk === BACK)
         return BACK;
     lastChoice().stick = disk;

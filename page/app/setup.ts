@@ -111,7 +111,8 @@ function folderAdder(plan: DiskPlan): View {
     const wanted = () => missingUse(plan) ?? "film";
     const refuse = (disk: Folder) => (wanted() !== "film" && unfitForKey(disk)) ||
         (((disk.chosenFor && useOf(plan, disk)) || !canStoreFilm(disk)) && inUse(disk));
-    const chooser = folderChooser({ write: true, refuse }, (disk) => {
+    const isPrivate = () => wanted() !== "film";
+    const chooser = folderChooser({ write: true, isPrivate, refuse }, (disk) => {
         disk.chosenFor = wanted();
         plan.entries.set(disk.path, { use: disk.chosenFor });
     });
@@ -203,7 +204,7 @@ export function checklistFolders() {
 export const setupHost: SetupHost = {
     findUnfinished: findSetupOnStick,
     stickChooser(chosen, isMain) {
-        const chooser = folderChooser({ write: true, refuse: unfitForKey },
+        const chooser = folderChooser({ write: true, isPrivate: () => true, refuse: unfitForKey },
             (stick) => withOwnName(stick).then(chosen));
         return () => chooser(_("Choose the USB stick"), isMain ? "main" : "");
     },

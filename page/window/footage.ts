@@ -11,9 +11,11 @@ import {
 } from "../ui/core/disks";
 import { host } from "../ui/core/host";
 import { answerOf, begin, type Begun, ending } from "../ui/core/jobs";
-import { big, heading } from "../ui/core/parts";
+import { type Key } from "../ui/core/keys";
+import { big, heading, wrong } from "../ui/core/parts";
 import { bytesOf, nameOf, systemPath } from "../ui/core/paths";
-import { type Back, pause, question, within } from "../ui/core/screen";
+import { whyNotPrivate } from "../ui/core/private_place";
+import { type Back, BACK, moment, pause, question, type View, within } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
 import { amount, say } from "../ui/core/text";
 import { type Disk, world } from "../ui/core/world";
@@ -53,18 +55,29 @@ function destinationNote(disk: Disk, { bytes }: SaveRequest) {
             ((disk.free_bytes ?? Infinity) < bytes && _("too small for all of it"));
 }
 
-function askDisk(request: SaveRequest) {
+function askDisk(request: SaveRequest, problem?: View) {
     const disks = () => editingDisks().filter((disk) => disk.keepers === 0);
     return question<Disk | Back>("save", (done) => [
         heading(disks().length > 0 ? say(_("Choose a disk for %s"), request.title())
             : _("Plug in a disk to save the footage on")),
         big(say(_("This needs %s of free space."), amount(request.bytes))), notEncrypted(),
-        request.note?.(),
+        request.note?.(), wrong(problem?.()),
         // A disk with little space may already hold most of an interrupted save.
         shelfOf(disks().map((one) => holdsKey(one) && request.job === "restore-film"
             ? diskPicture(one, _("already holds a key"))
             : diskPicture(one, destinationNote(one, request), { onclick: () => done(one) }))),
         unmountedDisks(), back(done)]);
+}
+
+async function askDestination(request: SaveRequest, _key: Key, earlier?: Disk) {
+    for (let disk = earlier ?? await askDisk(request); disk !== BACK;) {
+        moment();
+        const problem = await whyNotPrivate(disk);
+        if (!problem)
+            return disk;
+        disk = await askDisk(request, problem);
+    }
+    return BACK;
 }
 
 export const footageHost: FootageHost = {
@@ -86,7 +99,7 @@ export const footageHost: FootageHost = {
             .then((reply) => reply.arrayBuffer().then(() => reply.ok)).catch(() => false);
         return await comes("bytes=0-65535") && await comes("bytes=-65536");
     },
-    destination: askDisk,
+    destination: askDestination,
     afterSave: () => [],
     shownPath(path) {
         const bytes = bytesOf(path), disk = diskOf(bytes);

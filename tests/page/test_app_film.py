@@ -280,7 +280,7 @@ def too_few_keepers_and_one_that_lies(user: AppUser, film: Film) -> None:
 
 
 def a_save_pauses_online_and_is_stopped_and_resumed(user: AppUser, film: Film) -> None:
-    """Meanwhile the computer stays awake."""
+    """Meanwhile the computer stays awake. A keeper that has taken the disk's path gets nothing."""
     begin_a_held_save(user, film, film.long_shards, out := film.folder("stopped"))
     user.wait("guard.wakeLock !== undefined")
     user.set_online(True)
@@ -292,6 +292,15 @@ def a_save_pauses_online_and_is_stopped_and_resumed(user: AppUser, film: Film) -
     user.has("[data-does=resume]")
     user.set_online(False)
     user.look("stopped")
+    unplugged = out.rename(out.with_suffix(".out"))
+    (out / ("0" * 32) / "s").mkdir(parents=True)
+    user.click("resume")
+    user.reads("holds a keeper", "#at-save .wrong")
+    user.look("resumed-on-a-keeper")
+    assert [path.name for path in out.iterdir()] == ["0" * 32]
+    shutil.rmtree(out)
+    unplugged.rename(out)
+    user.click("back")
     user.click("resume")
     user.has("[data-save=saved]")
     assert files_in(out / "B002") == files_in(film.top / "two")

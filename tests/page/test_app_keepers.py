@@ -150,6 +150,27 @@ def a_member_updates_a_disk_that_was_away(top):
     restores_without(world, "a")
 
 
+def an_erased_disk_stops_counting(top):
+    world = World(top / "erased", FILM)
+    shutil.rmtree(world.top / "c")
+    (world.top / "c").mkdir()
+    with AppUser() as page:
+        open_keepers(page, world, "home", disks="ab")
+        page.click("connect")
+        page.choose_folders(world.top / "c")
+        page.has("#erased")
+        page.look("no-keeper-found")
+        page.click("erased")
+        page.at("erased-disk")
+        page.look("erased-disk")
+        assert page.count("[data-does^=erased-]") == 1
+        page.click("erased-c")
+        page.click("yes")
+        page.has("#at-choose-keepers, #at-keeper-changed")
+    keepers = world.native("keeper", "list")["keepers"]
+    assert [one["name"] for one in keepers if one["lost"]] == ["c"]
+
+
 def a_kit_sends_its_spool_and_shows_no_names(top):
     """Not even after a member's key was used in the same session."""
     world = World(top / "kit", FILM)
@@ -191,6 +212,7 @@ def main():
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top:
         return run_cases("app_keepers", [
             an_old_backup_is_repaired_behind_the_lock, a_dead_disk_is_replaced,
+            an_erased_disk_stops_counting,
             a_member_updates_a_disk_that_was_away, a_kit_sends_its_spool_and_shows_no_names, *rules,
         ], pathlib.Path(top), short=[an_old_backup_is_repaired_behind_the_lock, *rules])
 

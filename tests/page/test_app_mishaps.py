@@ -215,9 +215,16 @@ def the_kit_remembers_the_language_and_the_proxy_clips(page, top):
     assert not is_ticked()
     days.kit("send", "--parcels=first-parcels")
     assert is_ticked() and not settings.exists()
+    stick = days.top / "KIT"
+    unplugged = stick.rename(stick.with_suffix(".out"))
+    stick.mkdir()  # Another disk has taken the stick's path, and must stay empty.
     page.click(".proxy-choice input")
     page.speak("fa")
     page.wait("document.documentElement.lang === 'fa'")
+    page.settle()
+    page.settle()
+    stick.rmdir()
+    unplugged.rename(stick)
     page.settle()
     page.settle()
     assert not is_ticked() and page.run("document.documentElement.lang") == "fa"

@@ -55,6 +55,7 @@ export interface Progress {
 export interface JobAnswers extends BackupAnswers, RotationAnswers {
     "cards": { plugged?: Omit<Disk, "path" | "name">[], unmounted?: UnmountedDisk[] };
     "describe-card": JobAnswers["cards"];
+    "test-private": Answer;
     "status": Status;
     "known-status": Status;
     "keeper-list": { keepers?: ListedKeeper[] };

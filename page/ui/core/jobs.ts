@@ -30,7 +30,7 @@ const READING_JOBS: JobName[] = ["status", "known-status", "parcel-status", "kee
 
 /** These do not change the film either, but their callers decide when they end. */
 const OTHER_READERS: JobName[] = ["cards", "unlock", "browse", "mount", "fetch-clip",
-    "estimate-proxies", "describe-card"];
+    "estimate-proxies", "describe-card", "test-private"];
 
 const SAVING_MS_MAX = 15000;
 

@@ -26,8 +26,11 @@ export interface FootageHost {
     /** Appears during fetch(). */
     fetching: View;
     isReachable(address: string): Promise<boolean>;
-    /** Asks for a disk. A browser that can only download does that instead, and returns BACK. */
-    destination(request: SaveRequest, key: Key): Promise<Disk | Back>;
+    /**
+     * Asks for a disk. A browser that can only download does that instead, and returns BACK.
+     * @param earlier is used without a question, unless an unfit disk has taken its path
+     */
+    destination(request: SaveRequest, key: Key, earlier?: Disk): Promise<Disk | Back>;
     /** What the user must still do after a save. */
     afterSave: View;
     shownPath(path: string): string;

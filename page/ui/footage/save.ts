@@ -55,7 +55,8 @@ const resumable = new Map<number,
 export function saveOf(number: number): Save | undefined {
     const kept = resumable.get(number), { key } = session;
     return startedSaves().get(number) ?? (kept && key?.name === kept.film
-        ? { request: { ...kept, title: () => "" }, disk: kept.disk, key } : undefined);
+        ? { request: { ...kept, title: () => _("the footage") }, disk: kept.disk, key }
+        : undefined);
 }
 
 export function forgetSave(number: number) {

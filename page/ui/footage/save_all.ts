@@ -53,7 +53,8 @@ export function bytesOfRolls(rolls: FilmRoll[]) {
     return rolls.reduce((sum, roll) => sum + roll.bytes, 0);
 }
 
-function askDestination(key: Key, rolls: () => FilmRoll[], option?: () => HTMLElement | false) {
+function askDestination(key: Key, rolls: () => FilmRoll[], option?: () => HTMLElement | false,
+    earlier?: Disk) {
     return host.footage.destination({
         job: "restore-film", fields: {}, title: () => _("the footage"),
         get bytes() {
@@ -61,7 +62,7 @@ function askDestination(key: Key, rolls: () => FilmRoll[], option?: () => HTMLEl
         },
         note: () => [option?.(), soft(_("If the disk fills up, you can continue on another one."),
             " ", option && _("To continue an interrupted save, choose the same folder as before."))],
-    }, key);
+    }, key, earlier);
 }
 
 /** The run before it stays until this one has begun, because only that knows what is saved. */
@@ -132,10 +133,9 @@ function safelySaved(one: Run, film: SavedFilm) {
         : [...rollsWith(film, "skipped", "restored"), ...unfinishedRolls(film, true)];
 }
 
-/** Another disk may have come back under the same name. */
+/** Another disk may have come back under the same name, so the host examines it again. */
 function sameDestination(one: Run) {
-    return editingDisks().find((disk) => disk.path === pathOf(one, "disk") && disk.keepers === 0 &&
-        !holdsKey(disk));
+    return editingDisks().find((disk) => disk.path === pathOf(one, "disk") && !holdsKey(disk));
 }
 
 function followSave(started: Run) {
@@ -184,9 +184,10 @@ async function saveRolls(key: Key, onlyNew: boolean) {
             await startFirstRound(key, onlyNew, wish);
             continue;
         }
-        const disk = (next !== "other-disk" && sameDestination(one)) ||
-            await askDestination(key, () => [...canBeSaved(film), ...rollsWith(film, "elsewhere"),
-                ...wish.revoked ? rollsWith(film, "untrusted") : []]);
+        const rolls = () => [...canBeSaved(film), ...rollsWith(film, "elsewhere"),
+            ...wish.revoked ? rollsWith(film, "untrusted") : []];
+        const disk = await askDestination(key, rolls, undefined,
+            next === "other-disk" ? undefined : sameDestination(one));
         if (disk !== BACK)
             await startRound(key, disk, saved, wish);
     }

@@ -13,7 +13,7 @@ import { big, folded, progressRow, small, soft, tile, warning } from "../core/pa
 import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft, whoStopped } from "../core/progress";
-import { moment, within } from "../core/screen";
+import { BACK, moment, within } from "../core/screen";
 import { session } from "../core/session";
 import { amount, listed, named, say } from "../core/text";
 import { SERVER_REFUSALS, warnedOf, warningNotes, warningsOf } from "../core/warnings";
@@ -183,8 +183,12 @@ function saveAgain(one: Run, save: Save, aside: Library["aside"], revoked?: stri
     const fields = { ...request.fields, revoked: revoked ?? request.fields.revoked };
     return aside(async () => {
         moment();
+        const disk = await host.footage.destination(request, save.key, save.disk);
+        if (disk === BACK)
+            return;
+        moment();
         await within(forgetSave(one.run));
-        await startSave({ ...save, request: { ...request, fields } });
+        await startSave({ ...save, disk, request: { ...request, fields } });
     });
 }
 

@@ -24,7 +24,7 @@ import { replaceKeeper } from "./replace_disk";
 import { isServer, keeperBadge, keeperFacts, keeperIcon } from "./rows";
 import { fillKeeper } from "./update_disk";
 
-async function markLost(key: Key, keeper: Keeper) {
+export async function markLost(key: Key, keeper: ListedKeeper) {
     const view = () => [heading(say(_("Is %s gone for ever?"), keeper.name)),
         big(_("A disk that is only unplugged does not need to be replaced.")),
         warning(say(_("The keeper %s will no longer be counted."), keeper.name)),
