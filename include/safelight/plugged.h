@@ -30,7 +30,7 @@ struct sl_plugged {
     /* Why its file system is a poor choice for a keeper: a stable code (docs/schema/cards.json) and
      * a message. Both are "" for a card, and if nothing is wrong. */
     const char *warning_kind, *warning;
-    /* An offload's warnings about deleted files and placeholders, each ending in a newline. */
+    /* An offload's warnings about deleted files, placeholders and lost clips, one in each line. */
     const char *notices;
     bool built_in;         /* on the system's disk, or on a bus that does not unplug */
     bool system_disk;      /* on the same physical disk as the running system */

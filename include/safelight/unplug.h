@@ -66,19 +66,22 @@ struct sl_unplug_answer {
     char roll[256];
     char locker[256]; /* "": as for the previous card */
     enum sl_unplug_shrink shrink;
+    bool clips_not_needed; /* the user needs none of this card's empty or missing clips */
 };
 /* Shows one step to the user and waits for the answer. A failure counts as SL_UNPLUG_STOP. */
 typedef sl_rc sl_unplug_ask(void *who, const struct sl_unplug_request *request,
                             struct sl_unplug_answer *ret, struct sl_err *err);
 
-/* What a verdict takes from the user of a guided offload. All zero for any other offload. It comes
- * beside the verdict, whose `said_disks` is never 0 if `card` is set. */
+/* What a verdict takes from the user. Only `clips_not_needed` applies outside a guided offload. It
+ * comes beside the verdict, whose `said_disks` is never 0 if `card` is set. */
 struct sl_unplugged {
     bool card;      /* safe only if the user really pulled the card, and it is one drive */
     unsigned disks; /* ... and really pulled this many different disks */
     /* ... and this many disks are what the user declared (device=, primarycache=) */
     unsigned labelled_disks;
     bool copied; /* not safe, but the whole card was copied: only steps are missing */
+    /* safe only if the user really does not need the card's empty or missing clips (SAFE-36) */
+    bool clips_not_needed;
 };
 
 enum sl_card_event {

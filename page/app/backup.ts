@@ -119,9 +119,9 @@ function replyLine(given: StepReply) {
         return given;
     if (!("source" in given))
         return "at /media/" + given.name;
-    const { roll, locker, shrink, source } = given;
-    return ["roll", roll, ...locker ? ["to", locker] : [], shrink ? "shrink" : "no-shrink", "at",
-        "/media/" + nameOf(source)].join(" ");
+    const { roll, locker, shrink, clipsNotNeeded, source } = given;
+    return ["roll", roll, ...locker ? ["to", locker] : [], shrink ? "shrink" : "no-shrink",
+        ...clipsNotNeeded ? ["not-needed"] : [], "at", "/media/" + nameOf(source)].join(" ");
 }
 
 /** A reply names its step, so that a late click cannot answer the next one. */

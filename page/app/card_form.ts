@@ -9,6 +9,7 @@ import {
     typedRoll,
 } from "../ui/backup/card_parts";
 import { cardQuestion, questionForm } from "../ui/backup/card_question";
+import { areClipsNotNeeded, lostClipsChoice } from "../ui/backup/lost_clips";
 import { proxyChoice } from "../ui/backup/proxy_choice";
 import { proposedRollName } from "../ui/backup/roll_names";
 import { back } from "../ui/core/controls";
@@ -71,6 +72,7 @@ export function cardForm(card: Folder, key: Key | undefined, locker: string | un
         // Files that only the handle has shown were not in the list that the user has answered for.
         const stands = reply === "unsure" || card.unlisted?.unreadable.length === 0;
         return result !== "same" ? draw() : done({ ...to, traits: traitsOf(card, shown),
+            clipsNotNeeded: areClipsNotNeeded(shown, identity),
             answer: stands ? { reply, roll: to.roll, clips: clipsOf(shown),
                 sawNotices: hasNotices(shown.notice_messages) } : undefined });
     };
@@ -81,7 +83,7 @@ export function cardForm(card: Folder, key: Key | undefined, locker: string | un
                 cardFacts({ clips: clipsOf(shown), bytes: shown.bytes ??
                     (card.files ?? []).reduce((sum, file) => sum + file.size, 0) })),
             rollFields("roll", key, { roll, locker })),
-            cardListing(card), cardNotices(shown.notice_messages),
+            cardListing(card), cardNotices(shown.notice_messages), lostClipsChoice(shown, identity),
             proxyChoice(card.path, identity, hasClips), wrong(problem()),
             cardQuestion((reply) => answer(reply, shown)),
             small(busy ? _("Looking into the folder.")

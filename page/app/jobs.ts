@@ -99,7 +99,8 @@ function repeatedArgument(argument: string, fields: Fields) {
 /** As web_job_build_command() does. {name?} omits its argument if that field is absent or empty. */
 function argumentsOf(job: Job, fields: Fields) {
     const own: Record<string, string> =
-        { text: RUN_FILE, file: RUN_FILE, home: OWN_HOME, shrink: "", revoked: "", new: "" };
+        { text: RUN_FILE, file: RUN_FILE, home: OWN_HOME, shrink: "", revoked: "", new: "",
+            unneeded: "" };
     const fill = (word: string) => word.replace(/\{(\w+)\??\}/g, (all, name) =>
         /^upload\d*$/.test(name) ? RUN_FILE + "." + Number(name.slice(6))
             : own[name] ?? fieldText(fields[name]));

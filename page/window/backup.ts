@@ -11,6 +11,7 @@ import {
 } from "../ui/backup/card_parts";
 import { cardQuestion, questionForm } from "../ui/backup/card_question";
 import { nextCardReader } from "../ui/backup/evening_steps";
+import { areClipsNotNeeded, hasLostClips, lostClipsChoice } from "../ui/backup/lost_clips";
 import { proxyChoice } from "../ui/backup/proxy_choice";
 import { replyButton } from "../ui/backup/questions";
 import { actions, button, form } from "../ui/core/controls";
@@ -84,10 +85,11 @@ function startNextCard(path: string, to: RollChoice) {
     return to.roll === "" ? draw() : addNextCard(path, to);
 }
 
-/** Returns to the card's name if that may have been the fault. */
+/** Returns to the card's form if its name may have been the fault, or if it has lost clips. */
 async function retry(one: Run, key: Key) {
     const path = pathOf(one, "disk"), roll = rollOf(one), was = forms().byPath.get(path);
     if (was?.roll === roll && was.locker && offloadLockers(key).includes(was.locker) &&
+        !hasLostClips(world.disks.find((disk) => disk.path === path)) &&
         verdictOf(one)?.exit !== 2 && await startCard(path, { roll, locker: was.locker }, key))
         return;
     forms().byPath.set(path, { ...forms().byPath.get(path), roll, plugs: world.plugs });
@@ -101,7 +103,7 @@ function cardForm(card: Disk, key: Key | undefined, isMain: boolean) {
     const id = ["roll", btoa(card.path), card.roll, card.files, card.bytes].join("_")
         .replace(/\W/g, "");
     const likeness = [card.maker, card.roll, card.files, card.bytes].join();
-    const was = forms().byPath.get(card.path);
+    const was = forms().byPath.get(card.path), identity = [id, world.plugs].join();
     const proposed = was?.plugs === world.plugs && was.roll ? was
         : forms().choices.get(likeness) ?? { roll: card.roll };
     const isGuided = world.guided || key === undefined ||
@@ -109,7 +111,8 @@ function cardForm(card: Disk, key: Key | undefined, isMain: boolean) {
     const start = async (given: CardAnswer["reply"]) => {
         const typed = typedRoll(id, key), to = { ...typed, answer: !isGuided ? undefined
             : { reply: given, roll: typed.roll, clips: clipsOf(card),
-                sawNotices: hasNotices(card.notice_messages) } };
+                sawNotices: hasNotices(card.notice_messages) },
+        clipsNotNeeded: areClipsNotNeeded(card, identity) };
         if (card.card && to.roll !== "")
             forms().choices.set(likeness, typed);
         if (key === undefined)
@@ -125,7 +128,7 @@ function cardForm(card: Disk, key: Key | undefined, isMain: boolean) {
                 soft(cardFacts(card))), rollFields(id, key, proposed),
             !isGuided && make(isMain ? "button main large" : "button large", { type: "submit" },
                 _("Back up this card"))),
-            proxyChoice(card.path, [id, world.plugs].join(), clipsOf(card) > 0),
+            lostClipsChoice(card, identity), proxyChoice(card.path, identity, clipsOf(card) > 0),
             card.half_cleared && warning(
                 _("Overwriting this card was interrupted. Footage can still be recovered from it.")),
             wrong(was?.problem?.()), isGuided && cardQuestion(start, isMain)));
@@ -170,7 +173,8 @@ function firstCard(key: Key, isMain: boolean) {
 
 function cardFields(card: Disk | NextCard) {
     return "source" in card ? { disk: btoa(card.source), roll: btoa(bytesOf(card.roll)),
-        locker: card.locker && btoa(bytesOf(card.locker)), shrink: card.shrink || undefined }
+        locker: card.locker && btoa(bytesOf(card.locker)), shrink: card.shrink || undefined,
+        unneeded: card.clipsNotNeeded || undefined }
     : { disk: btoa(card.path) };
 }
 

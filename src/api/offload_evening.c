@@ -169,6 +169,7 @@ static sl_rc copy_card(struct run *r, const char *roll, struct sl_err *refusal, 
 static sl_rc take_settings_from_answer(struct run *r, const struct sl_unplug_answer *answer,
                                        struct sl_err *err)
 {
+    static const char *const whole_card[] = { "." };
     const struct sl_offload_evening *s = r->setup;
     struct sl_offload_args args = r->next.args;
 
@@ -182,6 +183,8 @@ static sl_rc take_settings_from_answer(struct run *r, const struct sl_unplug_ans
     }
     /* These paths are on the first card. */
     args.leave_out_count = args.deleted_count = 0;
+    args.not_needed = whole_card;
+    args.not_needed_count = answer->clips_not_needed ? 1 : 0;
     r->next.args = args;
     if (answer->card[0] != '\0')
         (void)snprintf(r->next.path, sizeof r->next.path, "%s", answer->card);

@@ -264,6 +264,19 @@ static void offload__clears_nothing_where_a_clip_is_missed(void)
     world_end(&world);
 }
 
+/* SAFE-36: on FAT, the used space shows that no take is behind an empty clip. */
+static void offload__only_remarks_on_an_empty_clip_where_space_is_measured(void)
+{
+    begin();
+    world_file(&world, "card/CLIP/C0003.MXF", 3, 0);
+    CHECK_EQ(offload_to("A001", false, NULL), SL_OK);
+    bool named = false;
+    for (unsigned i = 0; i < v.remark_count; i++)
+        named |= strcmp(v.remark_meanings[i].kinds[0], "file-empty") == 0;
+    CHECK(v.safe && named);
+    world_end(&world);
+}
+
 static void make_kit(void)
 {
     static const char *const lockers[] = { "camera" };
@@ -494,6 +507,7 @@ int main(void)
         CASE(offload__leaves_a_card_that_nobody_wants_cleared),
         CASE(offload__clears_nothing_on_a_persons_word),
         CASE(offload__clears_nothing_where_a_clip_is_missed),
+        CASE(offload__only_remarks_on_an_empty_clip_where_space_is_measured),
         CASE(offload__clears_no_card_with_a_keeper_or_a_home),
         CASE(offload__clears_nothing_that_is_not_safe),
         CASE(offload__looks_again_after_the_yes),

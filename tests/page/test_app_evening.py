@@ -107,6 +107,35 @@ class Evening:
             .flatMap((one) => one.textContent.match(/A\\d+/g))"""))
 
 
+def each_card_needs_its_own_declaration_about_lost_clips(page, top):
+    """SAFE-36"""
+    evening, rolls = Evening(page, top), ROLLS[:3]
+    for roll in rolls:
+        (evening.card(roll) / "DCIM/100MEDIA/C0002.MP4").touch()
+        page.at("card")
+        evening.choose(roll)
+        page.reads("C0002.MP4", ".card-notices")
+        assert not page.count(".lost-clips :checked")
+        if roll != rolls[-1]:
+            page.click("not-needed")
+            evening.look("lost-clip")
+        name_card(page, evening.reader, roll)
+        if roll != rolls[-1]:
+            page.at("step-pull-card")
+            evening.pull("another-card")
+    page.reads("A take may be lost", "#evening")
+    evening.take_out()
+    answer_step(page, "next-card", "no")
+    evening.cycle_disks()
+    for roll in rolls[:2]:
+        evening.verify(roll)
+    page.reads(rolls[-1], ".verdict.red h2")
+    page.reads("C0002.MP4", "#reasons")
+    page.reads("are not needed", ".verdict .group")
+    evening.look("lost-clip-verdicts")
+    assert evening.safe_rolls() == rolls[:2]
+
+
 def four_cards(evening):
     """From Start until everything is unplugged again."""
     page = evening.page
@@ -239,6 +268,7 @@ def main():
     with tempfile.TemporaryDirectory() as top, Assistant() as page:
         return run_cases("app_evening", [
             a_second_card_is_asked_its_own_questions,
+            each_card_needs_its_own_declaration_about_lost_clips,
             four_cards_take_26_clicks_and_26_plug_movements,
             wrong_cards_and_disks_are_refused_also_behind_the_lock,
             after_a_reload_the_cards_are_backed_up_again, the_same_evenings_work_in_persian,

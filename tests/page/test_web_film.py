@@ -45,7 +45,7 @@ def shoot(laptop: Laptop, name: str, seconds: int, *how: str) -> pathlib.Path:
 def the_film(laptop: Laptop, *words: str) -> Window:
     """A window that shows the card as a roll."""
     laptop.found("")
-    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001")
+    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001", "--not-needed=empty.MP4")
     window = Window(laptop, *words)
     window.open_film()
     show_footage(window)

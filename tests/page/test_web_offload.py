@@ -92,6 +92,24 @@ def trash_and_placeholders_are_named_before_the_click(laptop: Laptop) -> None:
     window.look("placeholders")
 
 
+def an_empty_clip_is_red_until_it_is_not_needed(laptop: Laptop) -> None:
+    """SAFE-36"""
+    laptop.found()
+    laptop.kit()
+    laptop.card("CARD", "A001").with_name("A001C002_260120DB.MP4").touch()
+    laptop.plug("CARD")
+    window = Window(laptop)
+    window.reads("A001C002", ".card-notices")
+    window.look("card-lost-clip")
+    window.click(GO)
+    window.reads("A take may be lost", ".verdict.red")
+    window.look("lost-clip")
+    window.click("again")
+    window.click("not-needed")
+    window.click(GO)
+    window.reads("clips are not needed", ".verdict.safe")
+
+
 def a_counterfeit_disk_is_named(laptop: Laptop) -> None:
     """SAFE-34. The earlier card is no longer safe."""
     laptop.found(need=4)
@@ -670,12 +688,13 @@ if __name__ == "__main__":
         an_evening_survives_a_closed_window, news_from_a_backup_waits_for_the_passphrase,
         a_window_that_is_opened_again_asks_what_is_on_the_next_card,
         names_from_a_card_are_text, of_two_kits_and_two_lockers_one_is_chosen,
-        a_counterfeit_disk_is_named,
+        a_counterfeit_disk_is_named, an_empty_clip_is_red_until_it_is_not_needed,
         a_revoked_key_is_told, every_screen_fits_and_speaks_every_language,
         axe_finds_nothing_on_any_screen
     ], short=[
         two_cards_with_one_click_each, red_with_two_keepers_away,
         a_disk_that_was_elsewhere_is_updated,
         trash_and_placeholders_are_named_before_the_click,
+        an_empty_clip_is_red_until_it_is_not_needed,
         green_only_where_this_run_said_safe, the_screen_stays_on_during_a_backup,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

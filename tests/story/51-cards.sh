@@ -67,8 +67,7 @@ lay sony-a7m3.mts $d/STREAM/00000.MTS $d/STREAM/00001.MTS $d/PLAYLIST/00000.MPL 
 known avchd 2 "AVCHD" ""
 lay $m blackmagic/A001_01011200_C001.braw blackmagic/A001_01011203_C002.braw \
     blackmagic/A001_01011203_C002.sidecar blackmagic/Proxy/A001_01011200_C001.mp4
-: >blackmagic/A001_01011204_C003.braw
-known blackmagic 3 "Blackmagic" "1 file of a clip is empty (0 bytes): A001 C003"
+known blackmagic 2 "Blackmagic" ""
 d=gopro/DCIM/100GOPRO
 lay gopro-max.mp4 $d/GX010001.MP4 $d/GX020001.MP4 $d/GX010001.THM $d/GOPR0002.JPG $d/GX010003.MP4
 known gopro 2 "GoPro" ""
@@ -86,7 +85,7 @@ for t in 1 2 L_R; do
     lay "sound-roll/$n" "zoom/$n"
 done
 known zoom 1 "Zoom" ""
-mkdir unknown && echo x >unknown/letter.txt && : >unknown/C0009.MP4
+mkdir unknown && echo x >unknown/letter.txt && echo x >unknown/C0009.MP4
 known unknown 1 "unknown" ""
 
 # What a Mac, Windows or Linux keeps on a disk for itself is often closed; a clip never is unsaid.

@@ -54,7 +54,10 @@ write box .dropbox && write box/film/day a.mov && touch box/film/day/b.mov box/f
 that "an_empty_clip_in_dropbox__is_a_placeholder" finds box/film 1
 write alike a.mov .icloud points.cloud zip.part ._.a.mov.icloud ._a.mov.nextcloud &&
     mkdir alike/.b.icloud alike/.dropbox && : >alike/cut-off.mov && clip alike/big.icloud 1
-that "similar_names__are_safe" leaves 0 offload alike alike
+that "similar_names__are_no_placeholders" \
+    yields 7 'set(j.reason_kinds) == {"lost-clip"}' on_set offload alike --to camera --roll cut-off
+rm alike/cut-off.mov
+that "  and_are_safe" leaves 0 offload alike alike
 
 gone=.trashed-1767225600-VID_0007.mp4
 write android/DCIM/Camera VID_0001.mp4 $gone && write android/.Trashes/501 old.mov records

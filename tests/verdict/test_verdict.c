@@ -60,6 +60,7 @@ static void verdict__is_withheld_by_each_condition_alone(void)
         /* SAFE-5 */ { SL_UNSAFE_PARTIAL_CARD, "beside", "as it was told" },
         /* SAFE-21 */ { SL_UNSAFE_HIDDEN_DATA, "hidden", "as it was told" },
         /* SAFE-22 */ { SL_UNSAFE_OTHER_PARTITIONS, "partition", "as it was told" },
+        /* SAFE-36 */ { SL_UNSAFE_LOST_CLIP, "lost-clip", "as it was told" },
         { SL_UNSAFE_LEFT_OUT, "left-out", "part of the card was left out" },
         /* SAFE-6 */ { SL_UNSAFE_UNFINISHED, "unfinished", "its offload did not finish" },
         { SL_UNSAFE_LACKS_PARTS, "damaged", "a part of the roll is missing" },
@@ -80,7 +81,8 @@ static void verdict__is_withheld_by_each_condition_alone(void)
         [SL_UNSAFE_CACHED] = true,        [SL_UNSAFE_MHL_MISMATCH] = true,
         [SL_UNSAFE_MHL_UNCHECKED] = true, [SL_UNSAFE_PARTIAL_CARD] = true,
         [SL_UNSAFE_HIDDEN_DATA] = true,   [SL_UNSAFE_OTHER_PARTITIONS] = true,
-        [SL_UNSAFE_LOCKER] = true,        [SL_UNSAFE_LATER_ROLL] = true
+        [SL_UNSAFE_LOCKER] = true,        [SL_UNSAFE_LATER_ROLL] = true,
+        [SL_UNSAFE_LOST_CLIP] = true
     };
     struct sl_verdict_facts good = facts_of(2, 3, 3);
     struct sl_verdict v = { 0 };

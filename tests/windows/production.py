@@ -32,7 +32,7 @@ def make_card(folder, size=300_000):
     for part in deep, folder / "CLIP", folder / "empty":
         part.mkdir(parents=True, exist_ok=True)
     (deep / "x.txt").write_text("deep\n")
-    (folder / "CLIP/0.MXF").touch()
+    (folder / "CLIP/0.XML").touch()
     (folder / "CLIP/1.MXF").write_bytes(os.urandom(size))
     (folder / f"CLIP/{PERSIAN}.MXF").write_bytes(os.urandom(70_000))
     return folder

@@ -37,7 +37,7 @@ def made_on_linux(w):
     check(len(list(out.glob("two/ascmhl/*.mhl"))) > len(list(out.glob("one/ascmhl/*.mhl"))),
           "  with a longer MHL history")
     exits(0, "  which Linux verifies", w.linux("mhl", "verify", out / "two"))
-    (out / "two/CLIP/0.MXF").write_text("altered")
+    (out / "two/CLIP/0.XML").write_text("altered")
     exits(4, "the exe notices an altered clip", w.run("mhl", "verify", "O:\\two"))
 
 

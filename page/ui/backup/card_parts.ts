@@ -100,6 +100,8 @@ export interface RollChoice {
     /** Absent if the form has not asked the question. The command then asks it. */
     answer?: CardAnswer;
     traits?: CardTraits;
+    /** The user's declaration about the card's empty or missing clips (SAFE-36). */
+    clipsNotNeeded?: boolean;
 }
 
 function noteChoice(one: Pick<Run, "run" | "errand">, { roll, answer, traits }: RollChoice) {
@@ -153,7 +155,8 @@ export async function beginOffload(job: "offload" | "guided-offload", disk: stri
     const fields = { disk, roll: bytesOf(to.roll), locker: bytesOf(to.locker) };
     const errand = job === "offload" && await needsUnplugging(fields, key) ? "guided-offload" : job;
     const begun = await begin(errand,
-        { ...fields, shrink: shouldMakeProxies(disk) ? "yes" : undefined }, key);
+        { ...fields, shrink: shouldMakeProxies(disk) ? "yes" : undefined,
+            unneeded: to.clipsNotNeeded ? "yes" : undefined }, key);
     if (begun.run)
         noteChoice({ run: begun.run, errand }, to);
     return begun;
@@ -165,8 +168,8 @@ export async function addNextCard(source: string, to: RollChoice) {
     if (!one || stepOf(one)?.step !== "next-card")
         return;
     noteChoice(one, to);
-    await replyToStep(one,
-        { roll: to.roll, locker: to.locker, source, shrink: shouldMakeProxies(source) });
+    await replyToStep(one, { roll: to.roll, locker: to.locker, source,
+        shrink: shouldMakeProxies(source), clipsNotNeeded: to.clipsNotNeeded });
 }
 
 /** A box that asks for a card. */
@@ -175,13 +178,14 @@ export function emptyReader(title: Content, ...content: Content[]) {
         heading(title, true), content);
 }
 
-const NOTICE_KINDS = ["card-trash", "file-in-trash", "card-placeholders", "file-placeholder"];
+const NOTICE_KINDS = ["card-trash", "file-in-trash", "card-placeholders", "file-placeholder",
+    "card-lost-clips", "file-empty", "file-without-clip"];
 
 export function hasNotices(messages: Message[] = []) {
     return messages.some((message) => hasKind(message, ...NOTICE_KINDS));
 }
 
-/** Deleted files and placeholders. Put this above the button that starts the copy. */
+/** Deleted files, placeholders and lost clips. Put this above the button that starts the copy. */
 export function cardNotices(messages: Message[] = []) {
     const notices = messages.filter((message) => hasKind(message, ...NOTICE_KINDS));
     return notices.length > 0 &&

@@ -87,10 +87,10 @@ export function waitingData(key: Key) {
 function conditionOf(one: Run, answer: Verdict) {
     if (colourOf(one) === "green")
         return confirmedSteps([one]);
-    return notesOf(one).confirmed
+    return [notesOf(one).confirmed
         ? _("You confirmed that the disks are different. The laptop cannot check.")
         : say(_("Only if it is confirmed that these are %s different disks."),
-            answer.said_disks);
+            answer.said_disks), " ", confirmedSteps([one])];
 }
 
 function currentRow(one: Run) {

@@ -40,7 +40,7 @@ import {
 import { howToEject } from "./unplugging";
 
 /** The banner and the list say these in their own way. */
-const EXPLAINED_REMARKS = ["eject-disks", "unplugging-claimed"];
+const EXPLAINED_REMARKS = ["eject-disks", "unplugging-claimed", "clips-not-needed"];
 
 /** These were shown before the copy. A verdict stays on the screen after its card has gone (P1). */
 const TRASH_REMARKS = ["card-trash", "file-in-trash"];
@@ -130,7 +130,7 @@ function reportLine({ one, answer }: Finished) {
 function resultDetails(tonight: Tonight, key?: Key) {
     const { shown, safe, red } = tonight, rotation = rotationAfter(shown.one, key);
     const stored = key && rotation ? storedDisks(key, rotation) : [];
-    const isGuidedSafe = confirmedSteps(safe.map(({ one }) => one));
+    const isGuidedSafe = safe.some(({ answer }) => answer.pulled_card);
     const proxies = ({ one, answer }: Finished) =>
         isCurrent(one) && maskedIfLocked(one, () => proxyResults(rollOf(one), answer));
     return make("details", { id: "result-details" },

@@ -51,6 +51,7 @@ export interface Verdict extends Answer {
     said_disks: number;
     pulled_card?: boolean;
     labelled_disks?: number;
+    clips_not_needed?: boolean;
     clips: number;
     files: number;
     bytes: number;
@@ -100,6 +101,7 @@ export interface NextCard {
     roll: string;
     locker?: string;
     shrink: boolean;
+    clipsNotNeeded?: boolean;
 }
 
 /** A disk is the card that has returned. */

@@ -45,6 +45,12 @@ export const BACKUP_SENTENCES: Sentences = {
     "card-placeholders": () =>
         [_("Files that are not downloaded, and so cannot be backed up: %s. Download them with the cloud service's app. If this folder is a copy, copy it again. Then back it up."), "count"],
     "file-placeholder": () => [_("Only a placeholder: %s"), "file"],
+    "card-lost-clips": () =>
+        [_("Clips that are empty or missing: %s. The camera may be able to recover them."), "count"],
+    "file-empty": () => [_("Empty: %s"), "file"],
+    "file-without-clip": () => [_("Its clip is missing: %s"), "file"],
+    "take-may-be-lost": () => [_("Formatting the card would erase what is left of these clips.")],
+    "clips-not-needed": () => [_("The card's empty or missing clips were declared as not needed.")],
     "card-trash": () =>
         [_("Deleted files that are still in the trash: %s. A backup stores them too, and can never be deleted. To keep them out, empty the trash or remove these hidden files before you start."), "count"],
     "file-in-trash": () => [_("In the trash: %s"), "file"],
@@ -92,8 +98,6 @@ export const BACKUP_SENTENCES: Sentences = {
         [_("Not every name on the card was checked for gaps and duplicates.")],
     "clip-metadata-missing": () =>
         [_("Some clips have no description file on the card. Editing programs may need those files.")],
-    "clips-empty": () =>
-        [_("Empty clip files: %s. Play the clips in the camera before you format the card."), "count"],
     "names-need-linux": () =>
         [_("Not every disk can store this card's file names. Later, save this roll to a Linux disk.")],
     "proxies-incomplete": () =>

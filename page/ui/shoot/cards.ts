@@ -11,7 +11,7 @@ import { hasKind } from "../core/messages";
 import { type Step, type StepReply, type Verdict } from "../core/offload";
 import { type Rotation } from "../core/rotation";
 import { session, sessionState } from "../core/session";
-import { clockTime, say } from "../core/text";
+import { clockTime, listed, say } from "../core/text";
 import { type Run, world } from "../core/world";
 import { activeCard, cardsOf, lastCopyStep, verdictInEvening, wholeRun } from "./evening";
 
@@ -157,11 +157,20 @@ export function safeLine(one: Run, name = rollOf(one)) {
     return say(isFolder(one) ? _("%s: kept") : _("%s: safe to format"), name);
 }
 
-/** What the verdicts of a guided backup rest on (P4). */
+/** The user's answers and declarations that these verdicts rest on (P4). */
 export function confirmedSteps(cards: Run[]) {
-    const guided = cards.filter((one) => colourOf(one) !== "red" && verdictOf(one)?.pulled_card);
-    return guided.length > 0 && (guided.every(isFolder) ? _("You confirmed the unplugging.")
+    const safe = cards.filter((one) => colourOf(one) !== "red");
+    const guided = safe.filter((one) => verdictOf(one)?.pulled_card);
+    const declared = safe.filter((one) => verdictOf(one)?.clips_not_needed);
+    const steps = guided.length > 0 && (guided.every(isFolder) ? _("You confirmed the unplugging.")
         : _("You confirmed the unplugging, and one drive per card."));
+    if (declared.length === 0)
+        return steps;
+    // The row of an earlier card must not show its name (P1).
+    return [steps, " ", cards.length === 1
+        ? _("You declared that the empty or missing clips are not needed.")
+        : say(_("You declared that the empty or missing clips of %s are not needed."),
+            listed(declared.map(rollOf)))];
 }
 
 /** The answer to the question before a card's copy (PAGE-8), and what the user saw with it. */

@@ -56,6 +56,7 @@ void sl_verdict_line_add_conditions(struct sl_verdict_line *line, unsigned decla
                                                                 : declared_disks);
     line->unplugged.card |= unplugged->card;
     line->unplugged.copied |= unplugged->copied;
+    line->unplugged.clips_not_needed |= unplugged->clips_not_needed;
     if (unplugged->disks > line->unplugged.disks)
         line->unplugged.disks = unplugged->disks;
 }
@@ -127,6 +128,12 @@ static void write_safe_verdict(const struct sl_verdict_line *line, struct sl_ver
                        N_(", if %u disk is what you said", ", if %u disks are what you said",
                           line->declared_disks),
                        line->declared_disks);
+    if (line->unplugged.clips_not_needed) {
+        used = strlen(ret->text);
+        ret->result = SL_VERDICT_LINE_SAFE_IF;
+        (void)snprintf(ret->text + used, sizeof ret->text - used, "%s",
+                       _(", if the empty or missing clips are not needed"));
+    }
     if (line->uncleared.count == 0)
         return;
     used = strlen(ret->text);

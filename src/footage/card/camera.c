@@ -158,22 +158,10 @@ static struct series *find_or_add_clip_series(struct sl_camera_scan *scan, size_
     return s;
 }
 
-static void record_empty_clip(struct sl_camera_scan *scan, size_t vendor_index,
-                              const struct sl_camera_match *match)
-{
-    if (scan->empty_count < SL_CAMERA_LISTED_MAX) {
-        scan->empty[scan->empty_count] = *match;
-        scan->empty_vendor_index[scan->empty_count] = vendor_index;
-    }
-    scan->empty_count++;
-}
-
 static void record_clip(struct sl_camera_scan *scan, size_t vendor_index,
                         const struct sl_card_item *item, struct sl_view folder,
                         const struct sl_camera_match *match)
 {
-    if (item->type == SL_CARD_FILE && item->stamp.size == 0)
-        record_empty_clip(scan, vendor_index, match);
     if (item->stamp.mtime_s > scan->newest_s)
         scan->newest_s = item->stamp.mtime_s;
     struct series *s = match->digits > 0 && match->number < SL_CAMERA_NUMBER_LIMIT

@@ -33,9 +33,6 @@ struct sl_camera_scan {
     struct series *series[SL_CAMERA_SERIES_MAX];
     bool series_overflow; /* some series did not fit */
     struct sl_clip_parts parts;
-    uint64_t empty_count;
-    struct sl_camera_match empty[SL_CAMERA_LISTED_MAX];
-    size_t empty_vendor_index[SL_CAMERA_LISTED_MAX];
     uint64_t bad_xml_names, bad_windows_names, case_collisions;
     uint64_t names_unchecked; /* names not checked for case collisions */
     uint64_t *name_hashes;    /* hashes of case-folded paths; open addressing, 0 is an empty slot */

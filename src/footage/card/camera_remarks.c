@@ -169,7 +169,7 @@ static void report_reel_name(const struct sl_camera_scan *scan, struct sl_camera
         (void)snprintf(report->reel, sizeof report->reel, "%s", first->reel);
 }
 
-/* ---- remarks on missing, incomplete and empty clips ---- */
+/* ---- remarks on missing and incomplete clips ---- */
 
 /* After its highest clip number, a camera restarts at 1. A card then has both high and low numbers,
  * and the widest gap between them does not mean that clips are missing. Returns the number before
@@ -257,7 +257,7 @@ static const char *format_list_over_all_clip_series(const struct sl_camera_scan 
 
 static void remark_on_clip_gaps(const struct sl_camera_scan *scan, struct sl_camera_report *report)
 {
-    struct text_list gaps = { 0 }, no_sidecar = { 0 }, empty = { 0 };
+    struct text_list gaps = { 0 }, no_sidecar = { 0 };
 
     if (format_list_over_all_clip_series(scan, list_missing_numbers, &gaps) != NULL)
         add_remark(
@@ -287,22 +287,6 @@ static void remark_on_clip_gaps(const struct sl_camera_scan *scan, struct sl_cam
                    scan->untracked_clips[vendor_index] - scan->untracked_sidecars[vendor_index]),
                 scan->untracked_clips[vendor_index] - scan->untracked_sidecars[vendor_index],
                 scan->untracked_clips[vendor_index], sl_camera_vendors[vendor_index].sidecar[0]);
-
-    for (uint64_t i = 0; i < scan->empty_count && i < SL_CAMERA_LISTED_MAX; i++) {
-        const struct sl_camera_match *match = &scan->empty[i];
-        if (match->digits > 0)
-            list_clip_range(&empty, clip_number_prefix(scan->empty_vendor_index[i], match->letter),
-                            match->reel, match->digits, match->number, match->number);
-    }
-    if (scan->empty_count > 0)
-        add_remark(report, SL_TAG("clips-empty", .count = SL_NUMBER(scan->empty_count)),
-                   N_("%" PRIu64
-                      " file of a clip is empty (0 bytes)%s%s; play it in the camera before "
-                      "formatting",
-                      "%" PRIu64 " files of clips are empty (0 bytes)%s%s; play them in the camera "
-                      "before formatting",
-                      scan->empty_count),
-                   scan->empty_count, empty.count > 0 ? ": " : "", empty.text);
 
     if (scan->series_overflow)
         add_remark(report, SL_TAG("clips-not-all-examined"),

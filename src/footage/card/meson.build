@@ -19,6 +19,7 @@ sources = files(
   'is_card.c',
   'leave_out.c',
   'links.c',
+  'lost_clips.c',
   'keeper_folder.c',
   'key_search.c',
   'notices.c',

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lists a card's placeholders and deleted files, and composes the messages about them.
+ * Lists a card's placeholders, lost clips and deleted files, and composes the messages about them.
  */
 #include "card/notices.h"
 
@@ -43,9 +43,8 @@ bool sl_notices_is_in_trash(const char *path)
 }
 
 /* Clips come first, so that a phone's many deleted photos cannot push them out of the list. */
-static void add_name(struct sl_notice_list *list, const char *path)
+static void add_name(struct sl_notice_list *list, const char *path, bool is_clip)
 {
-    const bool is_clip = sl_proxy_pairs_is_recording(path);
     const unsigned at = is_clip ? list->named_clips : list->named;
     const char *slash = strrchr(path, '/');
 
@@ -64,16 +63,69 @@ static void add_name(struct sl_notice_list *list, const char *path)
 void sl_notices_add_item(struct sl_notices *notices, const struct sl_card *card,
                          const struct sl_card_item *item)
 {
+    sl_lost_clips_observe(&notices->lost_clips, item);
     if (item->type != SL_CARD_FILE)
         return;
+    const bool is_clip = sl_proxy_pairs_is_recording(item->path);
     /* Android renames a deleted file where it is. A trash folder also holds its own records. */
     const bool renamed = has_component_prefix(item->path, ".trashed-");
     if (renamed || is_in_trash_folder(item->path)) {
-        if (!item->is_os_file && (renamed || sl_proxy_pairs_is_recording(item->path)))
-            add_name(&notices->of[SL_NOTICE_TRASH], item->path);
+        if (!item->is_os_file && (renamed || is_clip))
+            add_name(&notices->of[SL_NOTICE_TRASH], item->path, is_clip);
     } else if (sl_card_is_placeholder(card, item)) {
-        add_name(&notices->of[SL_NOTICE_PLACEHOLDER], item->path);
+        add_name(&notices->of[SL_NOTICE_PLACEHOLDER], item->path, is_clip);
     }
+}
+
+struct lost_clip_search {
+    struct sl_notices *notices;
+    const struct sl_card *card;
+    const char *folder;
+    const char *const *not_needed;
+    size_t count;
+};
+
+static void add_lost_clip(void *ctx, const struct sl_card_item *item)
+{
+    const struct lost_clip_search *s = ctx;
+
+    if (sl_card_is_placeholder(s->card, item))
+        return;
+    for (size_t i = 0; i < s->count; i++)
+        if (sl_lost_clips_match_typed_path(s->not_needed[i], s->folder, item->path)) {
+            s->notices->clips_not_needed = true;
+            return;
+        }
+    add_name(&s->notices->of[SL_NOTICE_LOST_CLIP], item->path, !sl_lost_clips_is_description(item));
+}
+
+sl_rc sl_notices_add_lost_clips(struct sl_notices *notices, struct sl_card *card,
+                                const char *folder, const char *const *not_needed, size_t count,
+                                struct sl_err *err)
+{
+    struct lost_clip_search search = { notices, card, folder, not_needed, count };
+
+    if (!notices->lost_clips.needs_search)
+        return SL_OK;
+    return sl_lost_clips_search(card, &(struct sl_card_observer){ add_lost_clip, &search }, err);
+}
+
+static void format_lost_clip_line(const struct sl_notice_list *list, unsigned index,
+                                  struct sl_err *ret)
+{
+    if (index == 0)
+        (void)sl_fail_as(ret, SL_E_UNSAFE,
+                         SL_TAG("card-lost-clips", .count = SL_NUMBER(list->count)),
+                         _("clips that are empty or missing: %" PRIu64
+                           "; the camera may be able to recover them"),
+                         list->count);
+    else if (index <= list->named_clips)
+        (void)sl_fail_as(ret, SL_E_UNSAFE, SL_TAG("file-empty", .file = list->names[index - 1]),
+                         _("'%s' is empty (0 bytes)"), list->names[index - 1]);
+    else
+        (void)sl_fail_as(ret, SL_E_UNSAFE,
+                         SL_TAG("file-without-clip", .file = list->names[index - 1]),
+                         _("'%s' describes a clip that was not found"), list->names[index - 1]);
 }
 
 bool sl_notices_format_line(const struct sl_notices *notices, enum sl_notice_kind kind,
@@ -83,7 +135,9 @@ bool sl_notices_format_line(const struct sl_notices *notices, enum sl_notice_kin
 
     if (list->count == 0 || index > list->named)
         return false;
-    if (index > 0)
+    if (kind == SL_NOTICE_LOST_CLIP)
+        format_lost_clip_line(list, index, ret);
+    else if (index > 0)
         (void)sl_fail_as(ret, SL_E_UNSAFE,
                          SL_TAG(kind == SL_NOTICE_TRASH ? "file-in-trash" : "file-placeholder",
                                 .file = list->names[index - 1]),
@@ -107,12 +161,18 @@ bool sl_notices_format_line(const struct sl_notices *notices, enum sl_notice_kin
     return true;
 }
 
-void sl_notices_warn(const struct sl_notices *notices, const struct sl_reporter *reporter)
+void sl_notices_warn_of_kind(const struct sl_notices *notices, enum sl_notice_kind kind,
+                             const struct sl_reporter *reporter)
 {
     struct sl_err line = { 0 };
 
-    for (unsigned kind = 0; kind < SL_NOTICE_KINDS; kind++)
-        for (unsigned i = 0; sl_notices_format_line(notices, kind, i, &line); i++)
-            sl_reporter_warn(reporter, SL_CAUSE(&line), "%s", line.text);
+    for (unsigned i = 0; sl_notices_format_line(notices, kind, i, &line); i++)
+        sl_reporter_warn(reporter, SL_CAUSE(&line), "%s", line.text);
     sl_wipe(&line, sizeof line);
+}
+
+void sl_notices_warn(const struct sl_notices *notices, const struct sl_reporter *reporter)
+{
+    sl_notices_warn_of_kind(notices, SL_NOTICE_TRASH, reporter);
+    sl_notices_warn_of_kind(notices, SL_NOTICE_PLACEHOLDER, reporter);
 }

@@ -105,6 +105,7 @@ static void add_roll_caveats_to_verdict(const struct sl_roll *roll, struct sl_ve
             f, SL_REMARK, SL_TAG("mhl-deleted"),
             _("the card's checksum manifest (MHL) lists missing files: the person who "
               "offloaded it declared them deleted on purpose (--deleted)"));
+    f->clips_not_needed = (roll->qualification_flags & SL_QUALIFIED_NOT_NEEDED) != 0;
     if (roll->locker < 0 && may_be_unmarked_proxies(roll))
         sl_verdict_set_reason_text(
             f, SL_REMARK_IF_UNSAFE, SL_TAG("only-proxies"),

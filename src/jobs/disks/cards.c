@@ -151,7 +151,9 @@ static sl_rc detect_camera_from_file_names(struct sl *sl, struct sl_card *card,
     }
     sl_camera_make_report(scan->camera_scan, &scan->report);
     sl_card_walk_get_summary(walk, NULL, &scan->totals);
-    return SL_OK;
+    if (!scan->notices->lost_clips.needs_search || sl_lost_clips_are_measured(card))
+        return SL_OK;
+    return sl_notices_add_lost_clips(scan->notices, card, "", NULL, 0, err);
 }
 
 /* Uses the camera's reel name, or else the time of the newest clip or file. The current time is not

@@ -280,7 +280,8 @@ struct offload {
     struct pace *pace; /* the speeds of the devices; may be NULL */
     /* the last encrypted pack buffer, while it is in the pipeline; or NULL */
     const struct pack_buffer *newest_buffer;
-    struct sl_notices notices; /* from the first walk, which a resumed run repeats */
+    struct sl_notices notices;   /* from the first walk, which a resumed run repeats */
+    bool lost_space_is_measured; /* SAFE-36 does not apply */
     uint64_t skipped;
     struct sl_err skipped_shown[SKIPPED_SHOWN];
     uint64_t os_files_denied; /* operating system files that we have no permission to read */
@@ -601,6 +602,8 @@ void sl_offload_make_dry_run_verdict(const struct offload *o, uint64_t bytes_eac
 void sl_offload_add_card_facts(const struct offload *o, struct sl_verdict_facts *f);
 /* Returns the SL_VERDICT_... flags that hold whatever the user declared. */
 uint32_t sl_offload_verdict_flags(const struct offload *o);
+/* Returns whether an empty or missing clip of this source withholds the verdict (SAFE-36). */
+bool sl_offload_do_lost_clips_matter(const struct offload *o);
 /* Fills in the qualifications of the verdict that a later check must know. Returns false if there
  * are none, so that no entry is needed (BODY-28). */
 bool sl_offload_get_verdict_caveats(const struct offload *o, struct sl_qualification *ret);

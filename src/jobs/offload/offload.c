@@ -424,6 +424,22 @@ bool sl_offload_identify_card_disk(const struct sl_os *os, const char *path,
            identify_disk_of_card(os, card, ret, NULL) == SL_OK;
 }
 
+static sl_rc warn_of_notices(struct offload *o, struct sl_err *err)
+{
+    const struct sl_offload_args *args = o->args;
+
+    sl_notices_warn(&o->notices, args->reporter);
+    if (!o->notices.lost_clips.needs_search)
+        return SL_OK;
+    o->lost_space_is_measured = sl_lost_clips_are_measured(o->card);
+    SL_TRY(sl_notices_add_lost_clips(&o->notices, o->card, args->card, args->not_needed,
+                                     args->not_needed_count, err));
+    sl_wipe_stack_deep(); /* The walks have left file names on the stack. */
+    if (sl_offload_do_lost_clips_matter(o))
+        sl_notices_warn_of_kind(&o->notices, SL_NOTICE_LOST_CLIP, args->reporter);
+    return SL_OK;
+}
+
 /* Walks the card once to compute its identity, detect the camera and find its checksum manifests.
  * Then reports a summary to the user. */
 static sl_rc survey_card(struct offload *o, struct sl_err *err)
@@ -454,8 +470,7 @@ static sl_rc survey_card(struct offload *o, struct sl_err *err)
     sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL,
                     _("card: %s; clips %" PRIu64 ", files %" PRIu64 ", %s"), o->camera.display_name,
                     o->camera.clips, t->files, sl_amount_format_bytes(t->bytes).text);
-    sl_notices_warn(&o->notices, o->args->reporter);
-    return SL_OK;
+    return warn_of_notices(o, err);
 }
 
 sl_rc sl_offload_store_card(struct offload *o, struct sl_err *err)

@@ -111,6 +111,7 @@ static struct reason_info lookup_reason(enum sl_verdict_reason reason)
         [SL_UNSAFE_HIDDEN_DATA] = { "hidden", SL_VERDICT_NOTHING_SKIPPED, NULL, NULL },
         [SL_UNSAFE_OTHER_PARTITIONS] = { "partition", SL_VERDICT_NOTHING_SKIPPED, NULL, NULL },
         [SL_UNSAFE_PLACEHOLDER] = { "placeholder", SL_VERDICT_NOTHING_SKIPPED, NULL, NULL },
+        [SL_UNSAFE_LOST_CLIP] = { "lost-clip", SL_VERDICT_NOTHING_SKIPPED, NULL, NULL },
         [SL_UNSAFE_LEFT_OUT] = { "left-out", SL_VERDICT_NOTHING_SKIPPED,
                                  _("the machine that offloaded the card reports that part of the "
                                    "card was left out"),
@@ -392,6 +393,10 @@ struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct s
     v->left_out = f->basis == SL_BASIS_DRY_RUN;
     add_footage_reasons(f, v);
     sl_verdict_add_reason_if_cached(f, v);
+    if (f->clips_not_needed)
+        sl_verdict_add_message(v, NULL, SL_TAG("clips-not-needed"),
+                               _("the card has empty or missing clips: the person who offloaded it "
+                                 "declared that they are not needed"));
     add_reason_messages(f, SL_REMARK, v);
     const unsigned disks = sl_verdict_count_disks_add_reasons(f, v);
     const bool enough = disks > f->need;
@@ -413,7 +418,8 @@ struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct s
                   ? can_be_safe && enough && only_originals_are_missing(v)
                   : f->source == SL_SOURCE_FOLDER && v->safe;
     v->said_disks = v->safe ? v->said_disks : 0;
-    const struct sl_unplugged unplugged = sl_verdict_add_unplug_condition(f, disks, v);
+    struct sl_unplugged unplugged = sl_verdict_add_unplug_condition(f, disks, v);
+    unplugged.clips_not_needed = f->clips_not_needed;
     set_verdict_summary_text(f, v);
     v->place[0] = '\0';
     if (v->safe || v->kept)

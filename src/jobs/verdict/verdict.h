@@ -43,6 +43,7 @@ enum sl_verdict_reason {
     SL_UNSAFE_HIDDEN_DATA,      /* caller's text */
     SL_UNSAFE_OTHER_PARTITIONS, /* caller's text */
     SL_UNSAFE_PLACEHOLDER,      /* caller's text */
+    SL_UNSAFE_LOST_CLIP,        /* caller's text */
     SL_UNSAFE_LEFT_OUT,         /* caller's text, unless another machine reported it */
     SL_UNSAFE_UNFINISHED,
     SL_UNSAFE_CARD_NOT_PULLED, /* this and the next two: in a guided offload */
@@ -105,6 +106,8 @@ struct sl_verdict_facts {
     unsigned unplugged_disks;
     /* the roll's guided offload saw keepers disappear together, so device= labels are ignored */
     bool unplugged_together;
+    /* the user declared that the card's empty or missing clips are not needed (SAFE-36) */
+    bool clips_not_needed;
     unsigned need; /* shards needed to rebuild a pack */
     size_t keeper_count;
     struct sl_keeper_facts keepers[SL_KEEPERS_MAX];

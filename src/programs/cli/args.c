@@ -71,7 +71,7 @@ static const char *const PATH_OPTIONS[] = {
     "to",          "trustee",
     "used-in",     "verify",
     "voice",       "watched",
-    "answer-file",
+    "answer-file", "not-needed",
 };
 
 struct sl_cli_safe_text sl_cli_escape(const char *text)

@@ -254,6 +254,8 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
             o, "%s",
             _("    only if its card and disks were really unplugged, and the card is "
               "one drive; Safelight has not checked that\n"));
+    if (roll->unplugged.clips_not_needed)
+        sl_cli_print_wrapped(o, "%s", _("    only if its empty or missing clips are not needed\n"));
     if (labelled_disks > 0)
         sl_cli_print(o,
                      N_("    only if %u disk is what you said in the keeper's settings\n"

@@ -69,7 +69,7 @@ static bool is_routine_remark(const struct card_queue *q, const struct sl_meanin
     const char *kind = remark->kinds[0];
 
     return strcmp(kind, "disks-declared") == 0 || strcmp(kind, "unplugging-claimed") == 0 ||
-           strcmp(kind, "mhl-agreed") == 0 ||
+           strcmp(kind, "mhl-agreed") == 0 || strcmp(kind, "clips-not-needed") == 0 ||
            (strcmp(kind, "keeper-spooled") == 0 &&
             sl_cli_rotation_is_about_absent_disk(&q->rotation, remark));
 }

@@ -170,7 +170,7 @@ static bool take_name(struct sl_view *rest, char *ret, size_t capacity)
            snprintf(ret, capacity, "%.*s", (int)name.len, (const char *)name.at) > 0;
 }
 
-/* Parses "roll NAME [to LOCKER] [shrink|no-shrink] [at PATH]". */
+/* Parses "roll NAME [to LOCKER] [shrink|no-shrink] [not-needed] [at PATH]". */
 static bool parse_next_card(const char *typed, struct sl_unplug_answer *ret)
 {
     struct sl_view rest = sl_view_of(typed);
@@ -183,6 +183,7 @@ static bool parse_next_card(const char *typed, struct sl_unplug_answer *ret)
         ret->shrink = SL_UNPLUG_SHRINK_YES;
     else if (skip_keyword(&rest, "no-shrink"))
         ret->shrink = SL_UNPLUG_SHRINK_NO;
+    ret->clips_not_needed = skip_keyword(&rest, "not-needed");
     if (!skip_keyword(&rest, "at"))
         return rest.len == 0;
     return rest.len > 0 && snprintf(ret->card, sizeof ret->card, "%s",

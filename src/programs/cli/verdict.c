@@ -128,6 +128,8 @@ void sl_cli_unplugged_json(struct sl_json_writer *writer, const struct sl_unplug
 {
     if (unplugged->copied)
         sl_json_put_bool(writer, "copied", true);
+    if (unplugged->clips_not_needed)
+        sl_json_put_bool(writer, "clips_not_needed", true);
     if (!unplugged->card)
         return;
     sl_json_put_bool(writer, "pulled_card", true);

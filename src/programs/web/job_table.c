@@ -28,7 +28,7 @@ static const struct web_job JOBS[] = {
     { "offload",
       WEB_SHARED | WEB_CARD,
       { "offload", "--connected-only", "--shrink{shrink?}", "--to={locker}", "--roll={roll}",
-        "{disk}" } },
+        "--not-needed=.{unneeded?}", "{disk}" } },
     { "estimate-proxies", WEB_KEYLESS, { "offload", "--dry-run", "--shrink", "{disk}" } },
     { "try-offload",
       0,
@@ -36,7 +36,7 @@ static const struct web_job JOBS[] = {
     { "guided-offload",
       WEB_SHARED | WEB_CARD | WEB_GUIDED,
       { "offload", "--unplug", "--more-cards", "--update-disks", "--shrink{shrink?}",
-        "--to={locker}", "--roll={roll}", "{disk}" } },
+        "--to={locker}", "--roll={roll}", "--not-needed=.{unneeded?}", "{disk}" } },
     { "forget-backup", 0, { "offload", "--forget-at={time}" } },
     { "forget-roll", 0, { "offload", "--forget={roll}", "--forget-at={time}" } },
     { "send", WEB_SHARED | WEB_WIPES, { "send" } },
@@ -511,7 +511,8 @@ static bool expand_placeholder(const struct args_builder *builder, const char *k
     char value[SL_PATH_MAX + 1];
 
     /* These fields only switch their option on. */
-    if (strcmp(key, "shrink") == 0 || strcmp(key, "revoked") == 0 || strcmp(key, "new") == 0)
+    if (strcmp(key, "shrink") == 0 || strcmp(key, "revoked") == 0 || strcmp(key, "new") == 0 ||
+        strcmp(key, "unneeded") == 0)
         return true;
     if (strcmp(key, "keepers") == 0)
         return append_keeper_args(builder);

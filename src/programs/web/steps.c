@@ -124,8 +124,9 @@ static unsigned reply_with_next_card(const struct web_request *request, struct w
     if (!decode_name(request->fields, "roll", roll) ||
         (has_locker && !decode_name(request->fields, "locker", locker)))
         return 400;
-    (void)snprintf(reply, sizeof reply, "roll %s%s%s %s at ", roll, has_locker ? " to " : "",
-                   locker, sl_json_has_field(request->fields, "shrink") ? "shrink" : "no-shrink");
+    (void)snprintf(reply, sizeof reply, "roll %s%s%s %s%s at ", roll, has_locker ? " to " : "",
+                   locker, sl_json_has_field(request->fields, "shrink") ? "shrink" : "no-shrink",
+                   sl_json_has_field(request->fields, "unneeded") ? " not-needed" : "");
     const unsigned status = reply_with_card_path(request, run, reply);
     run->has_more_cards |= status == 200;
     return status;

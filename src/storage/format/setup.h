@@ -128,11 +128,13 @@ sl_rc sl_verdict_body_write(const struct sl_verdict_body *v, struct sl_buf *out,
 sl_rc sl_verdict_body_read(struct sl_view in, struct sl_verdict_body *ret, struct sl_err *err);
 
 /* The source of a roll. Exactly one of the first three flags is set. */
-#define SL_QUALIFIED_CARD      1u
-#define SL_QUALIFIED_FOLDER    2u  /* the user's own files */
-#define SL_QUALIFIED_PROXIES   4u  /* proxy clips; the card's clips are another roll */
-#define SL_QUALIFIED_DELETED   8u  /* the user declared that listed files were deleted on purpose */
-#define SL_QUALIFIED_UNPLUGGED 16u /* a guided offload */
+#define SL_QUALIFIED_CARD       1u
+#define SL_QUALIFIED_FOLDER     2u /* the user's own files */
+#define SL_QUALIFIED_PROXIES    4u /* proxy clips; the card's clips are another roll */
+#define SL_QUALIFIED_DELETED    8u /* the user declared that listed files were deleted on purpose */
+#define SL_QUALIFIED_UNPLUGGED  16u /* a guided offload */
+/* the user declared that the card's empty or missing clips are not needed */
+#define SL_QUALIFIED_NOT_NEEDED 32u
 
 struct sl_qualification { /* journal body of QUALIFICATION */
     uint32_t flags;
