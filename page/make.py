@@ -66,7 +66,7 @@ MODULES = [
     "format/contact.c", "format/control_bodies.c", "format/entry.c", "format/field_writer.c",
     "format/invitation.c", "format/object_name.c", "format/session.c", "format/setup.c",
     "format/signing_bodies.c", "format/testimony.c", "home/identity.c",
-    "home/passphrase_encryption.c", "home/passphrase_strength.c", "home/vault.c",
+    "home/passphrase_encryption.c", "home/vault.c",
     "members/identity.c", "members/invitation_check.c", "members/signers_state.c",
     "members/trusted_entries.c", "members/trustee_signing_key.c", "publish/joint_letter_trustee.c",
     "publish/letter_files.c", "quorum/answer.c", "quorum/armor.c", "quorum/combine.c",
@@ -77,7 +77,7 @@ MODULES = [
     "signing/release_verdict.c", "signing/signature_search.c", "signing/signers_file.c",
     "signing/signing_key.c", "signing/verify.c", "signing/withdrawal.c", "text/code_points.c",
     "text/find_signatures.c", "text/mail_cleanup.c", "text/normalise.c", "text/passphrase.c",
-    "text/container.c", "text/mail_escapes.c", "text/mail_parts.c",
+    "text/generated_passphrase.c", "text/container.c", "text/mail_escapes.c", "text/mail_parts.c",
     "text/phrase_input.c", "text/phrase_sheet.c", "text/age_scan.c", "text/age_scan_list.c",
 ]
 SENTENCE = re.compile(r'_\("([^"]*)"\)')

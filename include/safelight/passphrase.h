@@ -9,8 +9,8 @@
 
 /* Generates six random words, and passes them to `show`. They are wiped afterwards. */
 void sl_passphrase_suggest(struct sl *sl, void (*show)(void *who, const char *words), void *who);
-/* Reads a passphrase. *weakness says why it would be guessed at once, or is NULL. That does not
- * show that it is strong. */
+/* Reads a passphrase. *weakness is NULL if it has the form of a generated one: six words of the
+ * word list, or their numbers. That does not show that they were chosen at random. */
 sl_rc sl_passphrase_test(struct sl *sl, const struct sl_passphrase_from *from,
                          const char **weakness, struct sl_err *err);
 

@@ -19,35 +19,27 @@ import {
 import { closeKey, fileName, session } from "./session";
 import { beginTask } from "./start";
 
-/** Returns the typed text, and the key file that is encrypted with it. */
-function askPassphrase(suggestion: Suggestion) {
+/** Encrypts the key that the C holds with a generated passphrase, and returns the key file. */
+export async function choosePassphrase() {
+    const { words, numbers } = await call("page_suggest_passphrase");
+    const suggestion = new Suggestion(words, numbers);
     const encrypt = async () => {
-        const text = typed("new");
-        if (text !== typed("new-again"))
+        const passphrase = suggestion.match(typed("new"));
+        if (!passphrase)
+            throw new Problem("not-suggested");
+        if (passphrase !== suggestion.match(typed("new-again")))
             throw new Problem("differ");
-        return [text, (await call("page_lock", asciiDigits(text))).key];
+        return (await call("page_lock", passphrase)).key;
     };
-    return stepUntilValid<string[]>("passphrase", (attempt, problem) => [
-        title("lock", _("Choose a passphrase.")),
+    return stepUntilValid<string>("passphrase", (attempt, problem) => [
+        title("lock", _("Write down your passphrase.")),
         warning(_("It protects your key file. If you forget it, nobody can reset it.")),
-        small(_("We made this passphrase at random. Nobody can guess it. Write it down, or think of one that is as long:")),
+        small(_("We made this passphrase at random. Nobody can guess it. Write it down, and type it from your paper:")),
         suggestion.view(),
         form("form", () => attempt(encrypt), make("div two", {},
             field("new", _("Passphrase"), { type: "password" }),
             field("new-again", _("Repeat the passphrase"), { type: "password" })),
-        problem, actions(submit(_("Continue"))))]);
-}
-
-/** Encrypts the key that the C holds, and returns the key file. */
-export async function choosePassphrase() {
-    const { words, numbers } = await call("page_suggest_passphrase");
-    const suggestion = new Suggestion(words, numbers);
-    for (;;) {
-        const [text, keyFile] = await askPassphrase(suggestion);
-        if (suggestion.match(text) ||
-            await step<boolean>("other-passphrase", (done) => suggestion.questionView(text, done)))
-            return keyFile;
-    }
+        problem, actions(submit(_("Continue")), suggestion.shown.button("link")))]);
 }
 
 /** @param kind begins the file's name, so that a person's key files do not look alike */

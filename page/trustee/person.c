@@ -12,7 +12,6 @@
 #include "crypto/recovery_phrase.h"
 #include "format/contact.h"
 #include "home/internal.h"
-#include "home/passphrase_strength.h"
 #include "quorum/armor.h"
 #include "text/age_scan.h"
 #include "text/container.h"
@@ -158,9 +157,8 @@ PAGE_CALL(page_lock)
 {
     SL_AUTO_FREE(secret) *passphrase = NULL;
 
-    if (page_get_input(0).len == 0 || page_get_input(0).len > SL_AGE_PASSPHRASE_MAX ||
-        sl_passphrase_describe_weakness(page_get_input(0)) != NULL)
-        return trustee_report_error("weak");
+    if (page_get_input(0).len == 0 || page_get_input(0).len > SL_AGE_PASSPHRASE_MAX)
+        return trustee_report_error("failed");
     if (trustee_require_ok(sl_secret_copy(page_get_input(0), &passphrase, NULL), "failed") &&
         trustee_require_ok(encrypt_identity(passphrase, NULL), "failed"))
         trustee_pass_key_file_to_script();

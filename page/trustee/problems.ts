@@ -4,6 +4,7 @@
 
 import { archiveAdvice, richTextAdvice } from "../common/containers";
 import { _ } from "../common/language";
+import { notSuggested } from "../ui/core/passphrase_parts";
 import { say } from "../ui/core/text";
 import { compareReceivedApp } from "../ui/people/app_comparison";
 
@@ -21,7 +22,7 @@ export function asProblem(error: unknown) {
 const SENTENCES: Record<string, () => string> = {
     "name": () => _("This name is not valid. Use letters and spaces, about twenty at most."),
     "differ": () => _("The two passphrases are different. Type both again."),
-    "weak": () => _("This is too easy to guess. Use the suggested passphrase, or a much longer one."),
+    "not-suggested": notSuggested,
     "memory": () => _("This device has too little memory free. Close other programs, or use a computer."),
     "no-key": () => _("Choose your key file first."),
     "not-key": () => _("This is not your key file. Choose the one that this page saved for you."),

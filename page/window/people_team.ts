@@ -34,7 +34,7 @@ function noteOldKits(answer: OldKits) {
  * @returns the new kit
  */
 async function newKitHere(locker: SeizedLocker, holders: Holder[], home: Key) {
-    const passphrase = await laptopPassphrase(home.passphrase);
+    const passphrase = await laptopPassphrase();
     if (passphrase === BACK)
         return undefined;
     const taken = [...holders.map((one) => one.alias + ".kit"),

@@ -4,10 +4,10 @@
  */
 #include <safelight/passphrase.h>
 
+#include "base/message.h"
 #include "context/library_state.h"
 #include "crypto/verification_code.h"
 #include "home/passphrase.h"
-#include "home/passphrase_strength.h"
 
 void sl_passphrase_suggest(struct sl *, void (*show)(void *ctx, const char *passphrase), void *ctx)
 {
@@ -22,9 +22,11 @@ sl_rc sl_passphrase_test(struct sl *sl, const struct sl_passphrase_from *from,
                          const char **weakness, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *passphrase = NULL;
+    bool is_generated = false;
 
     SL_TRY(sl_passphrase_read(sl_context_os(sl), from, sl_passphrase_home_prompt(), false,
                               &passphrase, err));
-    *weakness = sl_passphrase_describe_weakness(sl_secret_expose(passphrase));
+    SL_TRY(sl_passphrase_has_generated_form(passphrase, &is_generated, err));
+    *weakness = is_generated ? NULL : _("it is not six random words or numbers from Safelight");
     return SL_OK;
 }

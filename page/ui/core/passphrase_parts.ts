@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Shows a suggested passphrase, and questions a typed one that differs from it. A hidden field
-// takes the wrong keyboard layout twice without a sign. The trustee's page uses these parts too.
+// Shows a generated passphrase, and recognises it when it is typed. The trustee's page uses these
+// parts too.
 
 import { make } from "../../common/dom";
 import { _, asciiDigits, digits, prefersNumbers } from "../../common/language";
-import { actions, button } from "./controls";
-import { heading, small, warning, wrong } from "./parts";
+import { button } from "./controls";
+import { wrong } from "./parts";
 import { draw } from "./screen";
+
+/** Leaves out what depends on the keyboard or the typist: digits' script, capitals and spaces. */
+export function comparable(passphrase: string) {
+    return asciiDigits(passphrase).normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase()
+        .replace(/\s+/g, " ").trim();
+}
 
 /** Whether words of the word list appear as their numbers. It follows the language at first. */
 export class WordsOrNumbers {
@@ -32,9 +38,9 @@ export class Suggestion {
 
     constructor(private readonly words: string, private readonly numbers: string) {}
 
-    /** Returns the form that was typed, with ASCII digits, or nothing for any other text. */
+    /** Returns the form that was typed, as it was generated, or nothing for any other text. */
     match(text: string) {
-        return [this.words, this.numbers].find((form) => form === asciiDigits(text).trim());
+        return [this.words, this.numbers].find((form) => form === comparable(text));
     }
 
     /** Numbers run in the reader's direction, which is how she will read her paper. */
@@ -48,18 +54,10 @@ export class Suggestion {
             { id: "suggested", lang: !numbers && "en", dir: this.direction },
             numbers ? this.numbers.split(" ").map(digits).join(" ") : this.words);
     }
+}
 
-    /** The screen for a text that does not match. It answers whether to use that text. */
-    questionView(text: string, done: (useTyped: boolean) => void) {
-        return [heading(_("This is not the suggested passphrase")),
-            warning(_("If you copied it from your paper, check the keyboard's language, Caps Lock and the spaces.")),
-            make("div", {}, small(_("Suggested:")), this.view()),
-            make("div", {}, small(_("You typed:")), make("p paper passphrase",
-                { id: "typed", dir: /\p{L}/u.test(text) ? "auto" : this.direction }, text)),
-            make("p", {}, _("To use your own passphrase, write it down exactly as you typed it.")),
-            actions(button("again", _("Type it again"), () => done(false), "main"),
-                button("use-typed", _("Use my own passphrase"), () => done(true)))];
-    }
+export function notSuggested() {
+    return _("Type the passphrase that is shown, with the spaces. Check the keyboard's language. You cannot choose your own: a thief could guess it.");
 }
 
 export function wrongPassphrase() {

@@ -18,6 +18,7 @@ import { warnedOf, warningNotes } from "../core/warnings";
 import { type Disk } from "../core/world";
 import { confirmTeamWasAsked } from "../keepers/lost_news";
 import { copyKey } from "../setup/finish";
+import { oldKitsPassphrase } from "../setup/old_kits_passphrase";
 import { newPassphrase } from "../setup/passphrase";
 import { type KitJob } from "./answers";
 import { explainFailure, neededVersion, tell } from "./parts";
@@ -144,7 +145,7 @@ export async function makeCrewKit(key: Key, given?: string, followsOldKit = fals
             heading(_("Write down the passphrase of the kit")),
             big(say(_("%s types it to back up cards. It is not shown again."), name)),
             followsOldKit && big(_("If you know the old kit's passphrase, type that one instead."))],
-        key.passphrase);
+        followsOldKit ? oldKitsPassphrase(key) : {});
         if (passphrase === BACK || await host.allowWriting() === BACK)
             continue;
         moment();

@@ -78,7 +78,7 @@ async function askPassphrases(): Promise<Passphrases | undefined> {
         const film = await filmPassphrase();
         if (film === BACK)
             return undefined;
-        const kit = await laptopPassphrase(film);
+        const kit = await laptopPassphrase();
         if (kit !== BACK)
             return { film, kit };
     }

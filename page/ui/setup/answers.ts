@@ -81,7 +81,7 @@ export interface ChecklistAnswers extends Record<`setup-${PlainStep}`, Checklist
 export interface SetupAnswers extends ChecklistAnswers {
     "test-disk": object;
     "prepare-disk": { prepared: string };
-    "change-passphrase": object;
+    "change-passphrase": { files: number };
     "init": { proposed_need: number };
     "try-init": SetupAnswers["init"];
     "copy": object;

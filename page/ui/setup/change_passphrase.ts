@@ -12,13 +12,13 @@ import { problemOf } from "../core/messages";
 import { goHome, goOutside } from "../core/navigation";
 import { useKey } from "../core/open_key";
 import { big, heading, soft, warning, wrong } from "../core/parts";
-import { wrongPassphrase } from "../core/passphrase_parts";
+import { comparable, wrongPassphrase } from "../core/passphrase_parts";
 import { type Back, BACK, draw, moment, question } from "../core/screen";
 import { discardSession, session } from "../core/session";
 import { say } from "../core/text";
 import { world } from "../core/world";
 import { tell } from "../people/parts";
-import { comparable, newPassphrase } from "./passphrase";
+import { newPassphrase } from "./passphrase";
 
 function whatStays(key: Key) {
     return big(key.kit ? _("Copies of this kit keep the old passphrase. Other kits and the film's key do not change.")
@@ -58,13 +58,28 @@ async function encryptAgain(key: Key, passphrase: string) {
     }
 }
 
+/**
+ * Whether the text is the current passphrase, or the other one of an interrupted change. To find
+ * out, this undoes such a change: only the right text leaves files to encrypt again.
+ */
+async function isPassphraseOfKey(key: Key, text: string) {
+    if (text === key.passphrase)
+        return true;
+    if (key.kit || key.passphrase === "")
+        return false;
+    const undone =
+        await run("change-passphrase", {}, { ...key, passphrase: text }, [key.passphrase]);
+    return undone.exit === 0 && undone.files > 0;
+}
+
 async function changePassphrase(key: Key) {
     if (await askCurrentPassphrase(key) === BACK ||
         !await host.setup.allow(key.disk ? [key.disk] : []))
         return goHome();
     const passphrase = await newPassphrase("new-passphrase", () => [
         heading(_("Write down the new passphrase")),
-        big(_("Never use the same passphrase for a kit and for the film's key."))]);
+        big(_("Never use the same passphrase for a kit and for the film's key."))],
+    { mayReuse: (text) => isPassphraseOfKey(key, text) });
     if (passphrase === BACK || !await encryptAgain(key, passphrase))
         return goHome();
     discardSession(); // Other films and a checklist in this key folder have changed too.

@@ -128,7 +128,7 @@ async function makeOwnKit(key: Key, prepared: Prepared) {
         return tellNoLockerForKit();
     moment();
     const name = bytesOf(await freeKitName(key));
-    const passphrase = prepared.kitPassphrase ?? await laptopPassphrase(key.passphrase);
+    const passphrase = prepared.kitPassphrase ?? await laptopPassphrase();
     for (let stick = prepared.kitStick; passphrase !== BACK; stick = undefined) {
         const disk = world.choosesDisks ? await stillEmpty(stick) ?? await askKitStick()
             : undefined;

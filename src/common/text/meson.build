@@ -10,6 +10,7 @@ sources = files(
   'mail_escapes.c',
   'mail_parts.c',
   'find_keeper_invitation.c',
+  'generated_passphrase.c',
   'normalise.c',
   'passphrase.c',
   'phrase_input.c',

@@ -9,6 +9,7 @@
 
 #include "base/confusables.h"
 #include "base/message.h"
+#include "text/generated_passphrase.h"
 #include "text/internal.h"
 #include "text/text.h"
 
@@ -60,6 +61,18 @@ static size_t encode_utf8_in_place(utf8proc_int32_t *points, size_t count)
     return len;
 }
 
+/* Capitals and repeated spaces do not count in a generated passphrase. The other forms keep them,
+ * so a file that was encrypted with them still opens. */
+static sl_rc copy_respelled(struct sl_view text, struct sl_secret **ret, struct sl_err *err)
+{
+    char respelled[SL_VERIFICATION_CODE_BYTES];
+    const bool is_generated = sl_generated_passphrase_respell(text, respelled);
+    const sl_rc rc = sl_secret_copy(is_generated ? sl_view_of(respelled) : text, ret, err);
+
+    sl_wipe(respelled, sizeof respelled);
+    return rc;
+}
+
 sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_form form,
                                    struct sl_secret **ret, struct sl_err *err)
 {
@@ -100,5 +113,7 @@ sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_f
     if (len == 0)
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-needed"),
                           _("the passphrase contains only spaces"));
-    return sl_secret_copy((struct sl_view){ sl_secret_expose(buffer).at, len }, ret, err);
+    const struct sl_view result = { sl_secret_expose(buffer).at, len };
+    return form == SL_TEXT_FORM_CANONICAL ? copy_respelled(result, ret, err)
+                                          : sl_secret_copy(result, ret, err);
 }

@@ -120,6 +120,7 @@ enum sl_text_form {
 /* Converts `typed` to the given form. The canonical form is NFC, with plain spaces and none at
  * either end, no bidi marks, and Persian characters in place of their Arabic look-alikes (ye, kaf,
  * 0 to 9). Persian numbers without any other text, as a page suggests them, become ASCII.
+ * A text in the form of a generated passphrase loses its capitals and repeated spaces.
  * Input that is not UTF-8 is unchanged in every form. The caller owns *ret. Returns SL_E_USAGE if
  * nothing remains. */
 sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_form form,

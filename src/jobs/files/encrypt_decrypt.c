@@ -15,7 +15,7 @@
 #include "crypto/age_stream.h"
 #include "files/age_keys.h"
 #include "home/passphrase.h"
-#include "members/identity.h"
+#include "members/new_passphrase.h"
 #include "text/age_scan.h"
 #include "text/text.h"
 
@@ -108,8 +108,7 @@ static sl_rc create_age_header(const struct sl *sl, const struct sl_seal *job,
         return sl_age_header_create_with_new_key(recipients.list, recipients.count, header, key,
                                                  err);
     }
-    SL_TRY(sl_identity_choose_initial_passphrase(
-        sl, &job->from, false, _("passphrase to encrypt with"), &passphrase, err));
+    SL_TRY(sl_new_passphrase_ask_for_file(sl, &job->from, &passphrase, err));
     return sl_age_header_create_scrypt(sl_secret_expose(passphrase), SL_AGE_WORK_DEFAULT, header,
                                        key, err);
 }

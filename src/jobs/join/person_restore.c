@@ -12,6 +12,7 @@
 #include "crypto/verification_code.h"
 #include "home/keys.h"
 #include "join/accept.h"
+#include "members/new_passphrase.h"
 #include "members/recovery_phrase.h"
 
 /* Maximum number of productions that one person can recover from one folder. */
@@ -65,9 +66,8 @@ static sl_rc install_identity(struct recovery *recovery, struct sl_err *err)
     SL_TRY(sl_identity_open_home(recovery->sl, at, true, &recovery->home, err));
     if (sl_home_has_identity(recovery->home))
         return check_home_is_own(recovery, err);
-    SL_TRY(sl_identity_choose_initial_passphrase(recovery->sl, &at->from, at->no_passphrase,
-                                                 _("your new passphrase"), &recovery->me.passphrase,
-                                                 err));
+    SL_TRY(sl_new_passphrase_ask_first(recovery->sl, &at->from, at->no_passphrase,
+                                       &recovery->me.passphrase, err));
     SL_TRY(sl_home_identity_store(recovery->home, recovery->name, recovery->me.person,
                                   recovery->me.passphrase, at->low_memory, err));
     sl_identity_warn_weak_home_kdf(recovery->sl, recovery->me.passphrase, recovery->home);

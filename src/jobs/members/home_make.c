@@ -27,6 +27,7 @@
 #include "journal/remembered.h"
 #include "members/home_copies.h"
 #include "members/identity.h"
+#include "members/new_passphrase.h"
 
 static sl_rc build_on_set_vault(struct sl *sl, const struct sl_home_make *job,
                                 struct sl_production *from, struct sl_vault *to, struct sl_err *err)
@@ -71,6 +72,23 @@ static sl_rc copy_locker_states(struct sl_production *from, struct sl_home *home
             SL_TRY(sl_locker_keys_replace_with_lock_mark(home, v, i, err));
     }
     return sl_remembered_copy_to_home(from->home, home, v, &from->reporter, err);
+}
+
+/* A spare key may share the passphrase of its original, if that is a generated one. `original` may
+ * be NULL. */
+static sl_rc ask_passphrase_of_copy(const struct sl *sl, const struct sl_home_make *job,
+                                    struct sl_secret *original, struct sl_secret **ret,
+                                    struct sl_err *err)
+{
+    const struct sl_passphrase_reuse reuse = { sl_passphrase_check_same, original,
+                                               _("or type the passphrase of this key again") };
+    bool may_reuse = false;
+
+    if (original != NULL)
+        SL_TRY(sl_passphrase_has_generated_form(original, &may_reuse, err));
+    return sl_new_passphrase_ask(sl, &job->new_from, job->new_no_passphrase,
+                                 _("passphrase for the new key folder"), may_reuse ? &reuse : NULL,
+                                 ret, err);
 }
 
 /* A spare key folder gets no personal key file, so it signs no letter. The copy of a key folder in
@@ -142,9 +160,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     SL_TRY(sl_private_path_check(sl, job->out, err));
     SL_TRY(sl_home_open(sl_context_os(sl), job->out, true, &home, err));
     SL_TRY(sl_home_check_empty(home, err));
-    SL_TRY(sl_identity_ask_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
-                                          _("passphrase for the new key folder"), &passphrase,
-                                          err));
+    SL_TRY(ask_passphrase_of_copy(sl, job, on_set ? NULL : prod.passphrase, &passphrase, err));
     /* Record the new key in the journal before storing the home, because nobody would trust rolls
      * from an unknown key. */
     if (on_set)

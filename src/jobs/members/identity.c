@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Creates a person's identity in a home, asks for its passphrase, and writes and reads the public
- * contact file.
+ * Creates a person's identity in a home, and writes and reads the public contact file.
  */
 #include "members/identity.h"
 
@@ -15,89 +14,9 @@
 #include "context/production.h"
 #include "crypto/verification_code.h"
 #include "home/keys.h"
-#include "home/passphrase.h"
-#include "home/passphrase_strength.h"
 #include "home/work_factor.h"
 #include "members/contact.h"
-
-/* The suggested passphrase is part of the terminal prompt, because an ordinary message may end up
- * in a log. `weakness` says what was wrong with the previous attempt, or is NULL for the first. */
-static sl_rc prompt_with_suggestion(const struct sl *sl, const char *weakness, const char *prompt,
-                                    struct sl_secret **ret, struct sl_err *err)
-{
-    char suggestion[SL_VERIFICATION_CODE_BYTES], full_prompt[SL_PASSPHRASE_PROMPT_SIZE];
-
-    sl_bip39_generate_passphrase(suggestion);
-    (void)snprintf(full_prompt, sizeof full_prompt,
-                   _("%s%s%syou can use these six random words, which nobody can guess:\n"
-                     "    %s\n"
-                     "%s"),
-                   weakness != NULL ? _("a thief could guess that passphrase: ") : "",
-                   weakness != NULL ? weakness : "", weakness != NULL ? "\n  " : "", suggestion,
-                   prompt);
-    const sl_rc rc =
-        sl_passphrase_prompt_twice(sl_context_os(sl), full_prompt, suggestion, ret, err);
-    sl_wipe(suggestion, sizeof suggestion);
-    sl_wipe(full_prompt, sizeof full_prompt);
-    return rc;
-}
-
-/* `hint` is added to the error if there is no terminal. It is NULL if the default message is
- * enough. */
-static sl_rc prompt_for_strong_passphrase(const struct sl *sl, const char *prompt, const char *hint,
-                                          struct sl_secret **ret, struct sl_err *err)
-{
-    const char *weakness = NULL;
-
-    for (unsigned i = 0; i < SL_PASSPHRASE_TRIES; i++) {
-        SL_AUTO_FREE(secret) *typed = NULL;
-        sl_rc rc = prompt_with_suggestion(sl, weakness, prompt, &typed, err);
-        if (rc != SL_OK)
-            return rc == SL_E_USAGE && hint != NULL ? sl_note(err, rc, "%s", hint) : rc;
-        weakness = sl_passphrase_describe_weakness(sl_secret_expose(typed));
-        if (weakness == NULL) {
-            *ret = SL_TAKE(typed);
-            return SL_OK;
-        }
-    }
-    return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-weak"),
-                      _("this passphrase is too weak: %s"), weakness);
-}
-
-static sl_rc read_new_passphrase(const struct sl *sl, const struct sl_passphrase_from *from,
-                                 const char *prompt, const char *hint, struct sl_secret **ret,
-                                 struct sl_err *err)
-{
-    if (!sl_passphrase_is_noninteractive(from))
-        return prompt_for_strong_passphrase(sl, prompt, hint, ret, err);
-    SL_TRY(sl_passphrase_read(sl_context_os(sl), from, prompt, true, ret, err));
-    const char *weakness = sl_passphrase_describe_weakness(sl_secret_expose(*ret));
-    if (weakness != NULL)
-        sl_warn(sl, SL_TAG("passphrase-weak"),
-                _("the new passphrase is weak, and a thief could guess it: %s\n"
-                  "  six random words are better; Safelight suggests some if you type the "
-                  "passphrase at a terminal"),
-                weakness);
-    return SL_OK;
-}
-
-sl_rc sl_identity_choose_initial_passphrase(const struct sl *sl,
-                                            const struct sl_passphrase_from *from,
-                                            bool no_passphrase, const char *prompt,
-                                            struct sl_secret **ret, struct sl_err *err)
-{
-    return no_passphrase ? SL_OK : read_new_passphrase(sl, from, prompt, NULL, ret, err);
-}
-
-sl_rc sl_identity_ask_new_passphrase(struct sl *sl, const struct sl_passphrase_from *from,
-                                     bool no_passphrase, const char *prompt, struct sl_secret **ret,
-                                     struct sl_err *err)
-{
-    const char *hint = _("asking for the new passphrase: without a terminal, use "
-                         "--new-passphrase-file or a similar option, or --new-no-passphrase");
-
-    return no_passphrase ? SL_OK : read_new_passphrase(sl, from, prompt, hint, ret, err);
-}
+#include "members/new_passphrase.h"
 
 void sl_identity_warn_weak_kdf(struct sl *sl, const struct sl_secret *passphrase,
                                unsigned work_factor)
@@ -202,8 +121,7 @@ sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home, const stru
         return SL_OK;
     }
     SL_TRY(sl_identity_parse_name(name, checked_name, err));
-    SL_TRY(sl_identity_choose_initial_passphrase(sl, &at->from, at->no_passphrase,
-                                                 _("your new passphrase"), &ret->passphrase, err));
+    SL_TRY(sl_new_passphrase_ask_first(sl, &at->from, at->no_passphrase, &ret->passphrase, err));
     sl_library_cache_passphrase(sl, ret->passphrase);
     SL_TRY(sl_age_identity_new(&ret->person, err));
     SL_TRY(sl_home_identity_store(home, name, ret->person, ret->passphrase, at->low_memory, err));

@@ -39,19 +39,6 @@ sl_rc sl_identity_write_contact(struct sl *sl, const struct sl_person_new *job,
                                 const struct sl_age_identity *person, struct sl_person_shown *ret,
                                 struct sl_err *err);
 
-/* Reads a new passphrase, twice at a terminal. Does nothing with `no_passphrase`. At a terminal, a
- * very weak passphrase is refused, and six random words are suggested. From a file or a command it
- * is accepted with a warning, because nobody is there to type another. */
-sl_rc sl_identity_choose_initial_passphrase(const struct sl *sl,
-                                            const struct sl_passphrase_from *from,
-                                            bool no_passphrase, const char *prompt,
-                                            struct sl_secret **ret, struct sl_err *err);
-/* Does the same for a person who already has a passphrase. Errors name the options for the new
- * one. */
-sl_rc sl_identity_ask_new_passphrase(struct sl *sl, const struct sl_passphrase_from *from,
-                                     bool no_passphrase, const char *prompt, struct sl_secret **ret,
-                                     struct sl_err *err);
-
 /* Warn, once per run, if --low-memory made a passphrase (NULL: none) cheaper to guess: that of a
  * file with this work factor, or that of a home to which a file was just written. */
 void sl_identity_warn_weak_kdf(struct sl *sl, const struct sl_secret *passphrase,

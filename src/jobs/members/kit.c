@@ -27,6 +27,7 @@
 #include "journal/roles.h"
 #include "members/home_copies.h"
 #include "members/identity.h"
+#include "members/kit_passphrase.h"
 #include "members/resume.h"
 #include "members/set_kit.h"
 
@@ -264,8 +265,7 @@ static sl_rc issue_kit(struct kit_run *run, struct sl_err *err)
     SL_AUTO_FREE(secret) *file = NULL;
     const struct sl_kit_make *job = run->job;
 
-    SL_TRY(sl_identity_ask_new_passphrase(run->sl, &job->new_from, job->new_no_passphrase,
-                                          _("passphrase of the new kit"), &passphrase, err));
+    SL_TRY(sl_kit_passphrase_ask(run->sl, run->prod, job, &passphrase, err));
     const unsigned work_factor = sl_work_factor_choose(job->at.low_memory, 0);
     SL_TRY(register_kit_in_journal(run, err));
     SL_TRY(sl_home_encode_vault_file(run->kit, passphrase, work_factor, &file, err));

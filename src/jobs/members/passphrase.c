@@ -10,6 +10,7 @@
 #include "home/keys.h"
 #include "home/work_factor.h"
 #include "members/identity.h"
+#include "members/new_passphrase.h"
 
 /* The temporary file replaces the kit only when it is complete, so a crash cannot destroy the
  * kit. */
@@ -29,6 +30,7 @@ static sl_rc change_kit_passphrase(struct sl *sl, const struct sl_passphrase_new
                                    struct sl_passphrase_changed *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *file = NULL;
+    SL_AUTO_FREE(secret) *old = NULL;
     SL_AUTO_FREE(secret) *passphrase = NULL;
     SL_AUTO_FREE(secret) *new_file = NULL;
     SL_AUTO_FREE(vault) *kit = NULL;
@@ -41,13 +43,15 @@ static sl_rc change_kit_passphrase(struct sl *sl, const struct sl_passphrase_new
             _("'%s' is a saved mail, and changing the kit would overwrite it\n"
               "  save the attached kit as a file, and change the passphrase of that file"),
             sl_printable(job->at.kit).text);
-    sl_rc rc = sl_home_unlock_kit(sl_context_os(sl), sl_secret_expose(file), &job->at.from, NULL,
+    sl_rc rc = sl_home_unlock_kit(sl_context_os(sl), sl_secret_expose(file), &job->at.from, &old,
                                   &kit, err);
     if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading '%s'"),
                        sl_printable(job->at.kit).text);
-    SL_TRY(sl_identity_ask_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
-                                          _("new passphrase of the kit"), &passphrase, err));
+    /* Keeping the passphrase raises the cost of guessing it. */
+    const struct sl_passphrase_reuse reuse = { .check = sl_passphrase_check_same, .ctx = old };
+    SL_TRY(sl_new_passphrase_ask(sl, &job->new_from, job->new_no_passphrase,
+                                 _("new passphrase of the kit"), &reuse, &passphrase, err));
     const unsigned work_factor =
         sl_work_factor_choose(job->at.low_memory, sl_age_read_work_factor(sl_secret_expose(file)));
     SL_TRY(sl_home_encode_vault_file(kit, passphrase, work_factor, &new_file, err));
@@ -71,8 +75,10 @@ sl_rc sl_passphrase_change(struct sl *sl, const struct sl_passphrase_new *job,
     SL_TRY(sl_home_has_passphrase(home, &has_passphrase, err));
     if (has_passphrase)
         SL_TRY(sl_home_ask_passphrase(home, &job->at.from, &old, err));
-    SL_TRY(sl_identity_ask_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
-                                          _("your new passphrase"), &new, err));
+    /* An interrupted change can be completed only with the passphrase that it began to use. */
+    const struct sl_passphrase_reuse reuse = { .check = sl_passphrase_check_home, .ctx = home };
+    SL_TRY(sl_new_passphrase_ask(sl, &job->new_from, job->new_no_passphrase,
+                                 _("your new passphrase"), &reuse, &new, err));
     struct sl_home_passphrase_change change = { old, new, job->at.low_memory };
     SL_TRY(sl_home_reencrypt_for_new_passphrase(home, &change, &ret->files, err));
     sl_identity_warn_weak_home_kdf(sl, new, home);

@@ -19,11 +19,11 @@ const char *sl_cmd_passphrase_help(void)
              "Encrypts the keys in this key folder with a new passphrase: those of every\n"
              "production, and your personal keys. It asks for the old passphrase first. If it\n"
              "is interrupted, each file has either the old or the new passphrase; run it again\n"
-             "with the old one. Any copy made earlier can still be decrypted with the old\n"
+             "with the same two. Any copy made earlier can still be decrypted with the old\n"
              "passphrase.\n"
              "\n"
-             "suggest prints six random words. test reads a passphrase, and says whether it is\n"
-             "easy to guess. Neither uses a key folder.\n"
+             "suggest prints six random words. test reads a passphrase, and says whether it has\n"
+             "the form of a generated one. Neither uses a key folder.\n"
              "\n"
              "      --kit FILE                  change only this kit, not the key folder\n"
              "      --new-passphrase-file FILE  new passphrase: the single line of FILE\n"
@@ -56,9 +56,9 @@ static sl_rc suggest_or_test_passphrase(struct sl_cli *c, unsigned subcommand, s
     }
     SL_TRY(sl_passphrase_test(c->sl, &c->at.from, &weakness, err));
     if (weakness != NULL)
-        sl_cli_print(&c->out, _("this passphrase is easy to guess: %s\n"), weakness);
+        sl_cli_print(&c->out, _("this passphrase may be easy to guess: %s\n"), weakness);
     else
-        sl_cli_print(&c->out, "%s", _("no common weakness was found in this passphrase\n"));
+        sl_cli_print(&c->out, "%s", _("this passphrase has the form of a generated one\n"));
     sl_json_put_bool(sl_cli_json_begin(&c->out, "passphrase"), "weak", weakness != NULL);
     return SL_OK;
 }

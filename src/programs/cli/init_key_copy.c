@@ -285,8 +285,8 @@ static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_ini
     if (!job.new_no_passphrase)
         sl_cli_print_wrapped_stderr(
             &c->out,
-            _("\nNow choose a different passphrase for this machine. Every offload asks "
-              "for this passphrase, but it cannot decrypt the film. Write it down with "
+            _("\nNow write down a different passphrase for this machine. Every offload asks "
+              "for this passphrase, but it cannot decrypt the film. Give it "
               "the label: %s, to offload.\n"),
             sl_cli_escape(plan->production).text);
     sl_rc rc = sl_kit_make_here(c->sl, &job, &result, err);

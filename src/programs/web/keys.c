@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Supplies what a window cannot get from a command, because the command would ask at a terminal:
- * the available kits, homes and checklists, and suggestions and strength checks for a new
+ * the available kits, homes and checklists, and suggestions and tests for a new
  * passphrase. It reads only names, and unlocks nothing.
  */
 #include <safelight/plugged.h>
@@ -16,7 +16,7 @@
 #include "crypto/secret.h"
 #include "crypto/verification_code.h"
 #include "home/home.h"
-#include "home/passphrase_strength.h"
+#include "home/passphrase.h"
 #include "web/internal.h"
 
 struct key_lister {
@@ -150,16 +150,17 @@ unsigned web_handle_list_keys(const struct web_request *request)
     return ok ? 200 : 503;
 }
 
-/* Checks the strength of the passphrase in the request, or suggests a random one if there is none.
- * The window needs this check because a command accepts a weak passphrase from a pipe, with only a
- * warning. */
+/* Does the work of `safelight passphrase test`, or of `suggest` if the request has no text. */
 unsigned web_handle_passphrase(const struct web_request *request)
 {
     char passphrase[SL_VERIFICATION_CODE_BYTES], numbers[SL_WORDS_TEXT];
 
     if (request->input.len > 0) {
-        sl_json_put_bool(request->writer, "weak",
-                         sl_passphrase_describe_weakness(request->input) != NULL);
+        SL_AUTO_FREE(secret) *typed = NULL;
+        bool is_generated = false;
+        const bool ok = sl_secret_copy(request->input, &typed, NULL) == SL_OK &&
+                        sl_passphrase_has_generated_form(typed, &is_generated, NULL) == SL_OK;
+        sl_json_put_bool(request->writer, "weak", !ok || !is_generated);
         return 200;
     }
     sl_bip39_generate_passphrase(passphrase);

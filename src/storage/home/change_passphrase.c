@@ -223,14 +223,13 @@ static sl_rc try_passphrase_on_vault(void *ctx, const char *alias, struct sl_err
     return SL_OK;
 }
 
-static sl_rc try_passphrase_on_all_files(void *ctx, const struct sl_secret *passphrase,
-                                         struct sl_err *err)
+sl_rc sl_passphrase_check_home(void *home, const struct sl_secret *passphrase, struct sl_err *err)
 {
-    struct passphrase_attempt attempt = { ctx, passphrase, SL_E_REFUSED };
+    struct passphrase_attempt attempt = { home, passphrase, SL_E_REFUSED };
 
     try_passphrase_on_file(&attempt, SL_HOME_IDENTITY_ENCRYPTED, err);
     if (attempt.rc != SL_OK)
-        SL_TRY(sl_home_list_productions(ctx, try_passphrase_on_vault, &attempt, err));
+        SL_TRY(sl_home_list_productions(home, try_passphrase_on_vault, &attempt, err));
     return attempt.rc;
 }
 
@@ -240,5 +239,5 @@ sl_rc sl_home_ask_passphrase(struct sl_home *h, const struct sl_passphrase_from 
     if (sl_passphrase_is_noninteractive(from))
         return sl_passphrase_read(h->os, from, sl_passphrase_home_prompt(), false, ret, err);
     return sl_passphrase_read_verified(h->os, from, sl_passphrase_home_prompt(),
-                                       try_passphrase_on_all_files, h, ret, err);
+                                       sl_passphrase_check_home, h, ret, err);
 }

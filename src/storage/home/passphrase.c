@@ -14,6 +14,7 @@
 #include "base/os_shell.h"
 #include "crypto/age.h"
 #include "format/field_writer.h"
+#include "text/generated_passphrase.h"
 #include "text/text.h"
 
 #define LINE_BYTES_MAX (SL_AGE_PASSPHRASE_MAX + 2u) /* The two extra bytes are for CR LF. */
@@ -255,4 +256,27 @@ sl_rc sl_passphrase_read_verified(const struct sl_os *os, const struct sl_passph
             *ret = SL_TAKE(typed);
     }
     return rc;
+}
+
+/* ---- judging a typed passphrase ---- */
+
+sl_rc sl_passphrase_check_same(void *other, const struct sl_secret *passphrase, struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *one = NULL, *two = NULL;
+
+    if (other == NULL)
+        return SL_E_REFUSED;
+    SL_TRY(sl_text_normalise_passphrase(other, SL_TEXT_FORM_CANONICAL, &one, err));
+    SL_TRY(sl_text_normalise_passphrase(passphrase, SL_TEXT_FORM_CANONICAL, &two, err));
+    return sl_secret_equal(one, two) ? SL_OK : SL_E_REFUSED;
+}
+
+sl_rc sl_passphrase_has_generated_form(const struct sl_secret *passphrase, bool *ret,
+                                       struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *canonical = NULL;
+
+    SL_TRY(sl_text_normalise_passphrase(passphrase, SL_TEXT_FORM_CANONICAL, &canonical, err));
+    *ret = sl_generated_passphrase_is_plausible(sl_secret_expose(canonical));
+    return SL_OK;
 }

@@ -12,7 +12,7 @@
 
 /* attempts at the terminal, after a mismatch or a wrong passphrase */
 #define SL_PASSPHRASE_TRIES       3u
-#define SL_PASSPHRASE_PROMPT_SIZE 600u /* bytes of a prompt and its introduction, with NUL */
+#define SL_PASSPHRASE_PROMPT_SIZE 1200u /* bytes of a prompt and its introduction, with NUL */
 
 /* Returns true if a source other than the terminal is set. */
 bool sl_passphrase_is_noninteractive(const struct sl_passphrase_from *from);
@@ -50,3 +50,17 @@ sl_rc sl_passphrase_read_verified(const struct sl_os *os, const struct sl_passph
  * that differs from it. */
 sl_rc sl_passphrase_prompt_twice(const struct sl_os *os, const char *prompt, const char *suggestion,
                                  struct sl_secret **ret, struct sl_err *err);
+
+/* ---- judging a typed passphrase ---- */
+
+/* Returns SL_E_REFUSED unless the passphrase is the same as the sl_secret `other`, however each was
+ * typed. `other` may be NULL. */
+sl_rc sl_passphrase_check_same(void *other, const struct sl_secret *passphrase, struct sl_err *err);
+/* Returns SL_OK if the passphrase decrypts the age file in the sl_secret `file`. */
+sl_rc sl_passphrase_check_file(const struct sl_secret *file, const struct sl_secret *passphrase,
+                               struct sl_err *err);
+/* Returns SL_E_REFUSED if the passphrase decrypts no key in the sl_home `home`. */
+sl_rc sl_passphrase_check_home(void *home, const struct sl_secret *passphrase, struct sl_err *err);
+/* Reports whether Safelight could have generated this passphrase. */
+sl_rc sl_passphrase_has_generated_form(const struct sl_secret *passphrase, bool *ret,
+                                       struct sl_err *err);

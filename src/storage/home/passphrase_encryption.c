@@ -41,6 +41,14 @@ sl_rc sl_home_passphrase_decrypt(struct sl_view file, const struct sl_secret *pa
     return rc;
 }
 
+sl_rc sl_passphrase_check_file(const struct sl_secret *file, const struct sl_secret *passphrase,
+                               struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *text = NULL;
+
+    return sl_home_passphrase_decrypt(sl_secret_expose(file), passphrase, &text, err);
+}
+
 struct decrypt_args {
     struct sl_view file;
     struct sl_secret **text;
