@@ -3,7 +3,7 @@
 import re
 
 from disks import EXFAT, GIB, MIB, NTFS, Counterfeit, Disk
-from user import (CLIP_HEADER, KEY_PASSPHRASE, KIT_PASSPHRASE, LEAVE_THE_CARD, Card,
+from user import (CLIP_HEADER, LEAVE_THE_CARD, Card,
                   assert_each_disk_restores, assert_not_safe, assert_restored, assert_safe,
                   offload, offload_command, set_up, setup_answers, unplugging_answers)
 
@@ -20,19 +20,21 @@ def follow_readme(laptop, mkfs):
     disks = [Disk(label, mkfs) for label in ("RED", "BLUE", "GREEN")]
     sticks = [Disk(label, size=2 * GIB) for label in ("STICK", "SPARE")]
     laptop.plug(*disks, *sticks)
-    laptop.terminal.run("safelight init", setup_answers())
+    papers = []
+    laptop.terminal.run("safelight init", setup_answers(papers))
+    key_passphrase, kit_passphrase = papers
     laptop.eject(*sticks)
 
     card = Card(laptop, "A001")
     result = laptop.terminal.attempt("safelight offload", {
-        r"name of the roll[^:]*:": card.roll, r"passphrase[^:]*:": KIT_PASSPHRASE,
+        r"name of the roll[^:]*:": card.roll, r"passphrase[^:]*:": kit_passphrase,
         **LEAVE_THE_CARD, **unplugging_answers(laptop, card, disks)})
     assert_safe(result, card)
 
     for disk, stick in zip(disks, sticks):
         laptop.connect_only(disk, stick)
         laptop.terminal.run("safelight restore camera/A001 restored", {
-            r"passphrase[^:]*:": KEY_PASSPHRASE})
+            r"passphrase[^:]*:": key_passphrase})
         assert_restored(laptop, card)
     return result.last_line
 

@@ -5,8 +5,6 @@ import re
 from disks import KIB, MIB, Disk
 
 CLIP_HEADER = "footage of the protest"
-KEY_PASSPHRASE = "stone river lamp cloud"
-KIT_PASSPHRASE = "maple engine violet harbour"
 LEAVE_THE_CARD = {r"press Enter to leave it unchanged[^:]*:": ""}
 CHECKSUMS = "find DCIM -type f | sort | xargs sha256sum"
 
@@ -69,15 +67,12 @@ def assert_each_disk_restores(laptop, disks, cards):
             assert_restored(laptop, card)
 
 
-def setup_answers():
-    """For `safelight init`: the user takes each proposal, and types each passphrase twice."""
-    passphrase = KEY_PASSPHRASE
-
+def setup_answers(papers):
+    """For `safelight init`: the user takes each proposal. The passphrases of the key and of the kit
+    are appended to `papers`."""
     def type_passphrase(question):
-        nonlocal passphrase
-        if "different passphrase for this machine" in question.string:
-            passphrase = KIT_PASSPHRASE
-        return passphrase
+        papers.extend(re.findall(r"can guess: ((?:[a-z]+ ){5}[a-z]+)", question.string))
+        return papers[-1]
 
     return {r"Type yes to create the production:": "yes",
             r"Store a recovery record.*typing is hidden\):": "no",

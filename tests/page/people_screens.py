@@ -19,6 +19,7 @@ class Steps:
     def __init__(self, user: Any, downloads: pathlib.Path) -> None:
         self.user, self.downloads = user, downloads
         self.saved_name = ""
+        self.passphrase = PASSPHRASE  # of the key or kit that was made last
         downloads.mkdir()
         user.call("Page.setDownloadBehavior", behavior="allow", downloadPath=str(downloads))
 
@@ -98,10 +99,18 @@ class Steps:
         self.give("contact-file", card)
         self.answer("contact-name", alias=alias)
 
+    def new_passphrase(self, screen: str = "new-passphrase") -> str:
+        """Takes the generated one."""
+        self.at(screen)
+        self.passphrase = self.user.text("#suggested")
+        assert len(self.passphrase.split()) == 6
+        self.answer(screen, first=self.passphrase, twice=self.passphrase)
+        return self.passphrase
+
     def new_key(self, name: str, card: pathlib.Path, unfold: bool = True) -> list[str]:
         """After the stick is chosen."""
         self.answer("own-name", name=name)
-        self.answer("new-passphrase", first=PASSPHRASE, twice=PASSPHRASE)
+        self.new_passphrase()
         self.at("contact")
         assert not self.codes()  # nobody is called yet
         if unfold:
@@ -111,7 +120,7 @@ class Steps:
     def invitation(self, file: pathlib.Path, made: dict[str, Any]) -> None:
         """After the stick is chosen, until the code is confirmed."""
         self.give("invitation", file)
-        self.answer("own-passphrase", passphrase=PASSPHRASE)
+        self.answer("own-passphrase", passphrase=self.passphrase)
         self.confirm("invitation-codes", made["words"])
 
     def drop_invitation(self, file: pathlib.Path, choose_stick: Callable[[], Any]) -> str:
@@ -119,7 +128,7 @@ class Steps:
         self.user.drop([file])
         self.at("stick")
         choose_stick()
-        self.answer("own-passphrase", passphrase=PASSPHRASE)
+        self.answer("own-passphrase", passphrase=self.passphrase)
         self.at("invitation-codes")
         code, = self.codes()
         return code

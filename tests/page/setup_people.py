@@ -9,11 +9,9 @@ from typing import Any
 
 from browser import Browser
 from laptop import SAFELIGHT, Laptop
-from people_screens import PASSPHRASE
 from setup_screens import Effort, User
 from trustee_page import TrusteePage
 
-KIT_PASSPHRASE = "lantern oboe quiver saddle mango"
 OWN_DISKS = """umount -l /media && mount -t tmpfs none /media || exit
 for disk in disks/*; do mount --mkdir --bind "$disk" "/media/mina/${disk#*/}" || exit; done
 exec "$@" """
@@ -73,7 +71,7 @@ class Editor(User):
         self.click("help", "new-key")
         self.click("stick", "disk-OWN")
         self.answer("own-name", name="Ed")
-        self.answer("new-passphrase", first=PASSPHRASE, twice=PASSPHRASE)
+        self.new_passphrase()
         self.click("contact", "save")
         contact = self.download()
         self.click("contact")
@@ -96,10 +94,10 @@ class Editor(User):
         self.user.has("[data-save=saved]")
 
 
-def back_up_card(laptop: Laptop, kit: pathlib.Path, effort: Effort) -> None:
+def back_up_card(laptop: Laptop, kit: pathlib.Path, passphrase: str, effort: Effort) -> None:
     """The assistant puts the kit on the stick KIT, and opens the window."""
     shutil.copy(kit, laptop.top / "disks/KIT")
     assistant = User(laptop, effort, "assistant")
-    assistant.answer("passphrase", passphrase=KIT_PASSPHRASE)
+    assistant.answer("passphrase", passphrase=passphrase)
     assistant.user.click(".waiting [type=submit]")
     assistant.user.reads("A001", ".verdict.safe h2")

@@ -14,7 +14,6 @@ from laptop import Laptop, until
 from people_screens import Steps
 from window import LOOKED, Window
 
-FILM_PASSPHRASE = "quartz meadow violin harbour pepper"
 MANUAL = {"situation": "situation", "setup-people": "people", "setup-create": "create",
           "checklist-replies": "checklist", "checklist-send": "send", "checklist-call": "call"}
 
@@ -159,8 +158,6 @@ class User(Steps):
 class Director(User):
     """The owner of the checklist."""
 
-    takes_suggestions = False
-
     def start(self, situation: str, key_folder: str, *lockers: str) -> None:
         """From the first screen to the form for people."""
         self.click("start", "new-film")
@@ -173,13 +170,8 @@ class Director(User):
         for locker in lockers:
             self.user.click(f"[value={locker}]")
         self.user.click(key_folder)
-        self.new_passphrase("film-passphrase", FILM_PASSPHRASE)
+        self.new_passphrase("film-passphrase")
         self.user.has("#at-setup-people")
-
-    def new_passphrase(self, screen: str, own: str) -> None:
-        self.at(screen)
-        text = self.user.text("#suggested") if self.takes_suggestions else own
-        self.answer(screen, first=text, twice=text)
 
     def name_people(self, **names: str) -> None:
         """By line of the form: trustee_0="Ana". The disks follow."""

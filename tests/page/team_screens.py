@@ -7,8 +7,6 @@ import pathlib
 from laptop import until
 from people_screens import Steps
 
-KIT_PASSPHRASE = "copper heron violin meadow lamp"
-
 
 def make_kit(steps: Steps, place: str, disk: str = "") -> None:
     """Once the name is known. `place` is "file", "laptop", or "stick" with the window's `disk`."""
@@ -16,7 +14,7 @@ def make_kit(steps: Steps, place: str, disk: str = "") -> None:
     if disk:
         steps.user.has(f"button[data-does=disk-{disk}]")
         steps.click("kit-stick", f"disk-{disk}")
-    steps.answer("kit-passphrase", first=KIT_PASSPHRASE, twice=KIT_PASSPHRASE)
+    steps.new_passphrase("kit-passphrase")
     steps.click("kit-made")
 
 

@@ -87,7 +87,7 @@ class Film:
     def by_mail(self, who: str) -> None:
         """Opens a journal file that the native program made, up to People."""
         self.begin("waiting", who)
-        self.user.answer("passphrase", passphrase=PASSPHRASE)
+        self.user.answer("passphrase", passphrase=(self.top / f"{who}.paper").read_text())
         self.open_journal(file := self.new_file(), self.run("ed", "mail", "make", "--out", file))
 
     def open_journal(self, file: pathlib.Path, made: dict[str, Any]) -> None:
@@ -124,6 +124,7 @@ def a_trustee_has_been_using_safelight_html(film: Film) -> None:
     ana = test_trustee.Person(film.user, film.top)
     card, key, _ = ana.card()
     (film.top / "ana.card").write_text(card)
+    (film.top / "ana.paper").write_text(ana.passphrase)
     keepers = film.new_keepers()
     for kind, who in (("trustee", "bo"), ("trustee", "cy"), ("person", "ed")):
         film.newcomer(kind, who)
@@ -205,7 +206,7 @@ def the_key_file_is_accepted_and_votes_by_mail(film: Film) -> None:
     steps.give("key-file", film.top / "ana.key")
     steps.answer("own-passphrase", passphrase="not this one")
     user.has("#at-own-passphrase .wrong")
-    steps.answer("own-passphrase", passphrase=PASSPHRASE)
+    steps.answer("own-passphrase", passphrase=(film.top / "ana.paper").read_text())
     steps.at("invitation-codes")
     assert not any(film.stick("ana").iterdir())  # nothing is stored before the codes match
     steps.confirm("invitation-codes", made["words"])
@@ -226,6 +227,7 @@ def the_new_administrator_takes_office_and_proposes_trustees(film: Film) -> None
     steps, user = film.steps, film.user
     film.begin("new-key", "mina")
     codes = steps.new_key("مینا", film.top / "mina.card")
+    (film.top / "mina.paper").write_text(steps.passphrase)
     assert codes == [film.run("ed", "person", "show", "mina.card")["words"]]
     steps.click("help", "new-key")
     user.choose_folders(film.stick("mina"))
@@ -316,7 +318,7 @@ def the_old_trustees_confirm_the_handover(film: Film) -> None:
     film.with_keepers("bo")
     film.vote("hand-over", "answer-sent")
     assert film.counted()["next"] == "done"
-    film.run("ana", "--passphrase-file=passphrase", "requests")
+    film.run("ana", "--passphrase-file=ana.paper", "requests")
     assert not list(film.stick("ana").rglob("share-*"))
 
 
@@ -343,7 +345,7 @@ def the_new_quorum_opens_a_locker(film: Film) -> None:
     steps.at("unlocked")
     film.run("ed", "restore", "camera/A001", "back")
     assert (film.top / "back/CLIP/C1.MXF").read_bytes() == film.clip.read_bytes()
-    assert film.run("mina", "--passphrase-file=passphrase", "trustee", "verify")["number"] == 1
+    assert film.run("mina", "--passphrase-file=mina.paper", "trustee", "verify")["number"] == 1
     assert not [one for one in user.requests if not one.startswith(("file:", "blob:", "data:"))]
 
 

@@ -18,7 +18,7 @@ from keeper_screens import name_new_disks
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
 CARD = {b"CLIP/C1.MXF": os.urandom(3000)}
-KIT_PASSPHRASE = "orbit velvet maple candle harbor river"
+KIT_PASSPHRASE = "orbit velvet maple lamp harbor river"  # of an old kit that is elsewhere
 # While testHeld is set, no command gets a keeper's list of entries, until it is stopped.
 HOLD_LISTINGS = """{
     const post = Worker.prototype.postMessage;
@@ -147,6 +147,10 @@ def the_film_continues_on_new_disks(top):
         page.answer("kit-name", name="crew")
         page.click("stick")
         page.choose_folders(world.top / "out")
+        for own in ("Maryam1370", "1111 1111 1111 1111 1111 1111"):
+            page.answer("kit-passphrase", first=own, twice=own)
+            page.reads("or that of the old kit", ".wrong")
+        page.look("kit-passphrase-refused")
         page.answer("kit-passphrase", first=KIT_PASSPHRASE, twice=KIT_PASSPHRASE)
         page.click("continue")
         page.click("no-more-kits")

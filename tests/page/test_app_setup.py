@@ -12,9 +12,8 @@ import app
 from app_screens import AppUser, run_cases
 from backup_screens import name_card, prove, unplugged
 from laptop import until
-from people_screens import PASSPHRASE
 from setup_screens import choose_passphrase, choose_passphrases, name_disks, write_phrase
-from team_screens import KIT_PASSPHRASE, make_kit_file
+from team_screens import make_kit_file
 from test_app_people import Film
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
@@ -154,19 +153,16 @@ def look(film, screen, language, name=""):
 
 
 def mistype_the_passphrase(film, language):
-    """With Caps Lock, or with the numbers in the wrong direction. Returns the right one."""
+    """With the words or numbers in the wrong direction, and then right but with Caps Lock."""
     user = film.user
     look(film, "film-passphrase", language)
     paper = user.text("#suggested")
     assert paper.replace(" ", "").isdigit() == (language == "fa")
-    slip = " ".join(paper.split()[::-1]) if language == "fa" else paper.upper()
-    for field in ("#first", "#twice"):
-        user.write(field, slip)
-    user.click("[type=submit]")
-    look(film, "other-passphrase", language)
-    assert (user.text("#typed"), user.text("#suggested")) == (slip, paper)
-    user.click("again")
-    assert choose_passphrase(user, "film-passphrase") == paper
+    slip = " ".join(paper.split()[::-1])
+    user.answer("film-passphrase", first=slip, twice=slip)
+    user.has("#at-film-passphrase .wrong")
+    assert user.text("#suggested") == paper
+    user.answer("film-passphrase", first=paper.upper().replace(" ", "  "), twice=paper)
     return paper
 
 
@@ -349,7 +345,7 @@ def come_back(film, *disks):
         film.user.at("choose-keepers")
         film.user.choose_folders(*disks)
         film.user.click("continue")
-    film.steps.answer("setup-passphrase", passphrase=PASSPHRASE)
+    film.steps.answer("setup-passphrase", passphrase=(film.top / "passphrase").read_text())
 
 
 def the_checklist_leads_to_a_kit_that_works(film):
@@ -360,7 +356,7 @@ def the_checklist_leads_to_a_kit_that_works(film):
     steps.click("situation", "abroad")
     steps.at("key-folder")
     user.choose_folders(film.stick("director"))
-    user.answer("film-passphrase", first=PASSPHRASE, twice=PASSPHRASE)
+    (film.top / "passphrase").write_text(choose_passphrase(user, "film-passphrase"))
     user.answer("setup-people", trustee_0="ana", crew_0="sara")
     steps.click("setup-disks", "back")
     for name, disk in disks.items():
@@ -406,7 +402,7 @@ def the_checklist_leads_to_a_kit_that_works(film):
 
     status = user.command("status", "--json", "--home=/tmp/set", "--kit=/tmp/kit",
                           "--passphrase-fd=0", files={"/tmp/kit": kit.read_bytes()},
-                          input=KIT_PASSPHRASE + "\n").json
+                          input=steps.passphrase + "\n").json
     assert [one["away"] for one in status["keepers"]] == [False, False]
     copied = film.run("abroad", "--passphrase-file=passphrase", "keeper", "list")
     assert [one["name"] for one in copied["keepers"]] == ["red", "blue"]

@@ -13,7 +13,7 @@ import tempfile
 
 import app
 from app_screens import AppUser, run_cases
-from people_screens import PASSPHRASE, Steps
+from people_screens import Steps
 from test_app_people import Film
 from window import every_screen_fits_and_speaks_every_language
 
@@ -46,11 +46,11 @@ def a_seizure_and_a_new_kit(film: Film) -> None:
     steps.click("kit-place", "stick")
     steps.at("kit-stick")
     user.choose_folders(film.stick("sara"))
-    steps.answer("kit-passphrase", first=PASSPHRASE, twice=PASSPHRASE)
+    (film.top / "paper").write_text(steps.new_passphrase("kit-passphrase"))
     steps.click("kit-made")
     steps.desk()
     film.run("crew", "offload", "--kit", film.stick("sara") / "sara.kit", "--to=camera",
-             "--passphrase-file=passphrase", "--roll=A1", "card")
+             "--passphrase-file=paper", "--roll=A1", "card")
     assert [one["locker"] for one in film.run("maker", "status")["rolls"]] == ["camera-2"]
     film.run("maker", "keeper", "add", f"BLUE={film.stick('BLUE')},device=blue")
     steps.refresh()
@@ -97,7 +97,7 @@ def a_phrase_puts_the_key_on_a_new_stick(film: Film) -> None:
     user.choose_folders(disk)
     user.has("#at-stick .wrong")  # A key must not be stored with the film.
     user.choose_folders(film.stick("new"))
-    steps.answer("new-passphrase", first=PASSPHRASE, twice=PASSPHRASE)
+    (film.top / "paper").write_text(steps.new_passphrase())
     steps.answer("own-phrase", paper=other)
     steps.click("no-record", "again")
     steps.answer("own-phrase", paper=paper)
@@ -107,7 +107,7 @@ def a_phrase_puts_the_key_on_a_new_stick(film: Film) -> None:
     steps.click("lost", "seized")
     steps.click("whose-key", "[data-does^=holder]")
     user.has("#at-no-trustees [data-does=new-film]")
-    film.run("new", "--passphrase-file=passphrase", "restore", "camera/A2", "recovered")
+    film.run("new", "--passphrase-file=paper", "restore", "camera/A2", "recovered")
     assert next(film.top.glob("recovered/**/C1.MXF")).read_bytes() == film.clip.read_bytes()
 
 

@@ -30,7 +30,7 @@ from name_lists import signs_a_list
 from motions import shows_an_order
 from trustee_inputs import (goes_on_after_an_interruption, locks_on_every_screen,
                             what_was_given_last_counts)
-from trustee_person import PAGE, PASSPHRASE, Person
+from trustee_person import PAGE, Person
 from trustee_screens import paper_gets_no_secret
 from short_form import SHORT_FORM
 from statements import answers_for_a_later_locker, greets_a_lawyer_as_no_trustee, opens_a_statement
@@ -153,14 +153,14 @@ def numbers_are_those_of_the_program(person: Person, film: Film) -> Iterator[str
         yield "yes is alive before the box is ticked"
 
 
-def key_file_opens_with_age(film: Film) -> Iterator[str]:
+def key_file_opens_with_age(person: Person, film: Film) -> Iterator[str]:
     """The identity with the passphrase, and with it the invitation."""
     key = (film.top / "ana.key").read_text()
     identity, invitation = (part + END for part in key.split(END)[:2])
     (film.top / "identity.age").write_text(identity)
     (film.top / "invitation.age").write_text(invitation.lstrip())
     terminal = pathlib.Path(os.environ["SL_SOURCE"], "tests/story/terminal.py")
-    subprocess.run([sys.executable, terminal, "answers", "80", PASSPHRASE, "--", "sh", "-c",
+    subprocess.run([sys.executable, terminal, "answers", "80", person.passphrase, "--", "sh", "-c",
                     "age -d identity.age >identity.txt"], cwd=film.top, check=True,
                    stdout=subprocess.DEVNULL)
     opened = subprocess.run(["age", "-d", "-i", "identity.txt", "invitation.age"], cwd=film.top,
@@ -184,9 +184,9 @@ def creates_at_scrypt_16_and_keeps_18(person: Person, film: Film) -> Iterator[st
         yield f"work factors: {costs}"
 
 
-def key_file_opens_with_the_program(film: Film) -> Iterator[str]:
+def key_file_opens_with_the_program(person: Person, film: Film) -> Iterator[str]:
     """Who gets a Linux takes the key file along: it becomes their home."""
-    (film.top / "words").write_text(PASSPHRASE)
+    (film.top / "words").write_text(person.passphrase)
     words = ("--passphrase-file", "words")
     film.run("wrong", "trustee", "accept", "ana.key", "--passphrase-file", "ana.card", code=2)
     if (film.top / "homes/wrong").exists():
@@ -206,7 +206,8 @@ def paper_brings_the_key_back(person: Person, film: Film) -> Iterator[str]:
     person.shown("invited")
     (film.top / "identity.age").write_text(recover(person, ["Legal", "winn", *VECTOR[2:]]))
     terminal = pathlib.Path(os.environ["SL_SOURCE"], "tests/story/terminal.py")
-    subprocess.run([sys.executable, terminal, "answers", "80", PASSPHRASE, "--", "sh", "-c",
+    subprocess.run([sys.executable, terminal, "answers", "80",
+                    person.passphrase_of(film.top / "identity.age"), "--", "sh", "-c",
                     "age -d identity.age >paper.txt"], cwd=film.top, check=True,
                    stdout=subprocess.DEVNULL)
     if VECTOR_KEY not in (film.top / "paper.txt").read_text():
@@ -231,13 +232,14 @@ def says_what_is_wrong(person: Person, film: Film) -> Iterator[str]:
     person.type("#called", "آنا")
     person.submit()
     person.shown("passphrase")
-    yield from expect("weak", "#new", "")
-    yield from expect("differ", "#new", "olive tram ladder winter")
-    person.type("#new-again", "password12345")
-    yield from expect("weak", "#new", "password12345")
+    yield from expect("not-suggested", "#new", "")
+    yield from expect("differ", "#new", person.read("suggested"))
+    for own in ("Maryam1370", "stone river lamp cloud orbit ladder"):
+        person.type("#new-again", own)
+        yield from expect("not-suggested", "#new", own)
     person.restart()
     person.give(film.top / "req.txt", "unlock")
-    yield from expect("no-key", "#pass", PASSPHRASE)
+    yield from expect("no-key", "#pass", person.passphrase)
     yield from expect("not-key", "#key-pasted", request)
     yield from expect("not-key", "#key-pasted", invitation)
     yield from expect("key-cut", "#key-pasted", key[:300])
@@ -246,7 +248,7 @@ def says_what_is_wrong(person: Person, film: Film) -> Iterator[str]:
     person.type("#key-pasted", key)
     yield from expect("passphrase", "#pass", "olive tram ladder summer moth")
     yield from expect("no-passphrase", "#pass", "")
-    person.type("#pass", PASSPHRASE)
+    person.type("#pass", person.passphrase)
     yield from expect("not-accepted", "#key-pasted", key.split(END)[0] + END)
     person.give(key, "ask")
     person.click("#again")
@@ -468,9 +470,9 @@ def main() -> int:
                         "greets_a_lawyer_as_no_trustee":
                             lambda: greets_a_lawyer_as_no_trustee(person),
                         "shows_an_order": lambda: shows_an_order(person, film),
-                        "key_file_opens_with_age": lambda: key_file_opens_with_age(film),
+                        "key_file_opens_with_age": lambda: key_file_opens_with_age(person, film),
                         "key_file_opens_with_the_program":
-                            lambda: key_file_opens_with_the_program(film),
+                            lambda: key_file_opens_with_the_program(person, film),
                         "creates_at_scrypt_16_and_keeps_18":
                             lambda: creates_at_scrypt_16_and_keeps_18(person, film),
                         "paper_brings_the_key_back":

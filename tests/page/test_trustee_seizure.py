@@ -62,7 +62,7 @@ class Trustee(Person):
     def __init__(self, browser: Browser, folder: pathlib.Path) -> None:
         super().__init__(browser, folder)
         # The own name is in the names of saved files. The canaries are the production's aliases.
-        self.called, self.passphrase = page_rows.OWN_NAME, called("W")
+        self.called = page_rows.OWN_NAME
         self.saved: list[str] = []
         self.notes = 0
         browser.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(folder))
@@ -158,7 +158,8 @@ def lives(person: Trustee, film: Named, things: pathlib.Path) -> dict[str, str]:
     person.lingers()
     return {"the 24 numbers": typed, "the card": card, "an invitation": invitation,
             "the key file": key, "an acceptance": accepted, "a request": request,
-            "an answer": answer, "a letter": letter.read_text(), "a signature": signature}
+            "an answer": answer, "a letter": letter.read_text(), "a signature": signature,
+            "passphrase": person.passphrase}
 
 
 def changes(person: Trustee, key: str, copy: pathlib.Path) -> set[str]:

@@ -29,14 +29,6 @@ CONTACT = f"safelight-contact-{ALIAS}.txt"
 class OnAPhone(TrusteePage):
     """Taps where a button is drawn, so the button must be in view without scrolling."""
 
-    def choose_passphrase(self) -> None:
-        """Takes the suggested one."""
-        self.shown("passphrase")
-        self.passphrase = self.read("suggested")
-        self.type("#new", self.passphrase)
-        self.type("#new-again", self.passphrase)
-        self.submit()
-
     def click(self, selector: str) -> None:
         self.clicks += 1
         box = self.browser.run(f"document.querySelector('{selector}')"

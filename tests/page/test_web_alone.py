@@ -7,11 +7,12 @@ usage: test_web_alone.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
 from __future__ import annotations
 
 import os
+import shutil
 import sys
 
 from laptop import NTFS, PATIENCE, Laptop, Skip, run_cases
 from setup_screens import choose_passphrase, choose_passphrases, name_disks, set_up_alone, use_disk
-from setup_screens import FILM_PASSPHRASE, write_phrase
+from setup_screens import write_phrase
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
 
@@ -56,12 +57,13 @@ def three_empty_disks_become_a_production(laptop: Laptop) -> None:
     name_disks(window, {"RED": "red", "BLUE": "red"})
     window.shows("Give each disk a different name.", ".wrong")
     name_disks(window, {"RED": "red one", "BLUE": "blue"})
-    window.answer("film-passphrase", first="password123", twice="password123")
-    window.reads("too easy to guess")
+    for own in ("Maryam1370", "stone river lamp cloud orbit ladder"):
+        window.answer("film-passphrase", first=own, twice=own)
+        window.reads("You cannot choose your own")
     window.look("film-passphrase")
     film = choose_passphrase(window, "film-passphrase")
     window.answer("laptop-passphrase", first=film, twice=film)
-    window.reads("Choose another one.")
+    window.reads("You cannot choose your own")
     window.look("laptop-passphrase")
     choose_passphrase(window, "laptop-passphrase")
     window.at("last-yes")
@@ -222,7 +224,7 @@ def three_sockets_are_enough(laptop: Laptop) -> None:
     window.at("founded")
     window.click("change-passphrase")
     window.answer("change-passphrase", passphrase=kit)
-    window.answer("new-passphrase", first=FILM_PASSPHRASE, twice=FILM_PASSPHRASE)
+    choose_passphrase(window, "new-passphrase")
     window.click("#at-passphrase-changed .main")
     laptop.card("CARD", "A001")
     swap(laptop, "KEY", "CARD")
@@ -230,6 +232,16 @@ def three_sockets_are_enough(laptop: Laptop) -> None:
     window.has(".verdict.safe")
     (laptop.top / "words").write_text(film)
     laptop.say("KEY/safelight", "restore", "camera/A001", "back", "--passphrase-file=words")
+
+
+def interrupt_a_passphrase_change(laptop: Laptop, old: str, new: str) -> None:
+    """Leaves only the first file under the new passphrase, which is also in the file `words`."""
+    (laptop.top / "old").write_text(old)
+    (laptop.top / "words").write_text(new)
+    shutil.copytree(laptop.top / "KEY/safelight", laptop.top / "changed")
+    laptop.say("changed", "passphrase", "change", "--passphrase-file=old",
+               "--new-passphrase-file=words")
+    shutil.copy(laptop.top / "changed/identity.age", laptop.top / "KEY/safelight")
 
 
 def a_checklist_asks_for_its_disks_in_turn(laptop: Laptop) -> None:
@@ -261,12 +273,14 @@ def a_checklist_asks_for_its_disks_in_turn(laptop: Laptop) -> None:
     window.has("[data-row=create][data-next=done]")
     assert "is waiting" not in window.text()
     assert all(list(laptop.top.glob(f"{disk}/*/s/*/*")) for disk in ("RED", "BLUE", "GREY"))
+    begun = " ".join(["quartz meadow violin harbour pepper"] * 7)  # The fields must not cut it.
+    interrupt_a_passphrase_change(laptop, old, begun)
     window.click("change-passphrase")
     window.answer("change-passphrase", passphrase=old)
-    pasted = " ".join([FILM_PASSPHRASE] * 7)  # The fields must not cut a long passphrase.
-    window.answer("new-passphrase", first=pasted, twice=pasted)
+    window.answer("new-passphrase", first="Maryam1370", twice="Maryam1370")
+    window.reads("You cannot choose your own")
+    window.answer("new-passphrase", first=begun, twice=begun)
     window.click("#at-passphrase-changed .main")
-    (laptop.top / "words").write_text(pasted)
     laptop.say("KEY/safelight", "locker", "list", "--passphrase-file=words")
     window.place("people")
     window.at("checklist")

@@ -99,7 +99,6 @@ def a_lost_key_is_restored_from_its_phrase(laptop: Laptop) -> None:
     contact = laptop.say("maker", "person", "new", "--name=Mina", "--out=mina.card")
     columns = " ".join(word for column in range(4) for word in words[column::4])
     numbered = "\n".join(f"{i}. {word}" for i, word in enumerate(words, 1))
-    passphrase = "expect little beef pass agree choice"
     laptop.plug("NEW")
     laptop.plug("SPARE")
     window = Window(laptop)
@@ -111,7 +110,7 @@ def a_lost_key_is_restored_from_its_phrase(laptop: Laptop) -> None:
         window.has("#at-recovery-disk .disk")
         steps.click("recovery-disk", source)
         window.click(f"disk-{stick}")
-        window.answer("new-passphrase", first=passphrase, twice=passphrase)
+        steps.new_passphrase()
 
     begin("keepers", "NEW")
     window.answer("own-phrase", paper=" ".join(words[:18]))

@@ -15,8 +15,8 @@ import app
 from browser import Browser
 from keeper_screens import PASSWORD, compare_fingerprint, name_and_add, server
 from laptop import Laptop, Skip, run_cases
-from setup_people import KIT_PASSPHRASE, Editor, OtherLaptop, Trustee, back_up_card
-from setup_screens import FILM_PASSPHRASE, Director, Effort, choose_passphrase, write_phrase
+from setup_people import Editor, OtherLaptop, Trustee, back_up_card
+from setup_screens import Director, Effort, choose_passphrase, write_phrase
 from short_form import SHORT_FORM
 from window import (Window, axe_finds_nothing_on_any_screen,
                     every_screen_fits_and_speaks_every_language)
@@ -86,7 +86,7 @@ def finish(director: Director, laptop: Laptop) -> pathlib.Path:
     """Kit, copy abroad and recovery phrase. Returns the kit."""
     director.do_next("person-Sam")
     director.click("kit-place", "file")
-    director.new_passphrase("kit-passphrase", KIT_PASSPHRASE)
+    director.new_passphrase("kit-passphrase")
     kit = director.download()
     director.click("kit-made")
     director.send("person-Sam")
@@ -137,13 +137,13 @@ def trustees_and_an_editor_get_from_nothing_to_a_card(laptop: Laptop) -> None:
         assert director.take(*contacts) == ["contact", "again", *["contact"] * (len(TRUSTEES) - 1)]
         add_keepers(director, laptop.top, stack)
 
-        rows = director.rows()
+        rows, passphrase = director.rows(), director.passphrase
         director.kill()
         director = Director(laptop, effort)
         director.user.at("start")
         director.user.look("start-unfinished")
         director.user.click("continue-setup")
-        director.answer("setup-passphrase", passphrase=FILM_PASSPHRASE)
+        director.answer("setup-passphrase", passphrase=passphrase)
         assert director.rows() == rows
         director.create()
         invite(director, editor, trustees)
@@ -152,7 +152,8 @@ def trustees_and_an_editor_get_from_nothing_to_a_card(laptop: Laptop) -> None:
         director.user.close()
 
         clip = laptop.card("CARD", "A001")
-        back_up_card(other_laptop("a", "KIT", "CARD", "RED", "BLUE"), kit, effort)
+        back_up_card(other_laptop("a", "KIT", "CARD", "RED", "BLUE"), kit, director.passphrase,
+                     effort)
         editor.restore(answers)
         assert next(laptop.top.glob(f"EDIT/A001/**/{clip.name}")).read_bytes() == clip.read_bytes()
     files = len(set(effort.deliveries))
@@ -169,7 +170,6 @@ def three_trustees_take_forty_clicks(laptop: Laptop) -> None:
     for disk in ("KEY", "RED", "BLUE"):
         laptop.plug(disk)
     director = Director(laptop, effort)
-    director.takes_suggestions = True
     director.start("trustees", "disk-KEY")
     director.name_people(**{f"trustee_{i}": name for i, name in enumerate(names)}, crew_0="Sam")
     for name in names:
@@ -215,7 +215,7 @@ def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> No
     director.at("checklist")
     director.user.click("lock")
     director.at("locked")
-    director.user.open_film(FILM_PASSPHRASE)
+    director.user.open_film(director.passphrase)
     director.user.click("[data-step=setup] button")
     director.click("checklist", "more-person-Ana")
     director.at("setup-person", "setup-person-silent")

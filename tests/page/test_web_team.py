@@ -12,7 +12,7 @@ from typing import Any
 
 from laptop import Laptop, run_cases, until
 from people_screens import Steps
-from team_screens import KIT_PASSPHRASE, make_kit, make_kit_file
+from team_screens import make_kit, make_kit_file
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
 
@@ -105,6 +105,7 @@ def kits_are_made_used_and_revoked(laptop: Laptop) -> None:
     steps.click("kit-passphrase", "back")
     assert "سارا" not in holders(laptop)
     kit = make_kit_file(steps, "سارا")
+    passphrase = steps.passphrase
     steps.desk("make-kit")
     steps.answer("kit-name", name="سارا")
     window.reads("That name is taken.")
@@ -121,7 +122,7 @@ def kits_are_made_used_and_revoked(laptop: Laptop) -> None:
     assert [name for name, one in holders(laptop).items() if one["revoked"]] == ["omid"]
     window.look("people-kits")
     assistant = Window(laptop, kit)
-    assistant.answer("passphrase", passphrase=KIT_PASSPHRASE)
+    assistant.answer("passphrase", passphrase=passphrase)
     assistant.has("#places [aria-current]")
     assert assistant.run("offloadLockers(sessionKey())") == ["camera", "sound"]
 

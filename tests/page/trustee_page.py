@@ -41,6 +41,7 @@ class TrusteePage(Person):
         """Saves the key file, and uses it from now on."""
         self.shown("key")
         self.key_file = self.download("save")
+        self.label_paper(self.key_file.read_text())
         self.press("on")
         return self.key_file.read_text()
 

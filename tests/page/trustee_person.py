@@ -15,9 +15,14 @@ from short_form import SHORT_FORM
 from trustee_screens import faults_of
 
 PAGE = pathlib.Path(os.environ["SL_SOURCE"], "build-page", "safelight.html")
-PASSPHRASE = "olive tram ladder winter moth"
+PAPERS: dict[str, str] = {}  # the passphrase of each key that the page made, by identity_of()
 WRONG = "document.getElementById('problem')?.dataset.code"
 SCREEN = "part('screen').dataset.name"
+
+
+def identity_of(key: pathlib.Path | str) -> str:
+    """The beginning of a key file, which stays the same when an invitation is added."""
+    return (key if isinstance(key, str) else key.read_text("latin-1"))[:120]
 
 
 class Person:
@@ -25,7 +30,9 @@ class Person:
 
     def __init__(self, browser: Browser | Firefox, folder: pathlib.Path) -> None:
         self.browser, self.folder = browser, folder
-        self.called, self.passphrase = "Ana", PASSPHRASE
+        self.called = "Ana"
+        self.passphrase = ""  # of the first key, which also opens its mangled copies
+        self.suggested = ""  # until its key file is saved
         self.clicks = 0
         self.looks = False  # whether screens are checked, which is slow
         self.seen: dict[str, list[str]] = {}  # the faults of each screen
@@ -138,6 +145,10 @@ class Person:
         self.browser.run("(part('lock').click(), document.querySelector('[data-does=on]').click())")
         self.shown("start")
 
+    def passphrase_of(self, key: pathlib.Path | str) -> str:
+        """Finds its paper."""
+        return PAPERS.get(identity_of(key), self.passphrase)
+
     def unlock(self, key: pathlib.Path | str) -> None:
         """Gives a key file and its passphrase."""
         self.shown("unlock")
@@ -145,7 +156,7 @@ class Person:
             self.type("#key-pasted", key)
         else:
             self.choose(key)
-        self.type("#pass", self.passphrase)
+        self.type("#pass", self.passphrase_of(key))
         self.submit()
 
     def open(self, received: pathlib.Path | str, key: pathlib.Path | str) -> None:
@@ -158,7 +169,7 @@ class Person:
         """Opens the key file first. The page then waits for what was received."""
         self.restart()
         self.give(key, "unlock")
-        self.type("#pass", self.passphrase)
+        self.type("#pass", self.passphrase_of(key))
         self.submit()
         self.shown("start")
 
@@ -173,17 +184,23 @@ class Person:
     def choose_passphrase(self) -> None:
         """Types it twice."""
         self.shown("passphrase")
-        assert len(self.read("suggested").split()) == 6
-        self.type("#new", self.passphrase)
-        self.type("#new-again", self.passphrase)
+        self.suggested = self.read("suggested")
+        assert len(self.suggested.split()) == 6
+        self.passphrase = self.passphrase or self.suggested
+        self.type("#new", self.suggested)
+        self.type("#new-again", self.suggested)
         self.submit()
-        self.shown("other-passphrase")
-        self.press("use-typed")
+
+    def label_paper(self, key: str) -> None:
+        """Notes which key file the newest passphrase belongs to."""
+        PAPERS.setdefault(identity_of(key), self.suggested or self.passphrase)
+        self.suggested = ""
 
     def keep(self) -> str:
         """Saves the key file."""
         self.shown("key")
         key = self.read("output")
+        self.label_paper(key)
         self.press("copy")
         self.press("on")
         return key

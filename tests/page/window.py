@@ -110,17 +110,11 @@ class Screens(Browser):
     def answer(self, screen: str, **fields: str) -> None:
         """Fill in the fields of a screen, and go on."""
         self.has(f"#at-{screen}")
-        suggested = self.text("#suggested") if "twice" in fields else None  # a new passphrase
-        assert suggested is None or len(suggested.split()) == 6, "no six words are offered"
         for name, text in fields.items():
             field = "#" + name.replace("_", "-")
             self.run(f"document.querySelector('{field}').select()")
             self.write(field, text)
         self.click("[type=submit]")
-        if suggested and fields["twice"] != suggested:
-            self.has("#at-other-passphrase, .wrong")
-            if not self.count(".wrong"):
-                self.click("use-typed")
 
     def watch(self) -> None:
         """Look at the headings every 100 ms from now on."""

@@ -180,21 +180,6 @@ weak_typed() { # refused with the reason; the six words that are offered are tak
 }
 that "weak__typed_is_refused_and_six_words_are_offered" weak_typed
 that "typed__is_questioned_unless_it_is_the_suggestion" is "$(grep -c "Caps Lock" log)" 1
-weak_for_ever() {
-    typed log "'$SAFELIGHT' --home homes/w person new --name Di --out di.card" \
-        "your new passphrase:" aaaaaaaaaaaa "once more:" aaaaaaaaaaaa \
-        "your new passphrase:" qwertyuiop12 "once more:" qwertyuiop12 \
-        "your new passphrase:" 01.01.1985 "once more:" 01.01.1985
-    is $? 2 && [ ! -e di.card ] && [ ! -e homes/w/identity.age ]
-}
-that "weak__typed_three_times_is_given_up" weak_for_ever
-weak_instead() {
-    typed log "'$SAFELIGHT' --home homes/m --passphrase-file weak passphrase change" \
-        "your new passphrase:" one "once more:" one "your new passphrase:" one "once more:" one \
-        "your new passphrase:" one "once more:" one
-    is $? 2 && grep -q "too weak" log && ! grep -q "without a terminal" log
-}
-that "weak__typed_instead_of_another_is_not_for_want_of_a_terminal" weak_instead
 interrupted_prompt() {
     rm -f t
     typed_script="log_user 0; set timeout 60; spawn $SAFELIGHT seal -p -o t plain;

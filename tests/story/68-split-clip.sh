@@ -57,11 +57,4 @@ away() {
         grep -q 'connect the keepers' .said-few && ! grep 'not fully uploaded' .said-few
 }
 that "restore__does_not_blame_the_upload_for_absent_keepers" away
-
-weak() { printf '%s\n' "$1" | "$SAFELIGHT" --json passphrase test --passphrase-fd 0; }
-that "passphrase_test__finds_a_weak_one" says '"weak":true' weak qwertyuiop
-suggested=$("$SAFELIGHT" passphrase suggest)
-that "passphrase_test__accepts_the_suggested_one" says '"weak":false' weak "$suggested"
-second=$("$SAFELIGHT" passphrase suggest)
-that "passphrase_suggest__differs_each_time" test "$suggested" != "$second"
 the_end

@@ -97,28 +97,31 @@ that "passphrase_change__reads_and_writes_three_files_once" runs 6 at ana passph
 # --- every prompt
 unset SAFELIGHT_PASSPHRASE_FILE
 offers() { # ARGUMENT...: six words that were never offered before, ahead of the first prompt
-    python3 "$SL_SOURCE/tests/story/terminal.py" answers 100 "$(cat phrase)" "$(cat phrase)" -- \
+    python3 "$SL_SOURCE/tests/story/terminal.py" answers 100 "#6" "#6" -- \
         "$SAFELIGHT" "$@" >screen || { cat screen && return 1; }
     tr -d '\r' <screen | sed '/: $/q' | grep -xE ' +([a-z]+ ){5}[a-z]+' >>offered &&
         is "$(sort offered | uniq -d)" ""
 }
 old=--passphrase-file=phrase
 mkdir disk-a disk-b
-that "init__offers_six_words" offers --home=p1 init film --need=1 --locker=camera \
+takes() { offers "$@" && tail -n 1 offered | xargs >phrase; } # the key has it from now on
+that "init__offers_six_words" takes --home=p1 init film --need=1 --locker=camera \
     --keeper="a=$work/disk-a,device=a" --keeper="b=$work/disk-b,device=b"
 that "person_new__offers_them" offers --home=p2 person new --name=p2 --out=p2.card
 that "trustee_new__offers_them" offers --home=p3 trustee new --name=p3 --out=p3.card
 mkdir -p homes && mv p2 homes
-(export SAFELIGHT_PASSPHRASE_FILE=phrase && on_paper p2 >paper 2>.said)
+sed -n 2p offered | xargs >phrase-2
+(export SAFELIGHT_PASSPHRASE_FILE=phrase-2 && on_paper p2 >paper 2>.said)
 that "person_restore__offers_them" offers --home=p6 person restore --name=p2 --out=p6.card \
     --words-fd=8 8<paper
 that "  and_costs_18" cost 18 p6
 that "setup_start__offers_them" offers --home=p7 setup start film --situation=alone
 that "  and_costs_18_too" cost 18 p7
 that "kit__offers_them" offers --home=p1 $old kit camera --out=p.kit
+tail -n 1 offered | xargs >phrase-kit
 that "home_abroad__offers_them" offers --home=p1 $old home abroad --out=p4
 that "home_on_set__offers_them" offers --home=p1 $old home on-set --out=p5
 that "passphrase_change__offers_them" offers --home=p1 $old passphrase change
-that "  for_a_kit_too" offers --home=set $old passphrase change --kit=p.kit
+that "  for_a_kit_too" offers --home=set --passphrase-file=phrase-kit passphrase change --kit=p.kit
 that "encrypt__offers_them" offers encrypt -p -o phrase.age phrase
 the_end

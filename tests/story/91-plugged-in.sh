@@ -173,15 +173,16 @@ narrow() { # what is there to be copied is whole, however long
         awk 'length($0) > 60 { print; bad = 1 } END { exit bad }'
 }
 that "init__fits_60_columns" narrow
-far="stone river lamp cloud" near="grass ladder moon paper"
-that "init__founds" asked 0 60 "" ۴ ۵ "۱ ۲ ۳" yes red red blue green "" "" "" yes "$far" "$far" no \
-    yes spare "$near" "$near" -- "$SAFELIGHT" init
+offered() { grep -xE ' +([a-z]+ ){5}[a-z]+' .heard | sed -n "$1s/^ *//p"; } # LINE, as in sed
+that "init__founds" asked 0 60 "" ۴ ۵ "۱ ۲ ۳" yes red red blue green "" "" "" yes "#6" "#6" no \
+    yes spare "#6" "#6" -- "$SAFELIGHT" init
+far=$(offered 1) near=$(offered 2)
 that "init__does_not_take_yes_for_the_name_of_a_disk" heard "not yes"
 that "init__does_not_take_one_disk_twice" heard "'red' is already the label of another disk"
-that "init__offers_six_words" heard "you can use these six random words"
+that "init__offers_six_words" heard "write down these six random words"
 that "init__says_what_the_first_passphrase_is_for" \
     hears "Write it down with the label: film, to see the film."
-that "init__says_what_the_second_is_for" hears "Write it down with the label: film, to offload."
+that "init__says_what_the_second_is_for" hears "Give it the label: film, to offload."
 that "init__shows_the_words_for_it" heard "init film --keeper 'RED=/media/ana/RED,device=red'"
 that "init__proposes_any_one_of_three" heard "any 1 of 3 keepers"
 that "init__leaves_a_kit_and_no_key" [ "$(ls new)" = film.kit ]
@@ -196,7 +197,7 @@ for who in ali bea cid; do
     "$SAFELIGHT" --home "$work/$who" trustee new --name $who --out $who.card --no-passphrase
 done >/dev/null
 that "init__with_trustees" asked 0 80 3 nobody.card ali.card "'$work/bea.card'" cid.card "" "1 2" \
-    red blue "north south" "" play yes "$far" "$far" no -- "$SAFELIGHT" init
+    red blue "north south" "" play yes "#6" "#6" no -- "$SAFELIGHT" init
 that "init__says_who_opens_it" heard "--trustee ali.card"
 that "init__invites_them" [ -s ali.invite ]
 
@@ -241,15 +242,18 @@ that "init__left_before_the_kit_is_made" asked 130 80 2 "$far" 9 1 spare ^C -- "
 that "init__has_read_the_copy_back" \
     heard "the key folder was copied to '/media/ana/SPARE/safelight-2'"
 that "init__says_how_to_make_the_kit" hears "To make the kit, run safelight init again, or run:"
-that "init__goes_on_from_there" asked 0 80 2 "$far" "$near" "$near" -- "$SAFELIGHT" init
+that "init__goes_on_from_there" asked 0 80 2 "$far" "#6" "#6" -- "$SAFELIGHT" init
+offered 1 >third.paper && echo "$near" >near.paper # either kit may be listed first later
+"$SAFELIGHT" passphrase change --kit third/third.kit --passphrase-file third.paper \
+    --new-passphrase-file near.paper >/dev/null
 that "init__has_made_the_kit_then" [ -s third/third.kit ]
 that "init__makes_a_kit_of_the_first_film_too" \
-    asked 0 80 "" "$far" "$near" "$near" -- "$SAFELIGHT" init
+    asked 0 80 "" "$far" "#6" "#6" -- "$SAFELIGHT" init
 
 # --- words on paper instead of a second stick
 export SAFELIGHT_HOME="$work/fourth"
 that "init__takes_words_instead_of_a_second_stick" asked 0 80 0 0 4 0 "1 2" red blue "" "" fourth \
-    yes "$far" yes yes "#23" "#24" "$near" "$near" -- "$SAFELIGHT" init
+    yes "$far" yes yes "#23" "#24" "#6" "#6" -- "$SAFELIGHT" init
 that "init__names_the_word_that_is_wrong" heard "word 24 is wrong"
 that "init__has_made_the_kit_with_them" [ -s fourth/fourth.kit ]
 that "init__says_what_the_paper_does" hears "your recovery record, it can restore the key folder"
@@ -272,7 +276,7 @@ numbers_a_long_name() {
             --keeper a=/media/ana/RED,device=red --keeper b=/media/ana/BLUE,device=blue &&
         on_stick home abroad --out long-copy --new-no-passphrase &&
         on_stick kit camera --out "$(letters 30).kit" --new-no-passphrase &&
-        asked 0 80 1 "$near" "$near" -- "$SAFELIGHT" init &&
+        asked 0 80 1 "#6" "#6" -- "$SAFELIGHT" init &&
         says "$(letters 29)-2" on_stick kit list
 }
 that "init__shortens_a_numbered_kit_name_between_characters" numbers_a_long_name

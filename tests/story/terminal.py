@@ -13,9 +13,10 @@ command wrote it.
 
 An answer is typed, and Enter, whenever what was written ends with ": "; "^C" is that key.
 "!COMMAND" is done by the shell, and then Enter pressed: somebody pulls out a card. "#24" stands for
-the numbers of the 24 words that were shown, "#23" for these with a wrong one last. All that was
-written is printed. Who is asked more often than there are answers is hung up on, and leaves
-with 99.
+the numbers of the 24 words that were shown, "#23" for these with a wrong one last. "#6" stands for
+the six words that were offered last, "#6 carelessly" for these in capitals and with more spaces,
+and "#6 in Persian" for their numbers. All that was written is printed. Who is asked more often than
+there are answers is hung up on, and leaves with 99.
 
 The new size comes with the first panel. A letter that the terminal here does not know is an error:
 the panel may send only what every terminal understands.
@@ -120,6 +121,14 @@ def dumb(command):
     sys.exit(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
 
 
+def offered_passphrase(written: str, manner: str) -> str:
+    words, numbers = re.findall(r"can guess:\s+((?:[a-z]+\s+){6})(?:or [^:]*:\s+([\d ]+))?",
+                                written)[-1]
+    return {"": " ".join(words.split()),
+            "carelessly": " " + "  ".join(words.upper().split()) + " ",
+            "in Persian": numbers.translate(str.maketrans("0123456789", "۰۱۲۳۴۵۶۷۸۹"))}[manner]
+
+
 def answer(columns: int, answers: list[str], command: list[str]) -> None:
     child, terminal = pty.fork()
     if child == 0:
@@ -142,6 +151,8 @@ def answer(columns: int, answers: list[str], command: list[str]) -> None:
         if typed.startswith("!"):
             subprocess.run(typed[1:], shell=True, check=True)
             typed = ""
+        if typed.startswith("#6"):
+            typed = offered_passphrase(written, typed[3:])
         if typed in ("#24", "#23"):
             numbers = re.findall(r"\d+\. [a-z]+ +(\d+)", written)[:24] or ["0"]
             numbers[-1] = numbers[-1] if typed == "#24" else str(int(numbers[-1]) % 2048 + 1)

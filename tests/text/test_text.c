@@ -193,6 +193,11 @@ static void passphrase__has_one_spelling(void)
           "abc\xe2\x80\x8e",
           "abc" },
         { "۱۲ ٣٤", "12 34" },
+        { "Stone  RIVER lamp cloud orbit ladder ", "stone river lamp cloud orbit ladder" },
+        { "۱۲  ٣٤ ۵ ۶ ۷ ۲۰۴۸", "12 34 5 6 7 2048" },
+        { "Stone river lamp cloud orbit", "Stone river lamp cloud orbit" }, /* not generated */
+        { "Stone river lamp cloud orbit 7", "Stone river lamp cloud orbit 7" },
+        { "12  34 5 6 7 2049", "12  34 5 6 7 2049" },
         { "\xff latin", "\xff latin" }, /* no UTF-8: bytes */
     };
 
@@ -202,6 +207,9 @@ static void passphrase__has_one_spelling(void)
         CHECK(spelt(table[i].one, SL_TEXT_FORM_CANONICAL, table[i].one));
         CHECK(spelt(table[i].typed, SL_TEXT_FORM_TYPED, table[i].typed));
     }
+    /* Older files were encrypted with the capitals. */
+    CHECK(
+        spelt("Act  add age aim air all ", SL_TEXT_FORM_ASCII_DIGITS, "Act  add age aim air all"));
     CHECK(spelt("a۰٩5", SL_TEXT_FORM_ASCII_DIGITS, "a095"));
     CHECK(spelt("09 ٣ ", SL_TEXT_FORM_PERSIAN_DIGITS, "۰۹ ۳"));
     CHECK(spelt("caf\xc3\xa9 ", SL_TEXT_FORM_DECOMPOSED, "cafe\xcc\x81 "));

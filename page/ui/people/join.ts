@@ -80,7 +80,7 @@ export async function makeKeys() {
     if (called === BACK)
         return;
     const passphrase = await newPassphrase("new-passphrase", () => [
-        heading(_("Choose a passphrase.")),
+        heading(_("Write down your passphrase.")),
         big(_("It protects your key. If you forget it, nobody can reset it. Write this down:"))]);
     if (passphrase !== BACK)
         await sendContact(called, await runForFile("contact", { stick, called: bytesOf(called) },

@@ -254,7 +254,7 @@ export async function restoreKey(then?: () => void): Promise<undefined> {
     let withKeeper = await askRecoveryDisk(), line;
     const stick = withKeeper === BACK ? BACK : await host.people.chooseStick(true);
     const passphrase = stick === BACK ? BACK : await newPassphrase("new-passphrase", () => [
-        heading(_("Choose a passphrase.")),
+        heading(_("Write down your passphrase.")),
         big(_("It protects the key on this USB stick. You type the recovery phrase afterwards."))]);
     if (stick === BACK || passphrase === BACK)
         return undefined;
