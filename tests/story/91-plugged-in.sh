@@ -243,12 +243,13 @@ that "init__has_read_the_copy_back" \
     heard "the key folder was copied to '/media/ana/SPARE/safelight-2'"
 that "init__says_how_to_make_the_kit" hears "To make the kit, run safelight init again, or run:"
 that "init__goes_on_from_there" asked 0 80 2 "$far" "#6" "#6" -- "$SAFELIGHT" init
-offered 1 >third.paper && echo "$near" >near.paper # either kit may be listed first later
-"$SAFELIGHT" passphrase change --kit third/third.kit --passphrase-file third.paper \
-    --new-passphrase-file near.paper >/dev/null
+offered 1 >third.paper
 that "init__has_made_the_kit_then" [ -s third/third.kit ]
 that "init__makes_a_kit_of_the_first_film_too" \
     asked 0 80 "" "$far" "#6" "#6" -- "$SAFELIGHT" init
+near=$(offered 1) # Both kits get it, because either may be listed first.
+echo "$near" | "$SAFELIGHT" passphrase change --kit third/third.kit --passphrase-file third.paper \
+    --new-passphrase-fd 0 >/dev/null
 
 # --- words on paper instead of a second stick
 export SAFELIGHT_HOME="$work/fourth"
