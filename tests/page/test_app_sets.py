@@ -121,6 +121,11 @@ def new_disk(page, world, name):
 def the_film_continues_on_new_disks(top):
     """SHOOT-8, with one old disk, a break after the first new one, and a later closing."""
     world = film_with_c_behind(top / "full")
+    (world.top / "old-stick").mkdir()
+    (world.top / "chosen").write_text("green apples")
+    world.native("kit", "camera", "--out=old-stick/open.kit", "--new-no-passphrase")
+    world.native("kit", "camera", "--out=old-stick/old.kit", "--new-passphrase-file=chosen",
+                 "--low-memory")
     with AppUser() as page:
         open_film(page, world, "a")
         page.place("keepers")
@@ -152,6 +157,14 @@ def the_film_continues_on_new_disks(top):
             page.reads("or that of the old kit", ".wrong")
         page.look("kit-passphrase-refused")
         page.answer("kit-passphrase", first=KIT_PASSPHRASE, twice=KIT_PASSPHRASE)
+        page.click("continue")
+        page.click("new-kit")
+        page.answer("kit-name", name="second")
+        page.click("stick")
+        page.choose_folders(world.top / "old-stick")
+        page.answer("kit-passphrase", first="Maryam1370", twice="Maryam1370")
+        page.has(".wrong")
+        page.answer("kit-passphrase", first="green apples", twice="green apples")
         page.click("continue")
         page.click("no-more-kits")
         page.reads("Keep the old kit", "#at-set-added")

@@ -13,12 +13,11 @@ async function opens(kit: KeyFile, passphrase: string) {
     return (await run("unlock", { key_only: 1 }, { ...kit, passphrase })).exit === 0;
 }
 
+/** A kit without a passphrase opens with any text, so it does not count. */
 async function opensKitAtHand(text: string) {
-    for (const kit of world.keys.filter((one) => one.kit)) {
-        // A kit without a passphrase opens with any text.
+    for (const kit of world.keys.filter((one) => one.kit))
         if (await opens(kit, text) && !await opens(kit, ""))
             return true;
-    }
     return false;
 }
 

@@ -8,7 +8,7 @@ import { host } from "../core/host";
 import { answerOf } from "../core/jobs";
 import { big, heading, wrong } from "../core/parts";
 import { comparable, notSuggested, Suggestion } from "../core/passphrase_parts";
-import { type Back, BACK, draw, moment, question, type View, within } from "../core/screen";
+import { type Back, draw, moment, question, type View, within } from "../core/screen";
 
 async function passphraseAdvice(passphrase?: string) {
     const { text } = await within(host.post("/passphrase", {}, passphrase));
