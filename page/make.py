@@ -72,7 +72,7 @@ MODULES = [
     "publish/letter_files.c", "quorum/answer.c", "quorum/armor.c", "quorum/combine.c",
     "quorum/dleq.c", "quorum/encoding.c", "quorum/later_locker.c", "quorum/locker_key.c",
     "quorum/locker_text.c", "quorum/motion.c", "quorum/request.c", "quorum/shamir.c",
-    "signing/classify.c",
+    "quorum/request_file.c", "signing/classify.c",
     "signing/joint_letter.c", "signing/letter.c", "signing/lookalike.c", "signing/release.c",
     "signing/release_verdict.c", "signing/signature_search.c", "signing/signers_file.c",
     "signing/signing_key.c", "signing/verify.c", "signing/withdrawal.c", "text/code_points.c",

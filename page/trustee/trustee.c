@@ -17,7 +17,7 @@
 #include "format/contact.h"
 #include "members/invitation_check.h"
 #include "quorum/armor.h"
-#include "quorum/locker_text.h"
+#include "quorum/request_file.h"
 #include "text/age_scan.h"
 
 /* ---- accepting an invitation ---- */
@@ -252,22 +252,41 @@ int64_t trustee_parse_input_number(unsigned slot)
     return number;
 }
 
+/* Decrypts a REQUEST text of `message` into *bytes, and validates it. Returns NULL or an error
+ * code. */
+static const char *open_unlock_request(struct sl_view payload, struct sl_view message,
+                                       struct sl_buf *bytes)
+{
+    SL_AUTO_CLEAR(buf) locker_text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+    struct sl_err err = { 0 };
+
+    const sl_rc rc = sl_request_file_open(current_trustee.vault->journal_identity, payload, bytes,
+                                          &locker_text, &err);
+    if (sl_meaning_has_kind(&err.meaning, "newer-version"))
+        return "newer-version";
+    if (rc != SL_OK)
+        return rc == SL_E_SYSTEM ? "memory" : rc == SL_E_REFUSED ? "other-film" : "bad-request";
+    return validate_unlock_request(sl_buf_view(bytes),
+                                   locker_text.len > 0 ? sl_buf_view(&locker_text) : message);
+}
+
 /* Validates a request. The inputs are a file, the time in seconds, and the request's index in the
  * file. The error is "not-request" if the file has no request with that index. */
 PAGE_CALL(page_read_request)
 {
+    SL_AUTO_CLEAR(buf) payload = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     const struct sl_request *request = &pending.request;
     char code[SL_VERIFICATION_CODE_BYTES];
 
     pending.request = (struct sl_request){ 0 };
     sl_rc rc = sl_armor_text_extract(SL_ARMOR_TEXT_REQUEST, page_get_input(0),
-                                     (size_t)trustee_parse_input_number(2), &bytes, NULL);
+                                     (size_t)trustee_parse_input_number(2), &payload, NULL);
     if (rc == SL_E_MISSING || rc == SL_E_USAGE)
         return trustee_report_error("not-request");
     if (!trustee_require_ok(rc, "cut"))
         return;
-    const char *error_code = validate_unlock_request(sl_buf_view(&bytes), page_get_input(0));
+    const char *error_code = open_unlock_request(sl_buf_view(&payload), page_get_input(0), &bytes);
     if (error_code == NULL &&
         sl_request_check_not_expired(request, trustee_parse_input_number(1), NULL) != SL_OK)
         error_code = "expired";

@@ -9,6 +9,7 @@
 #include "context/files.h"
 #include "context/incoming.h"
 #include "format/parcel.h"
+#include "quorum/request_file.h"
 #include "text/age_scan.h"
 #include "text/text.h"
 #include "trustees/trustee_history.h"
@@ -30,7 +31,7 @@ static sl_rc compute_id_of_request(struct sl_view bytes, char ret[SL_REQUEST_ID_
 {
     struct sl_request request;
 
-    SL_TRY(sl_request_read_and_verify(bytes, &request, NULL));
+    SL_TRY(sl_request_file_read_hash(bytes, request.hash, NULL));
     sl_history_request_hash_hex(&request, ret);
     return SL_OK;
 }

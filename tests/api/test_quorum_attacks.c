@@ -7,6 +7,7 @@
 #include "api/dishonest_member.h"
 #include "base/hex.h"
 #include "journal/entry_copies.h"
+#include "quorum/request_file.h"
 #include "trustees/unlock_answers.h"
 
 /* The editor does not read `camera`. */
@@ -291,6 +292,7 @@ static void readdress(struct team *c, const char *from, const char *to)
 {
     SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_ARMOR_TEXT_MAX), bytes = sl_buf_upto(4096);
     SL_AUTO_CLEAR(buf) again = sl_buf_upto(4096), asked = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) payload = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     struct sl_unlock_request r = { 0 };
     struct sl_age_recipient maker;
     struct inside ana, m;
@@ -298,7 +300,10 @@ static void readdress(struct team *c, const char *from, const char *to)
     inside_enter(&m, c, "maker");
     inside_enter(&ana, c, TEAM_EDITOR);
     CHECK_EQ(sl_file_read_armored(ana.sl, team_paper(c, TEAM_EDITOR, "request"),
-                                  SL_ARMOR_TEXT_REQUEST, &asked, NULL),
+                                  SL_ARMOR_TEXT_REQUEST, &payload, NULL),
+             SL_OK);
+    CHECK_EQ(sl_request_file_open(ana.o.vault->journal_identity, sl_buf_view(&payload), &asked,
+                                  NULL, NULL),
              SL_OK);
     CHECK_EQ(sl_request_read_and_verify(sl_buf_view(&asked), &r.request, NULL), SL_OK);
     CHECK_EQ(sl_unlock_find_answer_key(&ana.o, &r, NULL), SL_OK);

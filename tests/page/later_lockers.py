@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Iterator
 
-from statements import asking_for, bytes_of, named, paste, says_yes
+from statements import asking_for, bytes_of, decrypted, named, paste, says_yes
 
 if TYPE_CHECKING:
     from test_trustee import Film, Person
@@ -56,7 +56,7 @@ def pages_open_a_replacement(person: Person, film: Film) -> Iterator[str]:
     letter = (film.top / "req.txt").read_text()
     for who, key in keys.items():
         (film.top / "ana.key").write_text(key)  # paste() opens this file
-        yield from paste(person, film, *forgeries(film, letter))
+        yield from paste(person, film, *forgeries(film, decrypted(film, "req.txt")))
         shown, answer = says_yes(person, letter)
         if not re.search("camera footage .part 2.*added after the setup", shown, re.S):
             yield shown

@@ -5,7 +5,6 @@ who has the page and is no trustee.
 """
 from __future__ import annotations
 
-import base64
 import ctypes
 import hashlib
 import json
@@ -17,22 +16,15 @@ from typing import TYPE_CHECKING, Iterator
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "quorum"))
 from plain_quorum import expand, number, scalar, sodium, times, to_scalar  # noqa: E402
+from plain_request import as_text, bytes_of, unencrypted  # noqa: E402
 
 if TYPE_CHECKING:
     from test_trustee import Film, Person
 
 
-def as_text(kind: str, data: bytes) -> str:
-    """QUORUM-28"""
-    data += hashlib.sha256(b"BEGINSAFELIGHT" + kind.encode() + data).digest()[:6]
-    return (f"-----BEGIN SAFELIGHT {kind}-----\n{base64.b64encode(data).decode().rstrip('=')}\n"
-            f"-----END SAFELIGHT {kind}-----\n")
-
-
-def bytes_of(kind: str, letter: str) -> bytes:
-    """Of the first text of that kind."""
-    text = letter.split(f"SAFELIGHT {kind}-----")[1].split("-----")[0]
-    return base64.b64decode(text + "==")[:-6]
+def decrypted(film: Film, name: str) -> str:
+    """A request file in the unencrypted form, from which forgeries are made."""
+    return unencrypted(film.top / name, film.top / "homes/maker/productions/film/vault.txt")
 
 
 def named(name: str, rest: bytes) -> str:
@@ -78,13 +70,13 @@ def opens_a_statement(person: Person, film: Film) -> Iterator[str]:
     names = dict(re.findall(r"by '(\w+)'.*(text-\w+)", listed))
     for who, name in names.items():
         film.run("ed", "open", name, "--reason", "heron denies it", "--out", f"{who}-asked.txt")
-        letters[who] = (film.top / f"{who}-asked.txt").read_text()
+        letters[who] = decrypted(film, f"{who}-asked.txt")
     request, rest = letters["ed"].split("-----BEGIN SAFELIGHT LOCKER")[0], bytes_of(
         "LOCKER", letters["ed"])[3:]
     makers_entry = bytes_of("LOCKER", letters["maker"])[-480:]
     yield from paste(person, film, request, request + named("heron", rest),
                      request + named("", rest[:-480] + makers_entry))
-    shown, answer = says_yes(person, letters["ed"])
+    shown, answer = says_yes(person, (film.top / "ed-asked.txt").read_text())
     if not re.search(r"Author\s+ed\s.*cannot check whether.*only the claim.*heron", shown, re.S):
         yield shown
     yield from paste(person, film)
@@ -136,7 +128,7 @@ def answers_for_a_later_locker(person: Person, film: Film) -> Iterator[str]:
     vault = (film.top / "homes/bo/productions/film/vault.txt").read_text()
     quorum, first = (bytes.fromhex(re.findall(rf"^{word} (\w+)", vault, re.M)[0])
                      for word in ("quorum", "sealed"))
-    model = bytes_of("REQUEST", (film.top / "req.txt").read_text())
+    model = bytes_of("REQUEST", decrypted(film, "req.txt"))
     later = later_locker(model[64:96], quorum, first[200:262], "camera-2")
     request = asking_for(later, model)
     yield from paste(person, film, request + named("camera-3", later),

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Texts through mail programs: every kind of damage that they do is survived, every other is
- * noticed, and every text fits 1,500 characters.
+ * noticed, and every text fits 3,000 characters.
  */
 #include "fixture.h"
 #include "format/contact.h"
+#include "quorum/request_file.h"
 
 #define LETTER_MAX 16384u
 
@@ -62,7 +63,7 @@ static void rewrap(struct sl_view text, size_t columns, const char *begin, const
 }
 
 /* QUORUM-27 */
-static void post__of_an_answer_fits_1500_characters(void)
+static void post__of_an_answer_fits_3000_characters(void)
 {
     struct sl_answer a;
     struct scene s;
@@ -170,13 +171,48 @@ static void post__of_the_longest_request_fits_too(void)
     text.len = 0;
     CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_REQUEST, sl_buf_view(&s.request_bytes), &text, &err),
              SL_E_USAGE);
-    CHECK(says(&err, "1500 characters") && text.len == 0);
+    CHECK(says(&err, "3000 characters") && text.len == 0);
     scene_end(&s);
 }
 
-static void post__fits_1500_characters_to_the_last_byte(void)
+/* QUORUM-31, QUORUM-32 */
+static void request_file__has_one_size_and_opens_only_unaltered_with_its_key(void)
 {
-    uint8_t bytes[2048];
+    SL_AUTO_FREE(age_identity) *key = fixed_identity(7);
+    struct sl_locker_text statement = { .is_statement = true };
+    struct sl_age_recipient to;
+    struct scene s;
+
+    scene_new(&s, 2, 3);
+    sl_age_identity_to_recipient(key, &to);
+    statement.key = s.locker;
+    memset(statement.name, 'n', SL_ALIAS_MAX);
+    for (unsigned longest = 0; longest < 2; longest++) {
+        SL_AUTO_CLEAR(buf) text = sl_buf_upto(LETTER_MAX), payload = sl_buf_upto(LETTER_MAX),
+                           got = sl_buf_upto(LETTER_MAX), locker = sl_buf_upto(LETTER_MAX);
+        memset(s.request.reason, 'a', longest ? SL_REQUEST_REASON_MAX : 1);
+        scene_sign_request(&s);
+        CHECK_EQ(sl_request_file_write(&to, sl_buf_view(&s.request_bytes),
+                                       longest ? &statement : NULL, &text, NULL),
+                 SL_OK);
+        CHECK_EQ(
+            sl_armor_text_extract(SL_ARMOR_TEXT_REQUEST, sl_buf_view(&text), 0, &payload, NULL),
+            SL_OK);
+        CHECK_EQ(payload.len, 2036);
+        CHECK_EQ(sl_request_file_open(s.identity, sl_buf_view(&payload), &got, &locker, NULL),
+                 SL_E_REFUSED);
+        CHECK_EQ(sl_request_file_open(key, sl_buf_view(&payload), &got, &locker, NULL), SL_OK);
+        CHECK(got.len == s.request_bytes.len && memcmp(got.at, s.request_bytes.at, got.len) == 0);
+        CHECK_EQ(locker.len > 0, longest);
+        payload.at[12] ^= 1; /* the request's id */
+        CHECK_EQ(sl_request_file_open(key, sl_buf_view(&payload), &got, NULL, NULL), SL_E_BROKEN);
+    }
+    scene_end(&s);
+}
+
+static void post__fits_3000_characters_to_the_last_byte(void)
+{
+    uint8_t bytes[2400];
     size_t longest = 0;
 
     memset(bytes, 0xa5, sizeof bytes);
@@ -190,7 +226,7 @@ static void post__fits_1500_characters_to_the_last_byte(void)
         longest = len;
         CHECK(reads_as(sl_buf_view(&text), SL_ARMOR_TEXT_ANSWER, 0, view_of(bytes, len)));
     }
-    CHECK_EQ(longest, 1053);
+    CHECK_EQ(longest, 2161);
 }
 
 /* QUORUM-29 */
@@ -368,12 +404,13 @@ static void post__notices_every_letter_that_changed(void)
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(post__of_an_answer_fits_1500_characters),
+        CASE(post__of_an_answer_fits_3000_characters),
         CASE(post__of_a_sealed_answer_fits_too),
         CASE(post__of_a_card_survives_mail),
         CASE(post__of_one_kind_is_not_read_as_another),
         CASE(post__of_the_longest_request_fits_too),
-        CASE(post__fits_1500_characters_to_the_last_byte),
+        CASE(request_file__has_one_size_and_opens_only_unaltered_with_its_key),
+        CASE(post__fits_3000_characters_to_the_last_byte),
         CASE(post__survives_what_mail_programs_do),
         CASE(post__survives_long_dashes),
         CASE(post__reads_each_of_several_in_one_letter),

@@ -555,8 +555,9 @@ ROWS: list[tuple[str, Row | str]] = [
         {"Its content, without that person's key": {"in the post: " + what for what in CARE}})),
     ("**a request sent as a file**", Row(
         lambda world: world.found(None, "one/request.txt"),
-        {"**the reason**": {"other reason of a request"}},
-        {"The name of the production": {"name of a film"},
+        {},
+        {"The reason and any name, without that key":
+         {"other reason of a request", "name of a film"},
          "Who the trustees are": {"name of a person"}})),
     ("**an answer sent as a file**", Row(
         by_hand,

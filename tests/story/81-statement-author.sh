@@ -31,8 +31,16 @@ that "requests__names_the_author_in_json" says '"statement":{"author":"ibis"' as
 # --- without a keeper
 that "open__writes_the_request" as ed open "$ibis" --out ibis.txt
 that "open__writes_another" as ed open "$heron" --reason "it is needed" --out heron.txt
-sed '/BEGIN SAFELIGHT LOCKER/,$d' ibis.txt >bare.txt
-sed '1,/END SAFELIGHT REQUEST/d' heron.txt | cat bare.txt - >swapped.txt
+hides() { ! sed '/^-/d' "$1" | base64 -d 2>/dev/null | grep -aE "$2"; }
+that "the_file__shows_no_name_and_no_reason" hides ibis.txt 'ibis|heron denies'
+that "the_file__has_one_size" is "$(wc -c <ibis.txt)" "$(wc -c <heron.txt)"
+unencrypted() {
+    python3 -B "$SL_SOURCE/tests/quorum/plain_request.py" "$1" homes/ed/productions/*/vault.txt
+}
+unencrypted ibis.txt >old.txt
+sed '/BEGIN SAFELIGHT LOCKER/,$d' old.txt >bare.txt
+unencrypted heron.txt | sed '1,/END SAFELIGHT REQUEST/d' | cat bare.txt - >swapped.txt
+that "identify__gives_both_forms_one_id" is "$(as bo identify ibis.txt)" "$(as bo identify old.txt)"
 cat ibis.txt heron.txt | sed 's/^/> /' >mail.txt
 mv keepers away
 for file in bare swapped; do
@@ -42,7 +50,7 @@ done
 that "approve__names_the_author_without_a_keeper" says "statement by 'ibis', who signed" \
     as ana approve --in mail.txt --out ana.txt --vouch --yes
 that "approve__says_what_it_cannot_check" says "cannot check whether the author" \
-    as bo approve --in ibis.txt --out bo.txt --vouch --yes
+    as bo approve --in old.txt --out bo.txt --vouch --yes
 mv away keepers
 that "open__takes_both_answers" as ed open "$ibis" --in ana.txt --in bo.txt
 that "record_list__has_that_statement" says "the words of ibis" as ed --json record list

@@ -21,6 +21,7 @@
 #include "publish/joint_letter_trustee.h"
 #include "publish/trustee_texts.h"
 #include "quorum/answer.h"
+#include "quorum/request_file.h"
 #include "requests/internal.h"
 #include "trustees/motions.h"
 #include "trustees/request_choice.h"
@@ -161,14 +162,21 @@ static sl_rc load_request_file(struct trustee_context *trustee, const struct sl_
                                struct loaded_request *loaded, struct sl_err *err)
 {
     SL_AUTO_CLEAR(incoming) file_text = { 0 };
+    SL_AUTO_CLEAR(buf) payload = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) locker_text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
     loaded->bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     SL_TRY(sl_incoming_read(trustee->sl, job->in, SL_INCOMING_REQUEST, 0, &file_text, err));
     size_t index = 0;
     SL_TRY(sl_request_choose_in_file(trustee->sl, job->id, file_text.bytes, &index, err));
     SL_TRY(sl_file_decode_nth_armored_text(job->in, file_text.bytes, SL_ARMOR_TEXT_REQUEST, index,
-                                           &loaded->bytes, err));
-    sl_rc rc = sl_requests_resolve(trustee, loaded, file_text.bytes, err);
+                                           &payload, err));
+    sl_rc rc = sl_request_file_open(trustee->prod.vault->journal_identity, sl_buf_view(&payload),
+                                    &loaded->bytes, &locker_text, err);
+    if (rc == SL_OK)
+        rc = sl_requests_resolve(trustee, loaded,
+                                 locker_text.len > 0 ? sl_buf_view(&locker_text) : file_text.bytes,
+                                 err);
     if (rc == SL_E_BROKEN)
         rc = SL_E_USAGE;
     if (rc != SL_OK)

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "context/context.h"
+#include "quorum/request_file.h"
 #include "trustees/trustee_history.h"
 
 sl_rc sl_request_choose_in_file(struct sl *sl, const char *prefix, struct sl_view file, size_t *ret,
@@ -25,7 +26,7 @@ sl_rc sl_request_choose_in_file(struct sl *sl, const char *prefix, struct sl_vie
             return sl_fail_memory(err);
         if (rc == SL_E_MISSING || rc == SL_E_USAGE)
             break;
-        if (rc != SL_OK || sl_request_read_and_verify(sl_buf_view(&bytes), &r, NULL) != SL_OK) {
+        if (rc != SL_OK || sl_request_file_read_hash(sl_buf_view(&bytes), r.hash, NULL) != SL_OK) {
             if (i > 0 || prefix != NULL)
                 sl_warn(sl, SL_TAG("file-damaged"),
                         _("the file also contains a damaged request: ask for it again"));

@@ -21,6 +21,7 @@
 #include "format/signing_bodies.h"
 #include "home/secret_files.h"
 #include "members/trusted_entries.h"
+#include "quorum/request_file.h"
 
 #define FILE_NAME_BYTES (SL_SECRET_FILE_NAME_MAX + 1)
 
@@ -312,12 +313,12 @@ sl_rc sl_unlock_import_answers(struct sl_unlock_state *unlock, const char *path,
 
 /* ---- sending a request ---- */
 
-/* Appends the encrypted locker key as a LOCKER text, unless every trustee already has that key from
- * their invitation. */
-static sl_rc attach_encrypted_locker_key(struct sl_unlock_state *unlock, struct sl_buf *file_text,
-                                         struct sl_err *err)
+/* Appends the request as encrypted text. The encrypted locker key goes with it as a LOCKER text,
+ * unless every trustee already has that key from their invitation. */
+static sl_rc write_request_text(struct sl_unlock_state *unlock, struct sl_view request,
+                                struct sl_buf *file_text, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+    const struct sl_age_recipient *journal_key = &unlock->prod->vault->journal_recipient;
     struct sl_testimony_author_result found = { 0 };
     struct sl_locker_text *locker_text = &found.text;
     const char *alias = unlock->prod->vault->lockers[unlock->locker].alias;
@@ -333,7 +334,7 @@ static sl_rc attach_encrypted_locker_key(struct sl_unlock_state *unlock, struct 
             SL_TRY(sl_testimony_author_find(unlock->journal, &unlock->encrypted_key.locker, &found,
                                             err));
         if (found.author_count == 0)
-            return SL_OK;
+            return sl_request_file_write(journal_key, request, NULL, file_text, err);
         if (!found.has_text)
             return sl_fail(err, SL_E_REFUSED,
                            _("testimony '%s' is untrusted: the journal has only a copy of it, "
@@ -343,19 +344,17 @@ static sl_rc attach_encrypted_locker_key(struct sl_unlock_state *unlock, struct 
         if (sl_locker_text_match_author(locker_text) != SL_AUTHOR_MATCH_NAME)
             locker_text->name[0] = '\0';
     }
-    SL_TRY(sl_locker_text_write(locker_text, &bytes, err));
-    return sl_armor_text_write(SL_ARMOR_TEXT_LOCKER, sl_buf_view(&bytes), file_text, err);
+    return sl_request_file_write(journal_key, request, locker_text, file_text, err);
 }
 
 sl_rc sl_unlock_write_request_file(struct sl_unlock_state *unlock,
                                    const struct sl_unlock_request *r, const char *out,
                                    struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file_text = sl_buf_upto((size_t)2 * SL_ARMOR_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) file_text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     char id[SL_ID_TEXT], name[FILE_NAME_BYTES];
 
-    SL_TRY(sl_armor_text_write(SL_ARMOR_TEXT_REQUEST, sl_buf_view(&r->bytes), &file_text, err));
-    SL_TRY(attach_encrypted_locker_key(unlock, &file_text, err));
+    SL_TRY(write_request_text(unlock, sl_buf_view(&r->bytes), &file_text, err));
     sl_id_text(&r->request.id, id);
     (void)snprintf(name, sizeof name, "r-%s", id);
     SL_TRY(sl_secret_file_store(unlock->prod->home, unlock->prod->vault, SL_SECRET_DIR_REQUESTS,

@@ -11,6 +11,7 @@
 #include "checklist/messages.h"
 #include "format/field_writer.h"
 #include "home/setup_files.h"
+#include "quorum/request_file.h"
 
 #define FILE_MAX (2 * (size_t)SL_INVITATION_MAX)
 
@@ -87,7 +88,8 @@ static sl_rc append_ready_editor_requests(const struct sl_checklist_cmd *cmd, st
         const struct sl_checklist_person *person = &cmd->list->people[i];
         const struct sl_view request = { person->progress.request, person->progress.request_bytes };
         if (sl_checklist_can_forward_request(cmd, person))
-            SL_TRY(sl_armor_text_write(SL_ARMOR_TEXT_REQUEST, request, file, err));
+            SL_TRY(sl_request_file_write(&cmd->prod.vault->journal_recipient, request, NULL, file,
+                                         err));
     }
     return SL_OK;
 }

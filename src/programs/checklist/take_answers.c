@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "checklist/internal.h"
+#include "quorum/request_file.h"
 
 /* ---- Importing an editor's request to unlock a locker ---- */
 
@@ -27,8 +28,7 @@ static sl_rc fail_cannot_forward(const struct sl_checklist_person *person, struc
                       person->name);
 }
 
-sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view bytes,
-                                  struct sl_err *err)
+static sl_rc store_request(struct sl_checklist_cmd *cmd, struct sl_view bytes, struct sl_err *err)
 {
     const struct sl_vault *v = cmd->prod.vault;
     struct sl_request r, earlier;
@@ -36,8 +36,7 @@ sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view b
     if (bytes.len > SL_REQUEST_BYTES_MAX || sl_request_read_and_verify(bytes, &r, NULL) != SL_OK)
         return sl_checklist_fail_damaged_file(err);
     struct sl_checklist_person *person = sl_checklist_find_key_owner(cmd->list, r.requester);
-    if (!cmd->list->created ||
-        !sl_constant_time_equal(r.production, v->production, sizeof v->production) ||
+    if (!sl_constant_time_equal(r.production, v->production, sizeof v->production) ||
         person == NULL || person->role != SL_CHECKLIST_EDITOR)
         return sl_checklist_fail_foreign_file(err);
     struct sl_checklist_progress *progress = &person->progress;
@@ -66,6 +65,21 @@ sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view b
         sl_checklist_reset_trustee_answers(cmd->list);
     sl_checklist_add_import_to_report(cmd, "request", person->name, false);
     return SL_OK;
+}
+
+sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view bytes,
+                                  struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) request = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+
+    if (!cmd->list->created)
+        return sl_checklist_fail_foreign_file(err);
+    const sl_rc rc =
+        sl_request_file_open(cmd->prod.vault->journal_identity, bytes, &request, NULL, err);
+    if (rc == SL_E_REFUSED)
+        return sl_checklist_fail_foreign_file(err);
+    SL_TRY(rc == SL_E_BROKEN ? sl_checklist_fail_damaged_file(err) : rc);
+    return store_request(cmd, sl_buf_view(&request), err);
 }
 
 /* ---- Writing the trustees' acceptances to the journal ---- */

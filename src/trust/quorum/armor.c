@@ -84,7 +84,7 @@ sl_rc sl_armor_text_write(enum sl_armor_text_kind kind, struct sl_view payload, 
     uint8_t data[PAYLOAD_MAX + CHECKSUM_BYTES];
 
     assert(payload.len > 0);
-    /* An armoured text may have at most 1500 characters (QUORUM-27). */
+    /* An armoured text may have at most 3000 characters (QUORUM-27). */
     if (payload.len > PAYLOAD_MAX || armored_length(markers, payload.len) > SL_ARMOR_TEXT_MAX)
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("text-too-long"),
                           _("the request or answer does not fit into a text of %u characters\n"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * ASCII armour for requests, answers and contact files, so that they can travel by courier or email
- * (docs/format/quorum.md). A text has at most 1,500 characters, and survives the line wrapping,
+ * (docs/format/quorum.md). A text has at most 3,000 characters, and survives the line wrapping,
  * quoting, CRLF and spaces that mail programs add. A checksum detects any other change before
  * signatures are checked.
  */
@@ -9,7 +9,7 @@
 
 #include "base/bytes.h"
 
-#define SL_ARMOR_TEXT_MAX       1500u /* characters per text, including newlines */
+#define SL_ARMOR_TEXT_MAX       3000u /* characters per text, including newlines */
 /* maximum size of a message that is searched for texts */
 #define SL_ARMOR_TEXT_INPUT_MAX (32u << 20)
 #define SL_ARMOR_TEXTS_MAX      64u /* texts per message */

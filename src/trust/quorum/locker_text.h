@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The LOCKER text that follows a request sent as a file (docs/format/locker-text.md). It carries an
+ * The LOCKER text that goes with a request's file (docs/format/locker-text.md). It carries an
  * encrypted key that is in no invitation: that of a testimony, or of a locker created after setup.
  * A trustee can then answer without the journal. The requester writes the text, so nothing in it is
  * used or shown before it has been verified.

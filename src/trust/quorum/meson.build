@@ -10,6 +10,7 @@ sources = files(
   'locker_text.c',
   'motion.c',
   'request.c',
+  'request_file.c',
   'reshare.c',
   'shamir.c',
   'vote.c',
