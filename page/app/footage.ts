@@ -11,6 +11,7 @@ import { begin, type Begun, ending, progressOf } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
 import { useChrome } from "../ui/core/navigation";
 import { big, heading, progressRow, soft, warning, wrong } from "../ui/core/parts";
+import { mayWriteBlobsToDisk } from "../ui/core/private_window";
 import { nameOf } from "../ui/core/paths";
 import { timeLeft } from "../ui/core/progress";
 import { type Back, BACK, moment, question, type View, within } from "../ui/core/screen";
@@ -197,9 +198,7 @@ async function askDestination(request: SaveRequest, key: Key, earlier?: Disk) {
 export const footageHost: FootageHost = {
     open: async () => {},
     close: dropFetched,
-    // Outside a private window, Safari writes Blobs to temporary files, and Chromium does so when
-    // memory is short. A page cannot see what kind of window it is in. Both name AppleWebKit.
-    isPrivate: !navigator.userAgent.includes("AppleWebKit"),
+    isPrivate: !mayWriteBlobsToDisk(),
     fetch: fetchForPlayer,
     fetching: () => fetchProgress(playerState().fetch?.begun),
     isReachable: async () => true,

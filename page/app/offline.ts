@@ -7,7 +7,8 @@ import { type Content, make } from "../common/dom";
 import { _ } from "../common/language";
 import { back, button } from "../ui/core/controls";
 import { messageText } from "../ui/core/messages";
-import { big, heading, soft, wrong } from "../ui/core/parts";
+import { offlineAdvice } from "../ui/core/offline_advice";
+import { big, heading, wrong } from "../ui/core/parts";
 import { type Back, BACK, draw, question, within } from "../ui/core/screen";
 import { APART, named, say } from "../ui/core/text";
 import {
@@ -17,31 +18,15 @@ import { isPausedOnline } from "./jobs";
 import { isPractice } from "./practice/mode";
 import { confirmSafeBrowsingOff, mayWrite, testWriting } from "./runner";
 
-function offlineAdvice() {
-    const confirmOff = () => {
-        confirmSafeBrowsingOff();
-        draw();
-    };
-    return [big(_("Turn off Wi-Fi, and unplug the network cable. The page then continues.")),
-        make("p", {}, _("A browser can report the name and fingerprint of each file it saves."),
-            " ", _("Chrome sends them to Google. Without a network, nothing is sent.")),
-        make("details", {}, make("summary", {}, _("I cannot go offline, or the page still waits")),
-            make("p", {}, _("A VPN can make a computer seem connected. Turn the VPN off.")),
-            make("p", {}, _("Or turn the reports off in the browser's privacy settings:")),
-            make("ul", {},
-                make("li", {}, say(_("In Chrome, set %1$s to %2$s."), "Safe Browsing",
-                    "No protection")),
-                make("li", {}, say(_("In %1$s, turn off %2$s."), "Edge",
-                    "Microsoft Defender SmartScreen")),
-                make("li", {}, say(_("In %1$s, turn off %2$s."), "Firefox",
-                    "Block dangerous and deceptive content"))),
-            soft(_("This page cannot check that setting. It relies on your answer.")),
-            button("reports-off", _("I have turned the reports off"), confirmOff))];
+function confirmOff() {
+    confirmSafeBrowsingOff();
+    draw();
 }
 
 export function pausedBanner() {
     return make("section box alert", { id: "online", role: "alert" },
-        heading(_("Paused: this computer is online")), big(_("Nothing is lost.")), offlineAdvice());
+        heading(_("Paused: this computer is online")), big(_("Nothing is lost.")),
+        offlineAdvice(confirmOff));
 }
 
 /** Above every screen, while a job waits. */
@@ -51,7 +36,7 @@ export function onlineBanner() {
 
 export async function askOffline(): Promise<true | Back> {
     return mayWrite() || question("offline", (done) => [mayWrite() && done(true),
-        heading(_("First, disconnect from the internet")), offlineAdvice(), back(done)]);
+        heading(_("First, disconnect from the internet")), offlineAdvice(confirmOff), back(done)]);
 }
 
 const WRITING = { mode: "readwrite" };

@@ -17,6 +17,14 @@ export function save(what: string | Blob, name: string) {
     setTimeout(() => URL.revokeObjectURL(link.href), 60000);
 }
 
+/**
+ * A name for a file that will be sent. Mail providers and the list of downloads see it, so it names
+ * nobody. The number keeps two files of one kind apart.
+ */
+export function numberedName(kind: string, extension = ".txt") {
+    return `${kind}-${100000 + crypto.getRandomValues(new Uint32Array(1))[0] % 900000}${extension}`;
+}
+
 /** Whether the text in that field could be copied. */
 export function copy(id: string) {
     (part(id) as HTMLTextAreaElement).select();

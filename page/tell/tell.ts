@@ -16,9 +16,8 @@ const BYTES_MAX = 2 ** 30; // a browser has to hold all of it, encrypted
 const FILES_MAX = 200; // whoever takes them in has room for some more
 const MESSAGE_MAX = 4096; // letters: messengers cut a longer message in two
 const BLOCK = 512; // of a tar
-const NAME = "notes.age";
+const NAME = "notes.txt"; // Chrome reports a saved .age to Google, but no .txt
 // Chrome shares only listed types, and 50 MiB at most. ASCII armor is text, and a third larger.
-const SHARED_NAME = "notes.txt";
 const SHARED_MAX = 50 * 2 ** 20;
 const ARMORED_MAX = SHARED_MAX * 3 / 4;
 /** By media type, for a file whose name has no extension. */
@@ -131,7 +130,7 @@ function forget() {
  */
 async function handOver(encrypted: Blob, added: boolean, armored: boolean) {
     const letters = encrypted.size <= MESSAGE_MAX ? await encrypted.text() : "";
-    const file = new File([encrypted], SHARED_NAME, { type: "text/plain" });
+    const file = new File([encrypted], NAME, { type: "text/plain" });
     handOn(part("send"), letters ? { text: letters } : { files: [file] },
         !armored || encrypted.size > SHARED_MAX);
     field("letters").value = letters;

@@ -5,16 +5,19 @@
 
 import { part, textOf } from "../common/basics";
 import { make } from "../common/dom";
-import { save } from "../common/hand_on";
 import { _ } from "../common/language";
 import { askBytes } from "../common/wasm";
 import { actions, button } from "../ui/core/controls";
 import { progressBar, warning } from "../ui/core/parts";
+import {
+    mayWriteBlobsToDisk, privateWindowAdvice, privateWindowTitle,
+} from "../ui/core/private_window";
 import { draw, onLeave, show } from "../ui/core/screen";
 import { named } from "../ui/core/text";
 import { readBytes } from "./calls";
 import { Problem, problemText } from "./problems";
-import { downloadNotice, paragraph, step, title } from "./screens";
+import { offlineQuestion, saveUnreported } from "./saving";
+import { paragraph, step, title } from "./screens";
 
 const SLICE = 1 << 21;
 
@@ -59,7 +62,21 @@ async function nameOf(file: File, clip: Blob) {
         : name + extension;
 }
 
+let isPrivate = !mayWriteBlobsToDisk();
+
+/** Asked before decrypting, because that already fills the Blobs. */
+function askPrivateWindow() {
+    return step("private-window", (done) => [title("film", privateWindowTitle()),
+        privateWindowAdvice(() => {
+            isPrivate = true;
+            done();
+        }),
+        button("only-save", _("I only want to save the file"), () => done(), "link")]);
+}
+
 export async function openClip(file: File) {
+    if (!isPrivate)
+        await askPrivateWindow();
     const clip = await decrypt(file), name = await nameOf(file, clip);
     let remark = name.endsWith(".tar") ? "folder" : "";
     const setRemark = (code: string) => {
@@ -69,17 +86,18 @@ export async function openClip(file: File) {
     const watched = step("watch", (done) => [
         title("film", _("The whole file is intact."), named(name)),
         make("video", { id: "video", controls: true, controlslist: "nodownload", playsinline: true,
-            disableremoteplayback: true, hidden: ["folder", "not-shown"].includes(remark),
+            disableremoteplayback: true,
+            hidden: !isPrivate || ["folder", "not-shown"].includes(remark),
             onerror: () => setRemark("not-shown"),
             onloadedmetadata: () => setRemark(video.videoWidth > 0 ? "" : "only-heard") }),
         make("p", { id: "remark", role: "status", "data-code": remark },
             remark && problemText(new Problem(remark))),
         warning(_("The saved file is not encrypted. Anyone who takes the computer or the USB stick can open it.")),
-        downloadNotice(),
-        actions(button("save", _("Save it"), () => save(clip, name)),
+        offlineQuestion(),
+        actions(button("save", _("Save it"), () => saveUnreported(clip, name)),
             button("on", _("Open another file"), done))]);
     const video = part("video") as HTMLVideoElement;
-    if (remark === "")
+    if (isPrivate && remark === "")
         video.src = URL.createObjectURL(clip);
     onLeave(() => { // The browser frees the clip once nothing refers to it.
         URL.revokeObjectURL(video.src);

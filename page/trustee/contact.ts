@@ -3,6 +3,7 @@
 // Makes a person's key and contact file. The person is a trustee, or only receives files, as a
 // lawyer does.
 
+import { numberedName } from "../common/hand_on";
 import { _ } from "../common/language";
 import { actions, choice, field, form, submit, typed } from "../ui/core/controls";
 import { folded, small } from "../ui/core/parts";
@@ -10,7 +11,7 @@ import { call } from "./calls";
 import { choosePassphrase, saveKeyFile } from "./key_file";
 import { offerPaper } from "./recovery";
 import { codeGrid, Output, paragraph, step, stepUntilValid, title } from "./screens";
-import { closeKey, fileName, session } from "./session";
+import { closeKey, session } from "./session";
 
 function askIsTrustee() {
     return step<boolean>("role", (done) => [title("person", _("What were you asked to do?")),
@@ -24,7 +25,7 @@ function askIsTrustee() {
 async function finishContact(isTrustee: boolean) {
     await offerPaper(isTrustee);
     const contact = await call("page_make_contact");
-    const file = new Output(fileName("contact"), contact.card);
+    const file = new Output(numberedName("safelight-contact"), contact.card);
     const code = () => [
         paragraph(_("If they read you a verification code of six numbers, it must be this:")),
         codeGrid("code", contact)];
@@ -56,8 +57,7 @@ export async function makeContact() {
         title("person", _("What should others call you?")),
         isTrustee && paragraph(_("A first name is enough. The other trustees will see it.")),
         form("form", () => attempt(create),
-            field("called", _("The files that you save will have this name. You may use a nickname."),
-                { maxlength: 64 }),
+            field("called", _("A nickname is enough."), { maxlength: 64 }),
             problem, actions(submit(_("Continue"))))]);
     await saveKeyFile(await choosePassphrase(), isTrustee ? "first-key" : "key");
     await finishContact(isTrustee);

@@ -2,6 +2,7 @@
 //
 // Accepts a trustee's invitation, and answers the requests that came in the same file.
 
+import { numberedName } from "../common/hand_on";
 import { _ } from "../common/language";
 import { actions, button, choice } from "../ui/core/controls";
 import { row, small, tile, warning } from "../ui/core/parts";
@@ -10,7 +11,7 @@ import { call } from "./calls";
 import { openKeyFile, saveKeyFile } from "./key_file";
 import { decideEach, isAnswerable, readRequests, warnOfDifferentCodes } from "./requests";
 import { codeGrid, decide, notice, Output, paragraph, step, title } from "./screens";
-import { fileName, nameFilesAfter, session } from "./session";
+import { nameFilesAfter, session } from "./session";
 
 /** The reply may have been lost, so an accepted invitation can be accepted again. */
 export function wantsOnlyRequests() {
@@ -55,7 +56,7 @@ export async function acceptInvitation(file: Uint8Array) {
     await saveKeyFile(accepted.key, "film-key", () => hadShare
         ? _("Keep both key files. The new one is for this film, and your older one may be the only key to another film.")
         : _("Use this key file from now on: only it contains your share. Your passphrase stays the same."));
-    const reply = new Output(fileName("accepted"),
+    const reply = new Output(numberedName("safelight-accepted"),
         [accepted, ...answers].map(({ text }) => text).join(""));
     await step("accepted", (done) => [
         title("mail", _("Send this reply to the administrator.")),

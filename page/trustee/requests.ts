@@ -3,6 +3,7 @@
 // Shows the requests to unlock a locker or a statement, and saves the trustee's answers.
 
 import { type Content, make } from "../common/dom";
+import { numberedName } from "../common/hand_on";
 import { _, date, day } from "../common/language";
 import { unknownRequesterTitle, withoutClaimedName } from "../ui/core/claimed_name";
 import { actions, button } from "../ui/core/controls";
@@ -14,7 +15,6 @@ import { asProblem, Problem } from "./problems";
 import {
     codeGrid, decide, facts, notice, Output, paragraph, problemLine, step, title,
 } from "./screens";
-import { fileName } from "./session";
 
 const REQUESTS_MAX = 64; // SL_ARMOR_TEXTS_MAX
 
@@ -158,7 +158,8 @@ export async function answerRequests(requests: UnlockRequest[]) {
     const { answers, postponed } = await decideEach(requests, false);
     const reminder = () => paragraph(_("When you have decided, open the same file here again."));
     if (answers.length > 0) {
-        const file = new Output(fileName("answer"), answers.map(({ text }) => text).join(""));
+        const file = new Output(numberedName("safelight-answer"),
+            answers.map(({ text }) => text).join(""));
         await step("answered", () => [
             title("check", answers.length > 1 ? _("Your answers are ready")
                 : answers[0].approved ? _("Your approval is ready") : _("Your refusal is ready")),

@@ -5,7 +5,7 @@
 
 import { replaceDocumentFolder } from "../common/containers";
 import { type Content, make } from "../common/dom";
-import { copy, save } from "../common/hand_on";
+import { copy } from "../common/hand_on";
 import { icon, type Icon } from "../common/icons";
 import { _ } from "../common/language";
 import { actions, button, field } from "../ui/core/controls";
@@ -14,6 +14,7 @@ import { draw, moment, question, reveal } from "../ui/core/screen";
 import { named } from "../ui/core/text";
 import { type Code } from "./calls";
 import { asProblem, type Problem, problemText } from "./problems";
+import { saveUnreported } from "./saving";
 
 export let acceptsClicksSince = 0;
 
@@ -130,9 +131,7 @@ export class Output {
 
     saveButton(label = _("Save as a file")) {
         return button("save", [icon(this.saved ? "check" : "save"), label], () => {
-            save(this.text, this.name);
-            this.saved = true;
-            draw();
+            saveUnreported(this.text, this.name, () => { this.saved = true; });
         }, this.saved || this.copied ? "" : "main");
     }
 
@@ -153,10 +152,6 @@ export class Output {
             this.saved && _("It is in your downloads folder. Attach it to a message.")),
         actions(this.saveButton()), this.asText()];
     }
-}
-
-export function downloadNotice() {
-    return small(_("Chrome can send the name and fingerprint of a saved file to Google. To prevent this, turn off the internet before you save."));
 }
 
 /** A screen that only informs. */

@@ -23,8 +23,8 @@ export function closeKey() {
 }
 
 /**
- * Keeps only the letters and digits of the owner's name, so that every system accepts the result.
- * The program recognises the prefix of a contact file's name (context/files.c).
+ * Only for key files, which are never sent. Keeps only the letters and digits of the owner's name,
+ * so that every system accepts the result.
  */
 export function fileName(kind: string) {
     return ["safelight", kind, ...session.owner.match(/[\p{L}\p{M}\p{N}]+/gu) ?? []].join("-") +

@@ -10,9 +10,10 @@ import { heading, row, small, textCode, tile, warning } from "../ui/core/parts";
 import { named, say } from "../ui/core/text";
 import { call, readBeginning, type TextToSign } from "./calls";
 import { Problem } from "./problems";
+import { offlineQuestion } from "./saving";
 import { warnOfDifferentCodes } from "./requests";
 import {
-    decide, downloadNotice, facts, fileButton, notice, Output, paragraph, step, stepUntilValid,
+    decide, facts, fileButton, notice, Output, paragraph, step, stepUntilValid,
     title,
 } from "./screens";
 
@@ -122,5 +123,5 @@ export async function signText(name: string, file: Uint8Array, purpose: () => Co
         title("check", _("Send your signature to the person who asked for it.")),
         make("p", { id: "signed-as" },
             say(_("The signature file must have this name: %s"), output.name)),
-        downloadNotice(), actions(output.saveButton(_("Save the signature"))), output.asText()]);
+        offlineQuestion(), actions(output.saveButton(_("Save the signature"))), output.asText()]);
 }

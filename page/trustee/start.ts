@@ -40,13 +40,12 @@ function open(file: File) {
 }
 
 function cautions() {
-    const line = (sign: Icon, first: string, second: string) =>
+    const line = (sign: Icon, first: string, second = "") =>
         make("div row", {}, icon(sign), make("p grow", {}, first, " ", second));
     return make("div card list cautions", {}, heading(_("Before you begin")),
         line("shield", _("This page works without the internet, and sends nothing."),
             _("But if somebody changed this file before you got it, they can read your key. Get it from a person you know.")),
-        line("laptop", _("Use a private window: add-ons can read every page."),
-            _("An ordinary window may save what you watch to the disk.")),
+        line("laptop", _("Use a private window: add-ons can read every page.")),
         line("phone", _("A phone may copy your files to a cloud, and its keyboard learns what you type. Switch that off, or use a computer."),
             _("When you are done, close this window.")));
 }

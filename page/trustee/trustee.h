@@ -37,7 +37,7 @@ sl_rc trustee_read_normalised_input(struct sl_buf *ret);
 sl_rc trustee_append_armored(struct sl_view encrypted, struct sl_buf *out, struct sl_err *err);
 /* Passes the key file to the script: the identity, then the invitation. */
 void trustee_pass_key_file_to_script(void);
-/* Passes the person's name to the script, which names the saved files after it. */
+/* Passes the person's name to the script, which names the key files after it. */
 void trustee_report_name(void);
 /* Passes a verification code to the script, as six words and as their numbers. */
 void trustee_report_verification_code(const char *code);

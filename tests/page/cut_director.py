@@ -31,6 +31,7 @@ class Director(Person):
 
     def plays(self, file: pathlib.Path) -> None:
         self.open(file, self.key)
+        self.confirm_private_window()
         self.shown("watch")
         self.browser.run(f"({VIDEO}.muted = true, {VIDEO}.play(), 0)")
         self.wait(f"{VIDEO}.currentTime > 0 && {VIDEO}.videoWidth > 0")

@@ -4,6 +4,7 @@ window."""
 from __future__ import annotations
 
 import pathlib
+import re
 from typing import Any, Callable
 
 from laptop import until
@@ -18,7 +19,6 @@ class Steps:
 
     def __init__(self, user: Any, downloads: pathlib.Path) -> None:
         self.user, self.downloads = user, downloads
-        self.saved_name = ""
         self.passphrase = PASSPHRASE  # of the key or kit that was made last
         downloads.mkdir()
         user.call("Page.setDownloadBehavior", behavior="allow", downloadPath=str(downloads))
@@ -87,8 +87,7 @@ class Steps:
                                if one.suffix in (".age", ".card", ".invite", ".txt")
                                and one.stat().st_size],
                       self.user.text)[0]
-        assert saved.suffix != ".age" or saved.stem.isdigit()  # these reveal no name
-        self.saved_name = saved.name
+        assert re.fullmatch(r"((safelight-contact|request|answer|acceptance)-)?\d+", saved.stem)
         saved.rename(to)
         codes = self.codes()
         self.user.click("continue")

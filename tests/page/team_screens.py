@@ -18,9 +18,8 @@ def make_kit(steps: Steps, place: str, disk: str = "") -> None:
     steps.click("kit-made")
 
 
-def make_kit_file(steps: Steps, name: str) -> pathlib.Path:
+def make_kit_file(steps: Steps) -> pathlib.Path:
     """Returns the downloaded kit."""
     make_kit(steps, "file")
-    kit = steps.downloads / f"{name}.kit"
-    until(lambda: kit.exists() and kit.stat().st_size, steps.user.text)
-    return kit
+    return until(lambda: [kit for kit in steps.downloads.glob("kit-[0-9]*.kit")
+                          if kit.stat().st_size], steps.user.text)[0]

@@ -57,7 +57,6 @@ def a_trustee_accepts_and_answers_two_requests_in_one_file(film: Film) -> None:
                                             for name in ("ana.invite", "other", "request")))
     join(film, "ana")
     steps.approve_requests(top / "from-ana", other["words"], code)
-    assert steps.saved_name == "ana-acceptance.txt"
     steps.click("joined")
     steps.desk()
     film.user.drop([top / "request"])

@@ -140,7 +140,7 @@ def a_full_disk_fails_and_leaves_no_cut_file(page, world, network):
 
 
 def downloads_are_reported_by_their_extension(page, world, network):
-    """What the pages save. If this changes, so must their warnings and the threat model."""
+    """What the pages save. If this changes, so must trustee/saving.ts and the threat model."""
     network.switch(page, True)
     reported, silent = ["age", "sig", "tar", "MXF"], ["txt", "mp4", "mov"]
     for extension in silent + reported:

@@ -5,6 +5,7 @@
 usage: test_app_setup.py     with SAFELIGHT and SL_SOURCE
 """
 import pathlib
+import re
 import sys
 import tempfile
 
@@ -318,10 +319,11 @@ def the_checklist_offers_only_what_lets_disks_be_away(film):
     user.reads("restore the film: any 1 of 4")
 
 
-def send(film, row, name):
-    film.user.has(f"#setup-next[data-step={row}]")
-    film.steps.click("checklist", "save")
+def send(film, row, name=""):
+    film.user.has(f"#setup-next[data-step={row}] [data-does=save]")
+    name = name or re.findall(r"invitation-\d+\.txt", film.user.text())[0]
     file = film.steps.downloads / name
+    film.steps.click("checklist", "save")
     until(lambda: file.exists() and file.stat().st_size, film.user.text)
     film.user.click("sent")
     film.steps.at("checklist")
@@ -382,7 +384,7 @@ def the_checklist_leads_to_a_kit_that_works(film):
     for name, disk in disks.items():
         user.reads(f"“{name}” again")
         user.choose_folders(disk)
-    invitation = send(film, "person-ana", "ana-invitation.txt")
+    invitation = send(film, "person-ana")
     seen = film.run("ana", "trustee", "accept", invitation, "--yes", "--out", "reply.txt")
 
     come_back(film, *reversed(disks.values()))
@@ -390,7 +392,7 @@ def the_checklist_leads_to_a_kit_that_works(film):
     assert user.attribute("[data-row=person-sara]", "data-next") == "wait-kit"
     steps.confirm("checklist", seen["words"])
     steps.click("checklist", "person-sara")
-    kit = make_kit_file(steps, "sara")
+    kit = make_kit_file(steps)
     steps.click("checklist", "copy")
     user.has("[data-step=copy]")
     take(film, "reply.txt")

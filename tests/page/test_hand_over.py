@@ -97,6 +97,7 @@ class Director:
 
     def hears(self) -> str:
         """What became of the file."""
+        self.person.confirm_private_window()
         self.person.wait(f"{WRONG} || {SCREEN} === 'watch'")
         return str(self.person.browser.run(WRONG) or "")
 
@@ -113,7 +114,7 @@ class Director:
         """Press the button: whether the clip then lies in the folder. Firefox begins with an empty
         file of that name."""
         file = folder / name
-        self.person.browser.run("document.querySelector('[data-does=save]').click()")
+        self.person.save()
         while not file.exists() or file.stat().st_size == 0 < len(clip) or any(
                 folder.glob("*.part")):
             time.sleep(0.05)
@@ -129,6 +130,36 @@ def downloads(browser: Browser | Firefox) -> pathlib.Path:
         folder = folder / "saved"
         browser.call("Page.setDownloadBehavior", behavior="allow", downloadPath=str(folder))
     return folder
+
+
+def asks_before_it_plays_and_saves_only_offline(reza: Director) -> Iterator[str]:
+    """The first step, because the page remembers both answers."""
+    person, browser = reza.person, reza.person.browser
+    folder = downloads(browser)
+
+    def set_online(online: bool) -> None:
+        browser.call("Network.emulateNetworkConditions", offline=not online, latency=int(online),
+                     downloadThroughput=-1, uploadThroughput=-1)
+        browser.wait("navigator.onLine" if online else "!navigator.onLine")
+
+    set_online(True)
+    for name in ("C0004.MXF", "C0002.webm"):  # The first is left while it waits.
+        reza.begin()
+        person.give(reza.top / f"{name}.age", "private-window")
+        person.press("only-save")
+        person.wait(f"{SCREEN} === 'watch'")
+        if browser.run(f"{VIDEO}.hasAttribute('src')"):
+            yield f"{name} plays in an ordinary window"
+        person.press("save")
+        person.wait("document.getElementById('online')")
+    person.look("watch-online")
+    yield from (f"{file} was saved online" for file in folder.glob("*"))
+    set_online(False)
+    while not (folder / "C0002.webm").exists():
+        time.sleep(0.05)
+    (folder / "C0002.webm").unlink()
+    yield from (f"{file} was saved after its task" for file in folder.glob("C0004*"))
+    set_online(True)
 
 
 def plays_what_was_handed_over(reza: Director, names: list[str]) -> Iterator[str]:
@@ -171,7 +202,7 @@ def saves_a_folder(reza: Director) -> Iterator[str]:
         if said != "folder" or not browser.run(f"{VIDEO}.hidden"):
             yield f"{sealed}: {said}"
         file = folder / saved
-        browser.run("document.querySelector('[data-does=save]').click()")
+        reza.person.save()
         while subprocess.run(["tar", "-tf", file], capture_output=True, check=False).returncode:
             time.sleep(0.05)  # not there yet, or not to its end
         out.mkdir()
@@ -368,7 +399,10 @@ def main() -> int:
                     "saves_a_folder": lambda: saves_a_folder(reza),
                 }
                 if way == "chromium":
-                    steps |= {
+                    steps = {
+                        "asks_before_it_plays_and_saves_only_offline":
+                            lambda: asks_before_it_plays_and_saves_only_offline(reza),
+                        **steps,
                         "opens_what_age_sealed": lambda: opens_what_age_sealed(reza),
                         "says_what_cannot_be_shown": lambda: says_what_cannot_be_shown(reza),
                         "shows_nothing_of_what_is_wrong":
@@ -380,7 +414,7 @@ def main() -> int:
                 steps["asks_nobody"] = lambda: asks_for_nothing_else(person)
                 for what, step in steps.items():
                     bad = list(step())
-                    person.looks = False  # each screen was looked at
+                    person.looks &= "watch" not in person.seen
                     number += 1
                     failed += bool(bad)
                     for line in bad:

@@ -111,10 +111,10 @@ class Person:
 
     def save(self) -> bytes:
         """The file that is saved."""
-        for old in self.downloads.glob("notes*.age*"):
+        for old in self.downloads.glob("notes*.txt*"):
             old.unlink()
         self.press("#save")
-        found = self.downloads / "notes.age"
+        found = self.downloads / "notes.txt"
         size = -1
         while not found.exists() or found.stat().st_size != size or size <= 0:
             size = found.stat().st_size if found.exists() else -1

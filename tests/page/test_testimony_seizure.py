@@ -46,7 +46,7 @@ def in_the_page(case: Case) -> None:
         person.press("#lock")
         person.shown("locked")
         (case.top / "messenger/came.age").write_bytes(person.save())
-        shutil.move(person.downloads / "notes.age", case.top / "phone")
+        shutil.move(person.downloads / "notes.txt", case.top / "phone")
         browser.close()
         shutil.copytree(browser.profile, case.top / "profile", symlinks=True)
 

@@ -90,6 +90,7 @@ class Trustee(Person):
         """The text that comes as a file."""
         before = set(self.folder.iterdir())
         self.press(button)
+        self.browser.run("document.querySelector('[data-does=reports-off]')?.click()")
         while not (new := [path for path in set(self.folder.iterdir()) - before
                            if path.suffix in (".txt", ".sig") and path.stat().st_size > 0]):
             time.sleep(0.05)

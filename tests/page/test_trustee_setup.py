@@ -23,7 +23,6 @@ from test_trustee import PAGE, Film
 from trustee_page import TrusteePage
 
 NAME, ALIAS = "آنا: Maria/B?", "آنا-Maria-B"
-CONTACT = f"safelight-contact-{ALIAS}.txt"
 
 
 class OnAPhone(TrusteePage):
@@ -63,7 +62,7 @@ def create(film: Film, contact: pathlib.Path) -> None:
         (film.top / f"k{n}").mkdir()
     film.run("maker", "init", "film", "--quorum=2", "--need=2", "--no-passphrase",
              *(f"--keeper=k{n}={film.top}/k{n},device=d{n}" for n in range(3)),
-             "--locker=camera", "--locker=sound", f"--trustee={CONTACT}",
+             "--locker=camera", "--locker=sound", f"--trustee={contact.name}",
              "--trustee=safelight-card (1).txt", "--trustee=safelight-card.txt")
     film.run("maker", "invite", "Hello.eml")
     assert {file.stem for file in film.top.glob("*.invite")} == {ALIAS, "Bo", "Cy", "Ed"}
@@ -113,7 +112,7 @@ def one_reply_serves_everybody(ana: OnAPhone, film: Film, foreign: str) -> None:
     reply = ana.accept_file(file, ["skip", "skip", "yes", "no", "later"])
     assert ana.skipped == ["foreign-request", "damaged-request"]
     assert ana.codes[1:] == list(codes)
-    assert reply.name == f"safelight-accepted-{ALIAS}.txt"
+    assert re.fullmatch(r"safelight-accepted-\d+\.txt", reply.name)
     assert re.fullmatch(rf"safelight-film-key-\d+-{ALIAS}\.txt", ana.key_file.name)
     assert "still waits" in ana.read()
     parts = re.findall("-----BEGIN.*?END SAFELIGHT ANSWER-----\n", reply.read_text(), re.S)
@@ -124,7 +123,7 @@ def one_reply_serves_everybody(ana: OnAPhone, film: Film, foreign: str) -> None:
         assert run(film, "maker", "open", "camera", option, code=6)["no"] == 1
         film.run("ed", "open", "sound", option, code=5)
     later = ana.answer_file(file, ["skip", "skip", "yes", "later", "yes"])
-    assert later.name == f"safelight-answer-{ALIAS}.txt"
+    assert re.fullmatch(r"safelight-answer-\d+\.txt", later.name)
     assert run(film, "ed", "open", "sound", f"--in={later}", code=6)["yes"] == 1
 
 
@@ -155,6 +154,7 @@ def main() -> None:
         ana.looks = not SHORT_FORM
         contact = ana.make_contact()
         ana.count_clicks("making a contact file", 8)
+        assert re.fullmatch(r"safelight-contact-\d+\.txt", contact.name)
         assert ana.key_file.name.startswith("safelight-first-key-")
         assert "do not need to call" in ana.read() and "six numbers" not in ana.read()
         abandoned, film = Film(top / "abandoned"), Film(top / "film")
@@ -162,7 +162,7 @@ def main() -> None:
         create(film, contact)
         motion = film.run("maker", "order", "maker", "Hello.eml", "--dry-run")
         assert "Ed" in motion and "Hello" not in motion, motion
-        print("ok 1 - files_are_named_after_their_person", flush=True)
+        print("ok 1 - contact_files_have_the_name_only_inside", flush=True)
         request = ask(abandoned, "ed", "camera")[0]
         expired_request_does_not_block(ana, abandoned, request)
         print("ok 2 - expired_request_does_not_block", flush=True)

@@ -55,7 +55,6 @@ def a_member_joins_proposes_and_carries_a_vote_in(laptop: Laptop) -> None:
     steps.click("stick", "disk-STICK")
     steps.invitation(top / "mina.invite", invited)
     code = steps.first_request(top / "request")
-    assert steps.saved_name.lower() == "mina-request.txt"
     assert [one["words"] for one in laptop.say("ana", "requests")["requests"]] == [code]
     steps.desk("propose-administrator")
     steps.click("replace-administrator")

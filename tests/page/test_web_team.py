@@ -104,7 +104,7 @@ def kits_are_made_used_and_revoked(laptop: Laptop) -> None:
     steps.click("kit-place", "file")
     steps.click("kit-passphrase", "back")
     assert "سارا" not in holders(laptop)
-    kit = make_kit_file(steps, "سارا")
+    kit = make_kit_file(steps)
     passphrase = steps.passphrase
     steps.desk("make-kit")
     steps.answer("kit-name", name="سارا")

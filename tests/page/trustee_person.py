@@ -69,6 +69,18 @@ class Person:
         """Clicks the button that does this."""
         self.click(f"[data-does={button}]")
 
+    def confirm_private_window(self) -> None:
+        """Answers the question before the first clip. Firefox is not asked."""
+        self.wait(f"{WRONG} || ['private-window', 'opening', 'watch'].includes({SCREEN})")
+        if self.browser.run(SCREEN) == "private-window":
+            self.look("private-window")
+            self.press("private-window")
+
+    def save(self) -> None:
+        """Saves a file that the browser may report, whether or not this machine is online."""
+        self.press("save")
+        self.browser.run("document.querySelector('[data-does=reports-off]')?.click()")
+
     def submit(self) -> None:
         """Sends what was typed or pasted."""
         self.click("[type=submit], [data-does=paste]")

@@ -9,6 +9,7 @@ import email.message
 import json
 import os
 import pathlib
+import re
 import shlex
 import subprocess
 import sys
@@ -234,7 +235,9 @@ def only_confirmed_and_unrevoked_editors__are_forwarded():
     setup("confirm farid")
     assert File(send("anahita")).read_text().count("BEGIN SAFELIGHT REQUEST") == 2
     run("director", "person revoke farid")
-    assert File(send("anahita")).read_text() == File("eddie.request").read_text()
+    assert run("anahita", "identify " + send("anahita")) == run("anahita", "identify eddie.request")
+    assert File("anahita.txt").stat().st_size == File("eddie.request").stat().st_size  # encrypted
+    assert re.fullmatch(r"request-\d{6}\.txt", setup("show")["people"][0]["file_name"])
     setup("take farid.request", "rejected-key")
     run("anahita", "approve --in anahita.txt --yes --out answer")
     setup("take answer", "whose-file")

@@ -10,6 +10,7 @@ import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { details, failedWith, problemOf } from "../core/messages";
 import { big, small, soft, tile, warning } from "../core/parts";
+import { privateWindowAdvice, privateWindowTitle } from "../core/private_window";
 import { nameOf } from "../core/paths";
 import { draw, within } from "../core/screen";
 import { personName } from "../core/terms";
@@ -119,11 +120,7 @@ function privateWindowQuestion(library: Library) {
         host.footage.isPrivate = true;
         return library.playing ? playClip(library, library.playing.clip) : draw();
     };
-    return notice("private-window", _("Is this a private window?"),
-        big(_("An ordinary window may write the clip to this computer's disk, unencrypted.")),
-        big(_("To be safe, open a private (Incognito) window, and drag this page's file into it.")),
-        small(_("This page cannot check that setting. It relies on your answer.")),
-        button("private-window", _("It is a private window: show the footage"), confirm));
+    return notice("private-window", privateWindowTitle(), privateWindowAdvice(confirm));
 }
 
 /** The buttons that can cure a failed read. */

@@ -2,6 +2,7 @@
 //
 // A trustee answers the requests that came in files, and saves one file to send back.
 
+import { numberedName } from "../../common/hand_on";
 import { _ } from "../../common/language";
 import { button } from "../core/controls";
 import { type JobFields, run } from "../core/jobs";
@@ -14,7 +15,7 @@ import {
 } from "./answer";
 import { type LockerRequest, type Preview } from "./answers";
 import {
-    explainFailure, journalNotes, ownFileName, productionsOf, runForFile, sendFile, tell,
+    explainFailure, journalNotes, productionsOf, runForFile, sendFile, tell,
     type WithFile,
 } from "./parts";
 import { adviceBeforeCall, askAboutDoubts, doubtsOf } from "./vouch";
@@ -86,7 +87,7 @@ export async function answerRequestFiles(files: Blob[], keys: Key[], acceptance?
     }
     if (texts.length === 0)
         return false;
-    const name = await ownFileName(keys[0], acceptance ? "acceptance" : "answer");
+    const name = numberedName(acceptance ? "acceptance" : "answer");
     const saved = await sendFile("answers-made", new Blob(texts), name, () => [
         heading(_("Send this file back")),
         big(_("It contains your reply. Send it to the person who wrote to you."))]);

@@ -236,7 +236,7 @@ export interface PeopleAnswers extends
     Record<"try-settle" | "settle-replies", Takeover>,
     Record<`try-${RevokeJob | CloseJob}` | RevokeJob | CloseJob, KeyWork>,
     Record<"undecided-work" | "rejected-work", WorkList>,
-    Record<"take-share" | "verify-share", { number: number }>,
+    Record<"take-share", { number: number }>,
     Record<PageJob, { digits: string, sha256: string, locker?: string, doubt_message?: Message }>,
     Record<KitJob | "reply" | "reply-again" | "grant" | "acceptance-file" |
         "replace-locker" | "confirm-locker" | "mail-reply" | "mail-forget", Answer> {

@@ -4,6 +4,7 @@
 // an invitation, or the key file of safelight.html.
 
 import { make } from "../../common/dom";
+import { numberedName } from "../../common/hand_on";
 import { _ } from "../../common/language";
 import { type Answer, type AnswerOf } from "../core/answers";
 import { back, button, field, form, submit, typed } from "../core/controls";
@@ -15,7 +16,7 @@ import { big, heading, sixNumbers, soft, warning } from "../core/parts";
 import { wrongPassphrase } from "../core/passphrase_parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, moment, question } from "../core/screen";
-import { alias, say } from "../core/text";
+import { say } from "../core/text";
 import { newPassphrase } from "../setup/passphrase";
 import { answerRequestFiles } from "./answer_file";
 import { type Invitation } from "./answers";
@@ -60,11 +61,12 @@ async function withPassphrase<T extends Answer>(attempt: (passphrase: string) =>
 
 // ---- the contact file ----
 
-export async function sendContact(called: string, made: WithFile<AnswerOf<"contact">>) {
+export async function sendContact(made: WithFile<AnswerOf<"contact">>) {
     if (!made.blob)
         return explainFailure(() => _("The contact file was not made"), made);
     await host.people.lookAgain();
-    return sendFile("contact", made.blob, alias(called) + ".card", () => [
+    // With this prefix, the program takes the person's name from the content (context/files.c).
+    return sendFile("contact", made.blob, numberedName("safelight-contact", ".card"), () => [
         heading(_("Send your contact file")),
         big(_("Send it to the person who will invite you. It is not secret."))],
     () => [big(_("When your invitation comes, drop it on this page.")),
@@ -83,7 +85,7 @@ export async function makeKeys() {
         heading(_("Write down your passphrase.")),
         big(_("It protects your key. If you forget it, nobody can reset it. Write this down:"))]);
     if (passphrase !== BACK)
-        await sendContact(called, await runForFile("contact", { stick, called: bytesOf(called) },
+        await sendContact(await runForFile("contact", { stick, called: bytesOf(called) },
             { passphrase }));
 }
 
@@ -93,7 +95,7 @@ export async function contactAgain() {
     const made = called !== BACK && await withPassphrase((passphrase) =>
         runForFile("contact", { stick, called: bytesOf(called) }, { passphrase }));
     if (made)
-        await sendContact(String(called), made);
+        await sendContact(made);
 }
 
 // ---- the invitation ----

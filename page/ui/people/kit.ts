@@ -3,7 +3,7 @@
 // Makes a kit for one crew member. A kit's name can be used only once, so every question comes
 // before the kit is made, and the kit is saved without a further click.
 
-import { save } from "../../common/hand_on";
+import { numberedName, save } from "../../common/hand_on";
 import { _ } from "../../common/language";
 import { type Answer } from "../core/answers";
 import { back, button, choice, field, form, submit, typed } from "../core/controls";
@@ -52,7 +52,7 @@ async function askKitName(key: Key): Promise<string> {
         problem = name === "" ? noAlias : () => _("That name is taken. Add a number to it.");
         return draw();
     }, heading(_("Who gets the kit?")), wrong(problem()),
-    field("name", _("A nickname is enough. It becomes the name of the file."), { required: true }),
+    field("name", _("A nickname is enough."), { required: true }),
     submit(_("Continue")), back(() => done("")))]);
 }
 
@@ -85,31 +85,31 @@ async function askKitPlace(name: string): Promise<{ job: KitJob, disk?: Disk } |
     }
 }
 
-type MadeKit = Answer & { saveAgain?: () => void };
+type MadeKit = Answer & { download?: { file: string, saveAgain: () => void } };
 
 /** Also saves the file if the user has left for another screen meanwhile. */
-async function downloadKit(file: string, ...job: Parameters<typeof begin<KitJob>>):
-    Promise<MadeKit> {
+async function downloadKit(...job: Parameters<typeof begin<KitJob>>): Promise<MadeKit> {
     const begun = await begin(...job);
     const answer = await ending(begun);
     const blob = answer.exit === 0 && await host.outputOf(begun);
     if (!blob)
         return { ...answer, exit: answer.exit || -1 };
+    const file = numberedName("kit", ".kit");
     const saveAgain = () => save(new Blob([blob], { type: "application/octet-stream" }), file);
     saveAgain();
-    return { ...answer, saveAgain };
+    return { ...answer, download: { file, saveAgain } };
 }
 
 function kitMadeView(name: string, disk: Disk | undefined, made: MadeKit, asked: boolean) {
     return [heading(say(_("The kit for %s is ready"), name)),
-        made.saveAgain ? [big(_("The file is in your Downloads folder:"), " ",
-            named(name + ".kit")),
+        made.download ? [big(_("The file is in your Downloads folder:"), " ",
+            named(made.download.file)),
         big(_("Send it, then delete it here. They double-click it, or copy it to a USB stick."))]
             : big(disk ? say(_("It is on the USB stick %s."), disk.name)
                 : say(_("From now on, back up cards with %s."), name + ".kit")),
         warning(_("Give the passphrase by telephone or in person. Never send it with the kit.")),
         neededVersion(made), asked ? warningNotes(made, "news-lost") : warningNotes(made),
-        made.saveAgain && button("save", _("Save the file again"), made.saveAgain)];
+        made.download && button("save", _("Save the file again"), made.download.saveAgain)];
 }
 
 /**
@@ -153,7 +153,7 @@ export async function makeCrewKit(key: Key, given?: string, followsOldKit = fals
             { name: bytesOf(name), ...eachField(lockers), disk: place.disk?.path },
             key, [passphrase]];
         const made = await (place.job === "kit-as-file"
-            ? within(downloadKit(name + ".kit", ...job)) : run(...job));
+            ? within(downloadKit(...job)) : run(...job));
         if (made.exit === 0) {
             await host.team.noteKit(place.disk);
             const asked = warnedOf(made, "news-lost") && await confirmTeamWasAsked(key);

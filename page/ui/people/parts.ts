@@ -12,7 +12,7 @@ import { _, date, day } from "../../common/language";
 import { type Answer, type AnswerOf, type JobName } from "../core/answers";
 import { actions, back, button, form, submit } from "../core/controls";
 import { host } from "../core/host";
-import { begin, ending, type JobFields, type JobKey, run, UPLOAD_BYTES } from "../core/jobs";
+import { begin, ending, type JobFields, type JobKey, UPLOAD_BYTES } from "../core/jobs";
 import { type Key, keyOf } from "../core/keys";
 import { problemOf } from "../core/messages";
 import { goOutside } from "../core/navigation";
@@ -208,16 +208,6 @@ export async function sendFile(name: string, blob: Blob, fileName: string, what:
         save(new Blob([blob], { type: "application/octet-stream" }), file);
         saved = true;
     }
-}
-
-/** A member's name is only in the journal: without one, the file is named after its kind alone. */
-export async function ownFileName(key: Key, kind: string) {
-    const state = await run("mail-state", {}, key);
-    const me = state.role === "trustee"
-        ? state.trustees[(await run("verify-share", {}, key)).number - 1]
-        : state.source === "keepers" && (await run("people", {}, key)).people
-            ?.find((one) => one.words === state.key_words);
-    return (me ? me.alias + "-" : "") + kind + ".txt";
 }
 
 /**

@@ -226,7 +226,7 @@ async function restoreContact(stick: string, passphrase: string, line?: string) 
     await tell("needs-invitation", () => [heading(_("Your key is on the USB stick")),
         big(_("Now accept your old invitation, or send your contact file to get a new one.")),
         soft(_("If your old invitation does not open, check the words and their order."))]);
-    await sendContact(called, await runForFile("contact", paths, { passphrase }));
+    await sendContact(await runForFile("contact", paths, { passphrase }));
 }
 
 async function useRestoredKey(stick: string, passphrase: string, film: RestoredFilm,

@@ -4,6 +4,7 @@
 // the answers that come back.
 
 import { type Content, make } from "../../common/dom";
+import { numberedName } from "../../common/hand_on";
 import { _ } from "../../common/language";
 import { CLAIMED_NAME_MAX, withClaimedName } from "../core/claimed_name";
 import { actions, back, button, field, form, submit, typed } from "../core/controls";
@@ -20,7 +21,7 @@ import { named, say } from "../core/text";
 import { type Asking } from "./answers";
 import { dropZone, routeFiles } from "./drop";
 import {
-    explainFailure, journalNotes, NOT_FOR_ME, ownFileName, productionsOf, runForFile, sendFile,
+    explainFailure, journalNotes, NOT_FOR_ME, productionsOf, runForFile, sendFile,
     tell, type WithFile,
 } from "./parts";
 import { confirmUnlocking, needsUnlockWarning } from "./unlock_warning";
@@ -58,7 +59,7 @@ export async function saveRequest(asking: WithFile<Asking>, key: Key) {
         return showUnlocked([made.locker], key);
     if (!made.blob)
         return explainFailure(() => _("The file was not made"), made);
-    return sendFile("request-made", made.blob, await ownFileName(key, "request"), () => [
+    return sendFile("request-made", made.blob, numberedName("request"), () => [
         heading(_("Send your request")),
         big(_("Send this file to the administrator, who passes it on to the trustees."))],
     () => [big(_("If somebody asks for the code of your request, read this:")), sixNumbers(made),
@@ -68,7 +69,7 @@ export async function saveRequest(asking: WithFile<Asking>, key: Key) {
 export function reasonForm(done: (reason: string) => void, value?: string) {
     return form("ask", () => done(withClaimedName(typed("requester"), typed("reason"))),
         field("requester", [_("What do the trustees call you?"),
-            small(_("A nickname is enough. Anybody who gets the request as a file can read it."))],
+            small(_("A nickname is enough."))],
         { maxlength: CLAIMED_NAME_MAX }),
         field("reason", _("Why do you need it? The trustees read this."),
             { required: true, maxlength: 250, value }),

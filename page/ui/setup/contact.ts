@@ -61,6 +61,7 @@ async function messageCard(setup: Setup, to: Addressee): Promise<StepCard> {
         to.send === "invitation" && neededVersion(made),
         to.send === "kit" && warning(
             _("Hand over the kit. Say its passphrase in a call; never write it in a message.")),
+        blob && file.endsWith(".txt") && small(say(_("The file for %1$s is %2$s."), to.name, file)),
         blob && !host.setup.maySave() && warning(_("First, disconnect from the internet")),
         actions(button(blob ? "save" : "copy-message",
             blob ? _("Copy the message and save the file") : _("Copy the message"), take,

@@ -13,17 +13,32 @@
 
 static const struct {
     const char *kind;
-    bool has_name_prefix; /* the file's name begins with the person's */
-    const char *file;
+    const char *file; /* NULL: the file is named after its kind and a number */
 } OUTGOING_FILES[] = {
-    [SL_OUTGOING_NONE] = { "", false, "" },
-    [SL_OUTGOING_TRUSTEE_PAGE] = { "trustee-page", false, "safelight.html" },
-    [SL_OUTGOING_APP] = { "app", false, "app.html" },
-    [SL_OUTGOING_INVITATION] = { "invitation", true, "-invitation.txt" },
-    [SL_OUTGOING_REQUEST] = { "request", true, "-request.txt" },
-    [SL_OUTGOING_ANSWERS] = { "answers", true, "-answers.txt" },
-    [SL_OUTGOING_KIT] = { "kit", true, ".kit" },
+    [SL_OUTGOING_NONE] = { "", "" },
+    [SL_OUTGOING_TRUSTEE_PAGE] = { "trustee-page", "safelight.html" },
+    [SL_OUTGOING_APP] = { "app", "app.html" },
+    [SL_OUTGOING_INVITATION] = { "invitation", NULL },
+    [SL_OUTGOING_REQUEST] = { "request", NULL },
+    [SL_OUTGOING_ANSWERS] = { "answers", NULL },
+    [SL_OUTGOING_KIT] = { "kit", NULL },
 };
+
+/* Mail providers and the list of downloads see a file's name, so it has a number for the person.
+ * The number is not the row's, which changes when another row is removed. */
+static void name_outgoing_file(const struct sl_checklist_person *person,
+                               enum sl_outgoing_file outgoing, struct sl_checklist_person_row *row)
+{
+    const uint8_t *id = person->file_id.bytes;
+    const unsigned number = 100000u + (unsigned)(id[0] << 16 | id[1] << 8 | id[2]) % 900000u;
+
+    if (OUTGOING_FILES[outgoing].file != NULL)
+        (void)snprintf(row->file_name, sizeof row->file_name, "%s", OUTGOING_FILES[outgoing].file);
+    else
+        (void)snprintf(row->file_name, sizeof row->file_name, "%s-%u.%s",
+                       OUTGOING_FILES[outgoing].kind, number,
+                       outgoing == SL_OUTGOING_KIT ? "kit" : "txt");
+}
 
 static void describe_request(const struct sl_checklist_cmd *cmd,
                              const struct sl_checklist_person *person,
@@ -61,9 +76,7 @@ static sl_rc describe_person(const struct sl_checklist_cmd *cmd,
                                           .answered = person->progress.answered };
     memcpy(row->name, person->name, sizeof person->name);
     memcpy(row->invitation_code, person->progress.invitation_code, sizeof row->invitation_code);
-    (void)snprintf(row->file_name, sizeof row->file_name, "%s%s",
-                   OUTGOING_FILES[outgoing].has_name_prefix ? person->name : "",
-                   OUTGOING_FILES[outgoing].file);
+    name_outgoing_file(person, outgoing, row);
     if (!person->has_contact)
         return SL_OK;
     SL_TRY(sl_contact_file_write(&person->contact, &contact, err));

@@ -311,7 +311,6 @@ static const struct web_job JOBS[] = {
       WEB_KEYLESS,
       { "trustee", "accept", "--home={stick}", "--yes", "--mail={upload1}", "{upload}" } },
     { "take-share", 0, { "trustee", "accept" } },
-    { "verify-share", 0, { "trustee", "verify" } },
     { "acceptance-file",
       WEB_KEYLESS | WEB_PAGE,
       { "trustee", "accept", "--home={stick}", "--yes", "--out={file}", "{upload}" } },
