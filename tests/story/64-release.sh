@@ -87,6 +87,12 @@ cp -a night told
 that "make__goes_on_although_it_finds_one" fails 6 "contains 'midnight'" \
     as maker release make told --film Told --cut final --although
 that "make__says_what_it_did_not_look_for" grep -q "searched only for" .heard
+printf '\251xyz\000\022\025\307+12.3456+065.4321/' >night/film/a.mov
+that "make__refuses_a_location_tag" fails 5 "'film/a.mov' contains a location tag" make_it maker
+that "  and_shows_all_that_although_would_allow" grep -q "contains 'midnight'" .heard
+that "  and_continues_with_although" \
+    fails 0 "location tag" make_it maker --although --dry-run
+rm night/film/a.mov
 cp clean.mp4 night/film/night.mp4
 printf 'seen by a camera' >>night/film/night.mp4
 that "make__does_not_look_for_lockers" says "nothing was written" make_it maker --dry-run

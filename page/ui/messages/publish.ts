@@ -32,6 +32,8 @@ export const PUBLISH_SENTENCES: Sentences = {
         [_("The folder ascmhl is not part of the film. Remove it before you send the film.")],
     "release-reveals-name": () =>
         [_("%s contains the name %s. To keep the name secret, make that file again without it."), "file", "name"],
+    "release-reveals-location": () =>
+        [_("%s has a location tag (GPS). To keep the place secret, make that file again without it."), "file"],
     "release-not-as-shown": () =>
         [_("The folder has changed since you saw the list. Nobody was asked. Choose the folder again.")],
     "release-file-added": () =>

@@ -93,10 +93,12 @@ export async function proposeRelease(team: Team, item: string, list: SignedText,
     if (!await confirmText("release-confirm", list.content, () => ({
         title: _("Exactly this will be signed"), yes: _("Ask the trustees to sign"),
         about: [warningNotes(list), summaryOf(list)], isSummarised: true,
-        effect: [big(_("Safelight searches the files only for your team's names. Check the credits, faces and places yourself.")),
+        effect: [big(_("Safelight searches the files only for your team's names and for location tags. Check the credits, faces and places yourself.")),
             mayWait && waitingChoice(), finalRequestWarning(),
             warnedOf(list, "release-reveals-name") &&
-                codeCheck("although", _("The names that were found may become public."))] })))
+                codeCheck("although", _("The names that were found may become public.")),
+            warnedOf(list, "release-reveals-location") && codeCheck("although-location",
+                _("The locations that were found may become public."))] })))
         return false;
     const days = mayWait ? typed("days") : "";
     const asked = await runJob("release", { item, id: list.sha256, days }, team.key,

@@ -88,7 +88,8 @@ function waitingView(collection: Collection, text: SignedText, done: (next: Next
         make("div col", {}, fileZone("file", done, true, "main"),
             listPanel(_("Trustees"), button("look", _("Refresh"), () => done("look"), "link"),
                 trusteeRows(text)))),
-        warningNotes(text, "release-reveals-name", "release-hidden-files")];
+        warningNotes(text, "release-reveals-name", "release-reveals-location",
+            "release-hidden-files")];
 }
 
 /** @returns the new state, or nothing after a failure */

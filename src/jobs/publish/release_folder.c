@@ -251,8 +251,11 @@ static sl_rc scan_file(struct sl_release_folder *folder, int fd, const char *pat
                        struct sl_release_folder_search *search, uint64_t *bytes, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(folder->sl);
+    struct sl_location_search *location = search != NULL ? search->location : NULL;
     size_t overlap = 0;
 
+    if (location != NULL)
+        sl_location_search_start(location, os, fd);
     for (*bytes = 0;;) {
         SL_TRY(sl_check_cancelled(folder->sl, err));
         ssize_t got = sl_os_pread_all(os, fd, folder->buffer + overlap, CHUNK_BYTES, (off_t)*bytes);
@@ -262,8 +265,10 @@ static sl_rc scan_file(struct sl_release_folder *folder, int fd, const char *pat
             return SL_OK;
         size_t buffered = overlap + (size_t)got;
         sl_sha256_update(folder->hash, (struct sl_view){ folder->buffer + overlap, (size_t)got });
-        search_chunk_for_names(search, (struct sl_view){ folder->buffer, buffered },
-                               *bytes - overlap);
+        const struct sl_view chunk = { folder->buffer, buffered };
+        search_chunk_for_names(search, chunk, *bytes - overlap);
+        if (location != NULL && !sl_location_search_chunk(location, chunk, *bytes - overlap))
+            return sl_fail_errno(err, _("'%s' cannot be read to its end"), sl_printable(path).text);
         *bytes += (uint64_t)got;
         folder->progress.done_bytes += (uint64_t)got;
         sl_log_progress(folder->sl, &folder->progress);

@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "context/library_state.h"
 #include "crypto/derive.h"
+#include "publish/release_location_search.h"
 #include "publish/release_name_search.h"
 
 #define SL_RELEASE_LIST_FILE "RELEASE.txt"
@@ -48,6 +49,7 @@ struct sl_release_folder_search {
     const struct sl_name_search *private_names;
     const struct sl_name_search_term *found; /* NULL if nothing was found */
     uint64_t offset;                         /* byte offset in the file */
+    struct sl_location_search *location; /* receives the first location tag; NULL: no such search */
 };
 /* Hashes one file. Returns SL_E_MISSING if there is no regular file of that name (for example, it
  * is a folder or a link), SL_E_REFUSED if the file changed meanwhile, and SL_E_RETRY if the disk

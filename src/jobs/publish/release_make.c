@@ -13,78 +13,13 @@
 #include "base/system_files.h"
 #include "context/files.h"
 #include "home/issued_pages.h"
-#include "journal/duplicate_names.h"
 #include "journal/news_count.h"
 #include "publish/letter_files.h"
 #include "publish/release_details.h"
 #include "publish/release_extras.h"
-#include "publish/release_folder.h"
-#include "publish/release_name_search.h"
+#include "publish/release_findings.h"
 #include "publish/sign_text.h"
 #include "signing/release.h"
-
-/* ---- private names that must not appear in a released film ---- */
-#define HOSTNAME_FILE      "/proc/sys/kernel/hostname"
-#define HOSTNAME_BYTES_MAX 256u
-
-/* Some systems have no such file. */
-static sl_rc add_hostname_to_search(struct sl *sl, struct sl_name_search *search,
-                                    struct sl_err *err)
-{
-    SL_AUTO_CLEAR(buf) name = sl_buf_upto(HOSTNAME_BYTES_MAX);
-    const struct sl_view nul = { (const uint8_t *)"", 1 };
-
-    if (sl_path_is_absent(sl_context_os(sl), SL_OS_CWD, HOSTNAME_FILE))
-        return SL_OK;
-    struct sl_err cause = { 0 };
-    if (sl_file_read(sl, HOSTNAME_FILE, "", &name, &cause) != SL_OK) {
-        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
-        return SL_OK;
-    }
-    while (name.len > 0 && name.at[name.len - 1] <= ' ')
-        name.len--;
-    if (sl_buf_put(&name, nul, NULL) != SL_OK || strcmp((const char *)name.at, "localhost") == 0)
-        return SL_OK;
-    return sl_name_search_add(search, _("the name of this machine"), (const char *)name.at, err);
-}
-
-static sl_rc add_aliases_to_search(struct sl_journal *j, struct sl_name_search *search,
-                                   struct sl_err *err)
-{
-    struct sl_journal_author *people = NULL;
-    size_t count = 0;
-
-    if (j == NULL)
-        return SL_OK;
-    sl_rc rc = sl_journal_list_authors(j, &people, &count, err);
-    for (size_t i = 0; i < count && rc == SL_OK; i++)
-        rc = sl_name_search_add(search, _("the name of a person"), people[i].alias, err);
-    free(people);
-    return rc;
-}
-
-/* RELEASE-2: the names of lockers are not searched for, because they are common words such as
- * "camera". */
-static sl_rc collect_private_names(const struct sl_sign_collector *collector,
-                                   const struct sl_release_make *job, struct sl_name_search *ret,
-                                   struct sl_err *err)
-{
-    const struct sl_vault *v = collector->prod.vault;
-
-    for (size_t i = 0; i < job->private_count; i++)
-        SL_TRY(
-            sl_name_search_add(ret, _("a name used on this machine"), job->private_words[i], err));
-    SL_TRY(add_hostname_to_search(collector->sl, ret, err));
-    SL_TRY(sl_name_search_add(ret, _("the production's name in this key folder"), v->alias, err));
-    for (size_t i = 0; i < v->trustee_count; i++)
-        SL_TRY(sl_name_search_add(ret, _("the name of a trustee"), v->trustees[i].alias, err));
-    for (size_t i = 0; i < v->successors.count; i++)
-        SL_TRY(sl_name_search_add(ret, _("the name of a trustee"), v->successors.trustees[i].alias,
-                                  err));
-    for (size_t i = 0; i < v->keeper_count; i++)
-        SL_TRY(sl_name_search_add(ret, _("the name of a keeper"), v->keepers[i].alias, err));
-    return add_aliases_to_search(collector->journal, ret, err);
-}
 
 struct release_builder {
     const struct sl_release_make *job;
@@ -93,7 +28,6 @@ struct release_builder {
     struct sl_release_folder folder;
     struct sl_sign_collector collector;
     struct sl_release *list;
-    struct sl_name_search private_names;
     struct sl_buf text;
     /* the standard files that this command adds to every release */
     struct sl_release_file extra_files[3];
@@ -296,51 +230,6 @@ static sl_rc write_verification_aids(struct release_builder *builder, struct sl_
 
 /* ---- hashing and searching the files in one pass ---- */
 
-/* RELEASE-2: a private name in a file is an error, or only a warning with --although. */
-static sl_rc report_private_name(const struct release_builder *builder, const char *path,
-                                 const struct sl_release_folder_search *search, struct sl_err *err)
-{
-    if (search->found == NULL)
-        return SL_OK;
-    if (!builder->job->although)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' contains '%s' at byte %llu: %s\n"
-                         "  publishing the file would reveal this name: create the file again "
-                         "without it, or add --although to continue anyway"),
-                       path, sl_printable(search->found->name).text,
-                       (unsigned long long)search->offset, search->found->description);
-    sl_warn(builder->folder.sl,
-            SL_TAG("release-reveals-name", .file = path,
-                   .name = sl_printable(search->found->name).text),
-            _("'%s' contains '%s' at byte %llu: %s; publishing the file reveals this name"), path,
-            sl_printable(search->found->name).text, (unsigned long long)search->offset,
-            search->found->description);
-    return SL_OK;
-}
-
-/* RELEASE-2: file names are published too, so they are also searched for private names. */
-static sl_rc check_path_for_private_names(const struct release_builder *builder, const char *path,
-                                          struct sl_err *err)
-{
-    size_t offset = 0;
-    const struct sl_name_search_term *found =
-        sl_name_search_find(&builder->private_names, sl_view_of(path), &offset);
-
-    if (found == NULL)
-        return SL_OK;
-    if (!builder->job->although)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the file name '%s' contains '%s': %s\n"
-                         "  publishing the file would reveal this name: rename the file, or add "
-                         "--although to continue anyway"),
-                       path, sl_printable(found->name).text, found->description);
-    sl_warn(builder->folder.sl,
-            SL_TAG("release-reveals-name", .file = path, .name = sl_printable(found->name).text),
-            _("the file name '%s' contains '%s': %s; publishing the file reveals this name"), path,
-            sl_printable(found->name).text, found->description);
-    return SL_OK;
-}
-
 /* RELEASE-2: a file's time must reveal only the day. A failure is only a warning, because a file
  * system may not store that time, or may let only the owner set it. */
 static void try_round_mtime(struct release_builder *builder, const char *path)
@@ -380,25 +269,23 @@ static sl_rc list_unwritten_extra_files(struct release_builder *builder, struct 
 
 static sl_rc prepare_film_files(struct release_builder *builder, struct sl_err *err)
 {
+    SL_AUTO_FREE(release_findings) *findings = NULL;
+
+    SL_TRY(sl_release_findings_new(&builder->collector, builder->job, &findings, err));
     for (size_t i = 0; i < builder->list->file_count; i++) {
         struct sl_release_file *f = &builder->list->files[i];
-        struct sl_release_folder_search search = { .private_names = &builder->private_names };
         const struct sl_release_file *extra = find_extra_file(builder, f->path);
-        if (extra != NULL && builder->job->dry_run) {
-            *f = *extra;
-            continue;
-        }
         if (extra == NULL)
-            SL_TRY(check_path_for_private_names(builder, f->path, err));
-        SL_TRY(sl_release_folder_scan_file(&builder->folder, f->path,
-                                           extra != NULL ? NULL : &search, f->sha256, err));
-        SL_TRY(report_private_name(builder, f->path, &search, err));
-        try_round_mtime(builder, f->path);
+            SL_TRY(
+                sl_release_findings_scan_file(findings, &builder->folder, f->path, f->sha256, err));
+        else if (builder->job->dry_run)
+            *f = *extra;
+        else
+            SL_TRY(sl_release_folder_scan_file(&builder->folder, f->path, NULL, f->sha256, err));
+        if (findings->first.rc == SL_OK)
+            try_round_mtime(builder, f->path);
     }
-    sl_log(builder->folder.sl, SL_SAY_INFO,
-           _("the files were searched only for the names of people, keepers, this production and "
-             "this machine: they may still contain locations and serial numbers"));
-    return SL_OK;
+    return sl_release_findings_conclude(findings, err);
 }
 
 /* ---- starting a release ---- */
@@ -436,7 +323,6 @@ static sl_rc hash_files_into_new_release_list(struct release_builder *builder, s
           compare_files_by_path);
     /* Encoding the list now finds errors in it before hours are spent reading the files. */
     SL_TRY(sl_release_write(builder->list, &trial_text, err));
-    SL_TRY(collect_private_names(&builder->collector, builder->job, &builder->private_names, err));
     SL_TRY(prepare_film_files(builder, err));
     SL_TRY(sl_release_write(builder->list, &builder->text, err));
     SL_TRY(check_list_is_expected(builder, err));
@@ -648,7 +534,6 @@ sl_rc sl_make_release_with(struct sl *sl, const struct sl_release_make *job,
                                        .text = sl_buf_upto(SL_LETTER_BUFFER_SIZE) };
 
     *ret = (struct sl_release_made){ 0 };
-    sl_name_search_init(&builder.private_names);
     sl_rc rc = sl_release_folder_open(sl, job->folder, "release make", &builder.folder, err);
     if (rc == SL_OK)
         rc = sl_sign_collector_open(sl, &job->at, &builder.collector, err);
@@ -658,7 +543,6 @@ sl_rc sl_make_release_with(struct sl *sl, const struct sl_release_make *job,
         rc = make_release(&builder, err);
     ret->bytes = builder.folder.progress.done_bytes;
     sl_buf_clear(&builder.text);
-    sl_name_search_clear(&builder.private_names);
     sl_release_free(builder.list);
     sl_sign_collector_clear(&builder.collector);
     sl_release_folder_clear(&builder.folder);

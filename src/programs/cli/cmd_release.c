@@ -41,7 +41,7 @@ const char *sl_cmd_release_help(void)
         "                        people\n"
         "      --although        continue even if a file's name or contents reveal the\n"
         "                        name of a person, a keeper, the production or this\n"
-        "                        machine\n"
+        "                        machine, or if a file has a location tag (GPS)\n"
         "      --dry-run         read and check everything; write nothing, ask nobody\n"
         "      --expect SHA256   refuse unless the list is the one that a dry run showed\n"
         "\n"
