@@ -8,10 +8,11 @@
 
 #include <safelight.h>
 
-/* A testimony that is left out of an export until a trusted reviewer has asked its witness. */
+/* A testimony that is left out of an export until a trusted reviewer has asked its witness, or has
+ * reviewed an addition to it. */
 struct sl_consent_held {
     const char *id;     /* its name for sl_consent_review(): the id, or ID~FINGERPRINT */
-    const char *reason; /* "consent-lost", or "undecided" for a withdrawal or a file */
+    const char *reason; /* "consent-lost"; "undecided" (withdrawal, file); "addition-unreviewed" */
     const char *author; /* alias of the key that is not trusted; "" if it is unknown */
     const char *entry;  /* the ID of that key's entry if it is undecided, or "" */
 };

@@ -19,7 +19,7 @@ sl_rc sl_trustee_page_write(struct sl *sl, const char *out, struct sl_trustee_pa
 
 struct sl_tell_page {
     struct sl_home_at at;
-    const char *locker; /* destination of the testimony; NULL: the only locker, or "notes" */
+    const char *locker; /* destination of the testimony; NULL: "notes" */
     const char *out;    /* a new file; "-": standard output */
 };
 struct sl_tell_page_made {

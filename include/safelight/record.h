@@ -17,7 +17,7 @@
 
 struct sl_record_add {
     struct sl_home_at at;
-    const char *locker; /* NULL: the only one, or "notes" */
+    const char *locker; /* NULL: "notes" */
     /* texts, pictures, sound, video, or the page's output; "-": typed text */
     const char *const *files;
     size_t file_count;
@@ -156,7 +156,7 @@ struct sl_record_exported {
     unsigned left_out; /* testimonies without consent to be shown */
     unsigned undated;  /* exported texts and files that lack timestamps from two authorities */
     unsigned silent;   /* keepers that did not answer; warnings name them */
-    unsigned amended;  /* exported texts with an addition or correction that is not reviewed yet */
+    unsigned amended;  /* texts that are held back, because an addition is not reviewed yet */
     bool incomplete;
 };
 /* Export testimonies. SL_E_REFUSED: the author has not allowed the export of a named testimony, or

@@ -363,9 +363,10 @@ static void revoked_key__shadows_nothing(void)
     CHECK_EQ(exported(&s, RESTORED), 0); /* ASK-5 */
     close_key(w, held_back(&s).entry);
     plant_sorting(&s, "bob", "2", "");
+    CHECK_EQ(exported(&s, RESTORED), 0); /* A rejected withdrawal counts too. */
+    CHECK_EQ(held_back(&s).count, 1);
+    CHECK_EQ(allow(&s, RESTORED, s.id, "court"), SL_OK);
     CHECK_EQ(exported(&s, RESTORED), 1);
-    CHECK(strstr(w->heard, "'bob' withdrew consent for") != NULL);
-    CHECK(strstr(w->heard, "does not count because their key is blocked") != NULL);
     CHECK_EQ(allow(&s, RESTORED, s.id, ""), SL_OK);
     plant_sorting(&s, "bob", "3", "court");
     check_exported_in_any_order(&s, 0);

@@ -40,18 +40,15 @@ def judge_exported(life, name, view, result, asked):
     for record in forged:
         tolerate_forgery(life, record, view)
     rejected = {disk for disk in model.sets if NO in model.standing(("added", disk), view)}
-    for record, standing in reviews(model, "withdrawn", name, view).items():
+    for record in reviews(model, "withdrawn", name, view):
         if work[record].forged or forged:
             continue
-        if NO in standing or record not in view.seen and model.first_holders[record] & rejected:
+        if record not in view.seen and model.first_holders[record] & rejected:
             life.tolerate("wrong-no")
         elif record in model.warned - view.seen:
             life.tolerate("mistaken-loss")
         elif record not in view.seen and model.first_holders[record] & asked:
             life.tolerate("lost-disks")
-        elif (record not in view.seen and model.first_holders[record] & model.blank
-              and "lost journal entries" in result.messages):
-            life.tolerate("emptied-keeper")
         elif record not in view.seen and set() < view.disks & model.servers <= model.rotten:
             life.tolerate("server-rollback")
         else:
@@ -71,9 +68,10 @@ def needs_consent_again(life, name, view):
     model = life.model
     reviewers = {model.trust.work[record].key for record in reviews(model, "consent", name, view)}
     reviewers |= {key for one, key in model.annotated if one == name}
-    if any(standing != {NO} for standing in reviews(model, "withdrawn", name, view).values()):
+    withdrawals = reviews(model, "withdrawn", name, view).values()
+    if any(standing != {NO} for standing in withdrawals):
         life.tolerate("pause")
-    elif any(model.trust.may_be_doubtful(key, view.seen) for key in reviewers):
+    elif withdrawals or any(model.trust.may_be_doubtful(key, view.seen) for key in reviewers):
         life.tolerate("lost-consent")
     elif name not in view.all("item"):
         life.tolerate("untrusted-work")

@@ -52,9 +52,9 @@ def dead(life, disks):
 
 @event
 def rot(life, disk, everything=""):
-    """`rot:a` damages the shards; `rot:a,all` the entries too."""
+    """`rot:a` damages the shards; `rot:a,all` the entries too; `rot:a,gone` deletes both."""
     require(disk in life.model.disks)
-    life.machine.spoil(disk, "fs" if everything else "f")
+    life.machine.spoil(disk, "fs" if everything else "f", delete=everything == "gone")
     life.model.disks[disk].shards.clear()
     if everything:
         life.model.disks[disk].records.clear()

@@ -194,6 +194,9 @@ TABLES = ((PLANS, False, WITHOUT_TRUSTEES), (PLANS, True, WITH_TRUSTEES),
 ALLOWED = "init:1,abc copy:admin,abroad testify:admin,t1 consent:admin,t1 "
 REGRESSIONS = (
     ALLOWED + "only:ab withdraw:admin,t1 rot:a,all only:ac export:abroad",
+    ALLOWED + "only:ab withdraw:admin,t1 rot:a,gone only:ac export:abroad",
+    ALLOWED + "invite:admin,ed accept:ed only:ab withdraw:ed,t1 only:c seized:admin,ed all "
+    "close:admin,ed export:admin",
     ALLOWED + "invite:admin,mo,bare accept:mo only:ab withdraw:mo,t1 all export:admin",
 )
 

@@ -180,10 +180,12 @@ class Machine:
         """The contents of the files that the latest command wrote below out/."""
         return [path.read_bytes() for path in self.out.rglob("*") if path.is_file()]
 
-    def spoil(self, disk, kinds):
-        """Damages each shard ("f") or entry ("s") of a disk."""
+    def spoil(self, disk, kinds, delete=False):
+        """Damages or deletes each shard ("f") or entry ("s") of a disk."""
         for path in list(pathlib.Path(self.disk(disk)).glob(f"*/[{kinds}]/*/*")):
             self.spoil_file(disk, path)
+            if delete:
+                path.unlink()
 
     def spoil_file(self, disk, path):
         """The damage goes into a new file, because snapshots have links to the old one."""

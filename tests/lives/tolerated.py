@@ -15,7 +15,6 @@ TOLERATED = {
     "thief-before-news": ["RISK-4"],
     "wrong-yes": ["RISK-6"],
     "lost-disks": ["RISK-14", "RISK-24"],
-    "emptied-keeper": ["RISK-15"],
     "mistaken-loss": ["RISK-16"],
     "server-rollback": ["RISK-16"],
     "unnoticed-rot": ["RISK-24"],

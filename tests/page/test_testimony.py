@@ -273,10 +273,9 @@ class Abroad:
 
 
 def is_written_by_the_program(_: Person, keys: Keys) -> Iterator[str]:
-    """`testimony page` fills in the recipient of the locker that was named; else of the only one,
-    or of the one that most have for this."""
+    """`testimony page` fills in the recipient of the locker that was named; else of "notes"."""
     friend = Abroad(keys.top)
-    for film, lockers, wanted in (("one", ["sound"], "sound"),
+    for film, lockers, wanted in (("one", ["notes"], "notes"),
                                   ("two", ["camera", "notes"], "notes"),
                                   ("three", ["camera", "notes"], "camera")):
         known = friend.found(film, lockers)

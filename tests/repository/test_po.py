@@ -24,7 +24,7 @@ DECIDING = (
     "src/jobs/publish/joint_letter_trustee.c", "src/jobs/reuse/",
     "src/jobs/testimony/abuse_types.c", "src/jobs/testimony/add.c", "src/jobs/testimony/calendar.c",
     "src/jobs/testimony/draft.c", "src/jobs/testimony/export.c", "src/jobs/testimony/export_html.c",
-    "src/common/text/age_scan_list.c",
+    "src/common/text/age_scan_list.c", "src/jobs/testimony/default_locker.c",
     "src/jobs/testimony/import_encrypted.c", "src/jobs/testimony/review.c",
     "src/jobs/testimony/submit.c", "src/jobs/verdict/", "src/programs/cli/approve_refuse.c",
     "src/programs/cli/args.c", "src/programs/cli/cmd_offload.c", "src/programs/cli/cmd_unlock.c",

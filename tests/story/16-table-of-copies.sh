@@ -142,7 +142,7 @@ that "  and_fails_without_it" yields 3 "not j.plugged" "$SAFELIGHT" cards --only
 looks_like_sound() {
     mkdir -p sound && head -c 9000 /dev/urandom | tee memo.wav >sound/ZOOM0001.WAV &&
         echo "I saw it." >told.txt && kit offload sound --to camera --roll S001 &&
-        kit testimony add told.txt memo.wav &&
+        kit testimony add told.txt memo.wav --to camera &&
         yields 0 "len(j.copies.cards) == 6 and all(
             dict(vars(rows[-1]), number=0, time=0) == dict(vars(rows[-2]), number=0, time=0)
             for rows in (j.copies.cards, j.parcel_rolls))" kit status

@@ -14,7 +14,7 @@ command -v python3 >/dev/null || no_story "no python3 here"
 
 submit() {
     author=$1 && shift
-    as "$author" testimony add "$@" 2>&1 | grep -owE '[0-9a-f]{12}' | head -n 1
+    as "$author" testimony add "$@" --to camera 2>&1 | grep -owE '[0-9a-f]{12}' | head -n 1
 }
 review() { as "$1" testimony sort "$2" --heard self --may "$3"; }
 summarise() { echo "$3" >summary.txt && as "$1" testimony sort "$2" --summary summary.txt; }
@@ -102,7 +102,7 @@ that "  and_nothing_waits" lists 0 6
 # --- ASK-6: the administrator cannot read the testimony
 with_trustees() {
     rm -rf homes keepers ./?.away && small_production && opens ed camera ana bo && reader="ed" &&
-        account=$(submit ed text.txt --to camera) && review ed "$account" court &&
+        account=$(submit ed text.txt) && review ed "$account" court &&
         exported "$account"
 }
 that "a_member__reviews_in_a_locker_that_the_administrator_cannot_read" with_trustees

@@ -1,10 +1,11 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: consent that was withdrawn is not exported, whichever keepers are away or
-# rolled back (TELL-13, TELL-14, TELL-15), and an export mentions an unsorted correction.
+# rolled back (TELL-13, TELL-14, TELL-15), and an unreviewed addition holds its testimony back.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 set_up() {
@@ -112,6 +113,20 @@ mv keepers after && mv before keepers
 that "after_a_rollback__the_export_is_refused" fails 6 "are known to exist" export_by maker
 rm -rf keepers && mv after keepers
 
+# --- emptied keepers
+cp -a keepers full && cp -a homes homes.full && rm -r keepers/a/*/s/*
+only ad
+that "an_emptied_keeper__is_not_counted" fails 6 "only 1 of 4 keepers" export_by friend
+that "  nor_the_next_time" fails 6 "connect more of these keepers: 'b', 'c'" export_by friend
+only abd
+that "  so_that_two_others_are_needed" lacks friend "at night"
+only abcd
+rm -r keepers/b/*/s/* keepers/c/*/s/*
+that "an_emptied_majority__stops_the_export" fails 6 "were emptied" export_by friend
+refill() { as maker keeper fill a && as maker keeper fill b && export_by friend; }
+that "  until_enough_are_refilled" refill
+rm -rf keepers homes && mv full keepers && mv homes.full homes
+
 # --- lost keepers
 only a
 two_lost() { as maker keeper lost c && as maker keeper lost d; }
@@ -125,12 +140,44 @@ that "  and_two_are_a_majority" as maker record sort "$new" --may nobody
 # --- a correction
 that "consent__is_given_once_more" allow "$id"
 correction=$(add "It was in the morning." --about "$id")
-mentions() { lacks maker morning && grep -q "later addition or correction" out/index.html; }
-that "an_unsorted_correction__is_mentioned_and_not_shown" mentions
+waits() {
+    yields 6 "j.amended == 1 and [(h.id[:12], h.reason) for h in j.ask_again] ==
+        [('$id', 'addition-unreviewed')]" export_by maker && ! grep -rq "at night" out
+}
+that "an_unreviewed_addition__holds_the_testimony_back" waits # TELL-18
+that "  also_if_it_is_named" fails 5 "testimony sort $correction" export_by maker "$id"
+second=$(add "Do not show my account." --about "$correction")
+that "an_addition_to_the_addition" as maker record sort "$correction" --may nobody
+that "  holds_it_back_too" waits
 keeps_quiet() {
-    as maker record sort "$correction" --may nobody && leaves 0 export_by maker &&
+    as maker record sort "$second" --may nobody && leaves 0 export_by maker &&
+        grep -rq "at night" out &&
         heard "but is not in this export" && ! grep -q "correction" out/index.html
 }
 that "one_whose_author_said_no__is_named_to_the_exporter_alone" keeps_quiet
+
+# --- the footage's locker (TELL-17)
+film() {
+    mkdir keepers/x keepers/y &&
+        as director init film --need 1 --locker camera --no-passphrase \
+            --keeper "x=$work/keepers/x,device=x" --keeper "y=$work/keepers/y,device=y" &&
+        as director home abroad --out spare-key --new-no-passphrase &&
+        as director kit camera --out cam.kit --new-no-passphrase &&
+        camera=$(as director --json locker list | grep -oE 'age1[a-z0-9]{58}') &&
+        tar -cf - text.txt | as director encrypt -r "$camera" >from-a-page.age
+}
+needs_notes() { fails 2 "safelight locker new notes" "$@"; }
+that "a_film__has_only_an_empty_locker_for_footage" film
+that "a_text__does_not_go_there" needs_notes as director testimony add text.txt
+that "  nor_from_a_kit" needs_notes as crew testimony add text.txt --kit cam.kit
+that "  nor_from_a_page_for_that_locker" needs_notes as director testimony add from-a-page.age
+that "  and_no_such_page_is_made" needs_notes as director testimony page --out page.html
+follow_advice() {
+    as director locker new notes && as director kit notes --out notes.kit --new-no-passphrase &&
+        as crew testimony add text.txt --kit notes.kit &&
+        as director testimony add text.txt from-a-page.age &&
+        yields 0 "[t.locker for t in j.told] == ['notes'] * 3" as director testimony list
+}
+that "the_advised_locker__gets_them_all" follow_advice
 
 the_end

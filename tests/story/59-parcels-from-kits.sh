@@ -60,7 +60,7 @@ that "the_story__needs_one_of_three_disks" set_up 1
 urgent_bytes() { stat -c %s laptop-one/kits/*/packing/entries; }
 submit() {
     shoot one A001 a.mov && shoot one S001 a.wav && before=$(urgent_bytes) && clip memo.jpg 1 &&
-        leaves 0 with one testimony add memo.jpg &&
+        leaves 0 with one testimony add memo.jpg --to camera &&
         id=$(grep -oE '[0-9a-f]{12}' .heard | head -n 1) && is "$(urgent_bytes)" "$before"
 }
 that "a_kit__stores_a_clip_then_sound_then_testimony" submit

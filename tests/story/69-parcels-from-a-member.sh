@@ -86,7 +86,8 @@ mv a b disks
 # --- proxy clips, and the files of a testimony
 clip B001/M4ROOT/CLIP/C0001.MP4 1 && clip B001/M4ROOT/SUB/C0001S03.MP4 1
 echo words >told.txt && clip memo.ogg 1
-that "a_kit__submits_a_file" as crew testimony add told.txt memo.ogg --kit cam.kit
+that "a_kit__submits_a_file" as crew testimony add told.txt memo.ogg --kit cam.kit \
+    --to camera
 store crew B001 --kit cam.kit --proxies >.said
 that "a_member__packs_what_is_new" as friend send --parcels proxies
 that "  with_the_testimony" count_shards proxies 3

@@ -10,7 +10,8 @@ command -v python3 >/dev/null || no_story "no python3 here"
 
 allow() { # TEXT: submits it, and saves its id
     echo "They came $1." >text.txt
-    as maker testimony add text.txt | grep -oE '[0-9a-f]{12}' | head -n 1 >"$1.id" &&
+    as maker testimony add text.txt --to camera |
+        grep -oE '[0-9a-f]{12}' | head -n 1 >"$1.id" &&
         as maker testimony sort "$(cat "$1.id")" --heard self --may court
 }
 withdraw() { as "$1" testimony sort "$(cat "$2.id")" --may nobody; }

@@ -34,7 +34,8 @@ set_up() {
         person ed && as maker invite ed.card --grant camera &&
         as maker person words --way-back && on_paper maker >paper &&
         echo "They came at night." >text &&
-        id=$(as maker record add text 2>/dev/null | grep -oE '[0-9a-f]{12}' | head -n 1) &&
+        id=$(as maker record add text --to camera 2>/dev/null |
+            grep -oE '[0-9a-f]{12}' | head -n 1) &&
         as maker record sort "$id" --heard self --may court &&
         cp -a keepers early && clone maker old && stores maker A001 &&
         as maker send --parcels parcels

@@ -155,7 +155,7 @@ all_answer <<END
 0 nobody help
 $page nobody app --out app.html
 $page nobody trustee page --out trustee.html
-$page maker testimony page --out tell.html
+$page maker testimony page --locker camera --out tell.html
 0 nobody cards --only card
 3 nobody mhl verify card
 0 nobody identify cards/ed.card
@@ -212,7 +212,7 @@ END
 all_answer <<END
 0 maker entry show $(first entry) --out entry.json
 0 nobody entry verify entry.json
-0 alone testimony add text.txt
+0 alone testimony add text.txt --to a
 END
 all_answer <<END
 0 alone testimony list

@@ -26,7 +26,8 @@ copy() { as maker home abroad --out "homes/$1" --new-no-passphrase; }
 
 begin() {
     echo "They held me for five days." >text.txt && first_set &&
-        id=$(as maker testimony add text.txt 2>&1 | grep -owE '[0-9a-f]{12}' | head -n 1) &&
+        id=$(as maker testimony add text.txt --to camera 2>&1 |
+            grep -owE '[0-9a-f]{12}' | head -n 1) &&
         as maker testimony sort "$id" --heard self --may court &&
         cp -a homes/maker homes/together && cp -a homes/maker homes/apart
 }

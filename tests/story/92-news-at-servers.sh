@@ -33,7 +33,8 @@ reads() { for person; do as "$person" entry list >/dev/null 2>&1; done; true; }
 
 allow() { # TEXT: submits it, and saves its id
     echo "They came $1." >text.txt
-    as maker testimony add text.txt | grep -oE '[0-9a-f]{12}' | head -n 1 >"$1.id" &&
+    as maker testimony add text.txt --to camera |
+        grep -oE '[0-9a-f]{12}' | head -n 1 >"$1.id" &&
         as maker testimony sort "$(cat "$1.id")" --heard self --may court
 }
 withdraw() {

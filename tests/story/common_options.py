@@ -122,7 +122,7 @@ COMMANDS = {
     "testimony date": ("", ALL),
     "testimony export": ("--for fund --out new", ALL),
     "testimony list": ("", ALL),
-    "testimony page": ("--out new", ALL),
+    "testimony page": ("--locker camera --out new", ALL),
     "testimony show": (ID, ALL),
     "testimony sort": (f"{ID} --may fund", ALL),
     "testimony verify": ("missing", NOTHING),

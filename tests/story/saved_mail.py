@@ -51,8 +51,8 @@ TABLE = [
                               "ana trustee accept ana.invite --mail FILE --yes"]),
     ("reply", "encrypted", ["boss mail carry FILE"]),
     ("clip", "encrypted", ["new decrypt -i ed/identity.txt -o out FILE"]),
-    ("testimony", "encrypted", ["own testimony add FILE"]),
-    ("testimony.txt", "invitation", ["own testimony add FILE"]),
+    ("testimony", "encrypted", ["own testimony add FILE --to camera"]),
+    ("testimony.txt", "invitation", ["own testimony add FILE --to camera"]),
     ("unused", "keeper-invitation", [
         "own keeper add friend=@FILE", "own keeper try @FILE --access FILE", NEW + "@FILE",
         "list setup keeper friend=@FILE", "list setup take FILE --for friend"]),
@@ -228,7 +228,7 @@ def other_results():
 def added(content, name="saved.eml"):
     """The exit code of `testimony add`, and for each stored testimony whether it was decrypted."""
     write(name, content)
-    code = run(f"own testimony add {name}", read(name)).returncode
+    code = run(f"own testimony add {name} --to camera", read(name)).returncode
     stored = json.loads(must("own --json testimony list"))["told"]
     start_again()
     return code, ["They came at night." in (one.get("text") or "") for one in stored]
@@ -268,7 +268,8 @@ def testimony_results():
         yield f"a_testimony__{name}", added(content), want
     yield "a_testimony__cut_off_in_a_pipe_is_refused", added(small[:-999], "-"), (2, [])
     yield ("a_testimony__sent_again_gets_advice",
-           b"add each separately" in run("own testimony add", large[:999] + small).stderr, True)
+           b"add each separately" in run("own testimony add --to camera",
+                                         large[:999] + small).stderr, True)
     yield "identify__finds_large_armor", len(identified(mail("Here", large)).get("found", [])), 1
 
 

@@ -99,7 +99,8 @@ def unavailable(w):
 def timestamps(w):
     folder = w.drive("T")
     (folder / "text").write_text("A summons came.\n")
-    added = re.search(r'"id":"(\w+)"', linux(w, "--json", "record", "add", folder / "text").out)[1]
+    added = re.search(r'"id":"(\w+)"',
+                      linux(w, "--json", "record", "add", folder / "text", "--to=camera").out)[1]
     linux(w, "record", "sort", added, "--summary", folder / "text", "--heard=self", "--may=court")
     server = w.spawn([sys.executable, TOP / "tests/servers/timestamp_authority.py", folder,
                       "berg", "tal"], stdin=subprocess.PIPE)

@@ -62,7 +62,8 @@ def record(w):
                       "berg", "tal"], stdin=subprocess.PIPE)
     linux(*init_arguments(w, linux=True), "--no-passphrase")
     (w.stick / "text.txt").write_text("They took the disks.\n")
-    added = must(w.run("record", "add", "S:\\text.txt", "--json"), 0, 7).json["told"][0]["id"]
+    added = must(w.run("record", "add", "S:\\text.txt", "--to=camera", "--json"),
+                 0, 7).json["told"][0]["id"]
     exits(0, "the exe sorts a testimony", w.run("record", "sort", added, "--summary", ".\\text.txt",
                                                 "--heard", "self", "--may", "court"))
     while not (tsa / "authorities").exists() and server.poll() is None:

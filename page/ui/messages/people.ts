@@ -236,6 +236,4 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("This work is not at the connected keepers. Plug in the disks, and try again.")],
     "locker-may-stay-locked": () =>
         [_("It may never be possible to unlock this part of the film.")],
-    "testimony-shares-locker": () =>
-        [_("Everybody who can unlock %s, even an editor, can read the testimony."), "locker"],
 };

@@ -56,7 +56,7 @@ async function closeKey(item: WorkItem, list: Listing, key: Key) {
         return explainFailure(() => _("Nothing was changed"), plan);
     if (!await question<boolean>("confirm-close", (done) => [pageHead(closingLabel(item)),
         decisionColumns(messageLines(work.flatMap((one) => one.acts)), [
-            big(_("This answers No to all this work, and to any that appears later, even a withdrawal of consent. You are not asked again.")),
+            big(_("This answers No to all this work, and to any that appears later. You are not asked again.")),
             silentKeepersWarning(plan), confirmOrCancel(_("Block all of it"), done),
             warningNotes(plan, "keeper-unreachable", "journal-untrusted")])]))
         return undefined;

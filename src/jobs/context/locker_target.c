@@ -209,17 +209,8 @@ sl_rc sl_recipient_choose_locker(struct sl *sl, const struct sl_production_state
 sl_rc sl_recipient_newest_locker_for_testimony(struct sl *sl, const struct sl_production_state *s,
                                                int locker, int *ret, struct sl_err *err)
 {
-    const struct sl_vault *v = s->prod->vault;
-
     SL_TRY(find_newest_replacement(s, locker, false, ret, err));
-    SL_TRY(require_locker_ready_unexposed(sl, s, *ret, err));
-    if (*ret != locker)
-        sl_warn(sl, NULL,
-                _("this testimony came from an old page, and is encrypted anew to locker '%s'\n"
-                  "  the old key still decrypts the file that was sent: delete it, and give the "
-                  "witness a new page"),
-                v->lockers[*ret].alias);
-    return SL_OK;
+    return require_locker_ready_unexposed(sl, s, *ret, err);
 }
 
 sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_state *s,

@@ -113,11 +113,12 @@ static struct reading describe_reading(const struct sl_journal *j)
     const struct sl_vault *v = j->vault;
     const struct sl_disk_sets sets = sl_disk_sets_read(j);
     const uint32_t closed = sl_sets_disks(v->keepers, v->keeper_count, sets.closed);
+    const uint32_t ignored = v->cancelled | sl_news_count_emptied_keepers(j);
 
     return (struct reading){ .journal = j,
                              .vault = v,
                              .current_set = sets.current,
-                             .answering = sl_disk_sets_answering_keepers(j) & ~v->cancelled,
+                             .answering = sl_disk_sets_answering_keepers(j) & ~ignored,
                              .closed = closed,
                              .uncounted = (sl_disk_sets_uncounted(j) & ~closed) | v->cancelled };
 }

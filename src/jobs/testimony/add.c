@@ -10,24 +10,8 @@
 #include "context/files.h"
 #include "context/recipients.h"
 #include "context/stream.h"
+#include "testimony/default_locker.h"
 #include "testimony/internal.h"
-
-#define DEFAULT_LOCKER "notes" /* the locker that most productions use for testimony */
-
-sl_rc sl_testimony_default_locker(const struct sl_vault *v, const char **name, struct sl_err *err)
-{
-    if (*name == NULL)
-        *name = sl_recipient_only_locker_name(v);
-    if (*name == NULL && sl_vault_find_locker(v, DEFAULT_LOCKER) >= 0)
-        *name = DEFAULT_LOCKER;
-    if (*name == NULL)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("there are several lockers, and none is called '%s'\n"
-              "  specify which locker to use: --to LOCKER (for testimony page: --locker NAME)"),
-            DEFAULT_LOCKER);
-    return SL_OK;
-}
 
 struct add_run {
     struct sl *sl;
@@ -35,8 +19,7 @@ struct add_run {
     struct sl_production prod;
     struct sl_production_state state;
     char about[SL_RECORD_ID_TEXT], home_path[SL_PATH_MAX + 1];
-    int locker;
-    bool locker_checked; /* It has been checked that the key of `locker` is not marked as stolen. */
+    int locker; /* -1 until an input needs it */
     enum sl_testimony_audience audience;
     struct sl_age_recipient recipient;
     sl_record_each_added *callback;
@@ -105,19 +88,49 @@ static sl_rc choose_testimony_readers(struct add_run *run, struct sl_err *err)
     return sl_recipient_check_not_revoked(run->sl, &run->state, contact.contact.sign_key, err);
 }
 
-/* The locker of an encrypted input is known only later. A statement for a person or the trustees
- * uses the locker only to store files that are already encrypted to its reader. */
-static sl_rc choose_locker(struct add_run *run, bool any_plain, struct sl_err *err)
+static sl_rc choose_locker(struct add_run *run, struct sl_err *err)
 {
+    const char *name = run->job->locker;
+
+    if (run->locker >= 0)
+        return SL_OK;
+    SL_TRY(sl_default_locker_choose(&run->state, &name, err));
+    return sl_recipient_choose_locker(run->sl, &run->state, name, &run->locker, err);
+}
+
+/* A statement's files are already encrypted to its reader, so any locker can store them. */
+static sl_rc choose_locker_for_statement(struct add_run *run, struct sl_err *err)
+{
+    const struct sl_vault *v = run->prod.vault;
     const char *name = run->job->locker;
     struct sl_err ignored;
 
-    SL_TRY(sl_testimony_default_locker(run->prod.vault, &name, err));
-    run->locker_checked = any_plain && run->audience == SL_AUDIENCE_LOCKER;
-    return run->locker_checked
-               ? sl_recipient_choose_locker(run->sl, &run->state, name, &run->locker, err)
-               : sl_recipient_locker_for_card(run->sl, &run->state, name, &run->locker, &ignored,
-                                              err);
+    if (name == NULL)
+        name = sl_vault_find_locker(v, SL_DEFAULT_LOCKER_NAME) >= 0 ? SL_DEFAULT_LOCKER_NAME
+                                                                    : v->lockers[0].alias;
+    return sl_recipient_locker_for_card(run->sl, &run->state, name, &run->locker, &ignored, err);
+}
+
+/* Testimony from a witness's page stays in that page's locker, unless that is the footage's. */
+static sl_rc choose_locker_of_draft(struct add_run *run, struct sl_testimony_draft *draft,
+                                    struct sl_err *err)
+{
+    const int of_page = draft->locker;
+
+    if (of_page >= 0 && !sl_default_locker_is_for_footage(&run->state, of_page)) {
+        SL_TRY(sl_recipient_newest_locker_for_testimony(run->sl, &run->state, of_page,
+                                                        &draft->locker, err));
+    } else {
+        SL_TRY(choose_locker(run, err));
+        draft->locker = run->locker;
+    }
+    if (of_page >= 0 && of_page != draft->locker)
+        sl_warn(run->sl, NULL,
+                _("this testimony came from an old page, and is encrypted anew to locker '%s'\n"
+                  "  the old key still decrypts the file that was sent: delete it, and give the "
+                  "witness a new page"),
+                run->prod.vault->lockers[draft->locker].alias);
+    return SL_OK;
 }
 
 static sl_rc prepare_submission(struct add_run *run, bool any_plain, struct sl_err *err)
@@ -125,15 +138,20 @@ static sl_rc prepare_submission(struct add_run *run, bool any_plain, struct sl_e
     SL_TRY(sl_production_open(run->sl, &run->job->at, &run->prod, err));
     SL_TRY(sl_production_state_read(run->sl, &run->prod, SL_READ_IF_REACHABLE, &run->state, err));
     SL_TRY(choose_testimony_readers(run, err));
-    SL_TRY(choose_locker(run, any_plain, err));
+    if (run->audience != SL_AUDIENCE_LOCKER)
+        SL_TRY(choose_locker_for_statement(run, err));
+    else if (any_plain || run->job->locker != NULL) /* Refuse before the witness has typed. */
+        SL_TRY(choose_locker(run, err));
     SL_TRY(sl_production_home_path(&run->job->at, run->home_path, sizeof run->home_path, err));
     return expand_about_testimony_id(run, err);
 }
 
 static sl_rc create_draft(struct add_run *run, struct sl_testimony_draft *draft, struct sl_err *err)
 {
-    SL_TRY(sl_testimony_draft_new(run->sl, run->prod.vault, run->locker, run->about,
-                                  run->job->memory, draft, err));
+    const int locker = run->audience == SL_AUDIENCE_LOCKER ? -1 : run->locker;
+
+    SL_TRY(sl_testimony_draft_new(run->sl, run->prod.vault, locker, run->about, run->job->memory,
+                                  draft, err));
     draft->source_dir = run->home_path;
     draft->audience = run->audience;
     draft->recipient = run->recipient;
@@ -145,10 +163,8 @@ static sl_rc submit_draft(struct add_run *run, struct sl_testimony_draft *draft,
 {
     struct sl_record_added added = { 0 };
 
-    if (draft->audience == SL_AUDIENCE_LOCKER &&
-        (draft->locker != run->locker || !run->locker_checked))
-        SL_TRY(sl_recipient_newest_locker_for_testimony(run->sl, &run->state, draft->locker,
-                                                        &draft->locker, err));
+    if (draft->audience == SL_AUDIENCE_LOCKER)
+        SL_TRY(choose_locker_of_draft(run, draft, err));
     sl_rc rc = sl_testimony_draft_submit(draft, &run->prod, run->state.journal, &added, err);
     run->still_in_spool |= added.waits;
     if (added.id[0] != '\0')
@@ -211,7 +227,7 @@ static sl_rc submit_plain_inputs(struct add_run *run, const bool *encrypted, str
 sl_rc sl_record_tell(struct sl *sl, const struct sl_record_add *job, sl_record_each_added *callback,
                      void *ctx, struct sl_err *err)
 {
-    AUTO_ADD_RUN run = { .sl = sl, .job = job, .callback = callback, .ctx = ctx };
+    AUTO_ADD_RUN run = { .sl = sl, .job = job, .locker = -1, .callback = callback, .ctx = ctx };
     bool encrypted[SL_ATTACHMENTS_MAX] = { 0 };
     /* Input from a pipe may turn out to be encrypted, so only a terminal counts as plain. */
     bool any_plain = job->file_count == 0 && job->typed;

@@ -53,6 +53,47 @@ static void link_related_entries(const struct sl_testimony_entries *entries,
     }
 }
 
+/* ---- Additions that nobody has reviewed (TELL-18) ---- */
+
+static bool is_linked(const struct sl_testimony_entry *a, const struct sl_testimony_entry *b)
+{
+    return is_same_id(a->about, b->id) || is_same_id(b->about, a->id) ||
+           is_same_id(a->about, b->about);
+}
+
+/* "Do not show my account" means all its parts, so the mark follows the links in both directions.
+ * `queue` has room for the index of every testimony. */
+static void mark_account(struct sl_testimony_list *list, size_t addition, size_t *queue)
+{
+    size_t count = 0;
+
+    queue[count++] = addition;
+    for (size_t next = 0; next < count; next++) {
+        const struct sl_testimony_entry *from = list->at[queue[next]].submission;
+        for (size_t i = 0; i < list->count; i++) {
+            struct sl_testimony_item *part = &list->at[i];
+            if (i == addition || part->unreviewed_addition != NULL ||
+                !is_linked(from, part->submission))
+                continue;
+            part->unreviewed_addition = &list->at[addition];
+            queue[count++] = i;
+        }
+    }
+}
+
+static sl_rc find_unreviewed_additions(struct sl_testimony_list *list, struct sl_err *err)
+{
+    size_t *queue = calloc(list->count + 1, sizeof *queue);
+
+    SL_TRY(sl_check_alloc(queue, err));
+    for (size_t i = 0; i < list->count; i++)
+        if (list->at[i].submission->about.len > 0 && list->at[i].consent_review == NULL &&
+            !sl_testimony_entry_is_blocked(list->at[i].submission))
+            mark_account(list, i, queue);
+    free(queue);
+    return SL_OK;
+}
+
 sl_rc sl_testimony_list_from_entries(const struct sl_testimony_entries *entries,
                                      struct sl_testimony_list *ret, struct sl_err *err)
 {
@@ -67,7 +108,7 @@ sl_rc sl_testimony_list_from_entries(const struct sl_testimony_entries *entries,
         link_related_entries(entries, testimony);
         SL_TRY(sl_consent_apply_reviews(entries, testimony, err));
     }
-    return SL_OK;
+    return find_unreviewed_additions(ret, err);
 }
 
 /* Several rolls may have the same name ("told-...~2"). The caller finds the right one by fetching

@@ -111,23 +111,30 @@ static void apply_doubtful_review(const struct sl_testimony_entry *review,
         testimony->consent = 0;
 }
 
-/* The administrator may have rejected all work of a key without seeing it. Its consent is reported
- * only while there is no other review, so that a closed key cannot repeat this. */
-static void note_rejected_reviews(const struct sl_review_history *history,
-                                  struct sl_testimony_item *testimony)
+/* The administrator may have rejected all work of a key without seeing it, so its withdrawals still
+ * count. Its consent is reported only while there is no other review, so that a closed key cannot
+ * repeat this. */
+static void apply_rejected_reviews(const struct sl_review_history *history,
+                                   struct sl_testimony_item *testimony)
 {
+    struct sl_testimony_doubt *doubt = &testimony->doubt;
+
     for (size_t i = 0; i < history->count; i++) {
         const struct sl_testimony_entry *review = history->at[i].item;
         const unsigned allowed = get_allowed_consent(review, testimony->submission);
         if (review->entry->decision != SL_REJECTED ||
             sl_review_history_is_replaced(history, &history->at[i], SL_REVIEWS_IN_FORCE))
             continue;
-        if ((testimony->consent & ~allowed) != 0)
-            testimony->rejected_withdrawal = review;
+        if ((testimony->consent & ~allowed) != 0) {
+            doubt->review = doubt->withdrawal = review;
+            doubt->withdrawn |= testimony->consent & ~allowed;
+            doubt->lost |= testimony->consent & ~allowed;
+            testimony->consent &= allowed;
+        }
         if (testimony->review_count == 0 && allowed != 0 &&
             !sl_review_history_is_by_prefix(review)) {
-            testimony->doubt.review = review;
-            testimony->doubt.lost |= allowed;
+            doubt->review = review;
+            doubt->lost |= allowed;
         }
     }
 }
@@ -175,7 +182,7 @@ sl_rc sl_consent_apply_reviews(const struct sl_testimony_entries *entries,
         if (review->doubtful)
             apply_doubtful_review(review->item, testimony);
     }
-    note_rejected_reviews(&history, testimony);
+    apply_rejected_reviews(&history, testimony);
     if (testimony->doubt.review != NULL)
         testimony->doubt.lost = (testimony->doubt.lost | recorded.consent) & ~testimony->consent;
     testimony->doubt.file = find_unconfirmed_file(&history, testimony);

@@ -80,6 +80,7 @@ static bool is_held_back(const struct exporter *e, const struct sl_testimony_ite
     if (sl_export_obstacles_check(testimony, get_needed_consent(e), &cause) == SL_OK)
         return false;
     sl_export_obstacles_report_held(testimony, get_needed_consent(e), e->each_held, e->ctx);
+    e->result->amended += sl_export_obstacles_has_addition(testimony, get_needed_consent(e));
     if (first->rc == SL_OK)
         *first = cause;
     else
@@ -188,35 +189,26 @@ static void drop_doubtful_details(struct sl_testimony_list *list)
             list->at[i].review = list->at[i].consent_review;
 }
 
-/* Returns true if an unreviewed testimony adds to this one, and so may correct it. A reviewed
- * addition that is left out only causes a warning and is not mentioned in the export, because its
- * author may have refused consent. */
-static bool report_omitted_additions(const struct exporter *e,
-                                     const struct sl_testimony_item *original)
+/* The export does not mention an addition that is left out, because its author may have refused
+ * consent. */
+static void warn_of_omitted_additions(const struct exporter *e,
+                                      const struct sl_testimony_item *original)
 {
     const struct sl_testimony_list *list = &e->record.testimonies;
     const struct sl_view id = original->submission->id;
-    bool found = false;
 
     for (const struct sl_testimony_item *testimony = list->at; testimony < list->at + list->count;
          testimony++) {
         const struct sl_testimony_entry *item = testimony->submission;
-        const bool trusted = sl_testimony_entry_is_trusted(item);
-        if ((!trusted && item->entry->decision != SL_UNDECIDED) || item->about.len != id.len ||
+        if (sl_testimony_entry_is_blocked(item) || item->about.len != id.len ||
             memcmp(item->about.at, id.at, id.len) != 0 || is_selected(e, testimony))
             continue;
-        found |= trusted && testimony->review == NULL;
         sl_warn(e->sl, NULL,
-                testimony->review == NULL
-                    ? _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
-                        "reviewed yet\n"
-                        "  read it before you pass the export on: safelight testimony show %.12s")
-                    : _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
-                        "in this export\n"
-                        "  read it before you pass the export on: safelight testimony show %.12s"),
+                _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
+                  "in this export\n"
+                  "  read it before you pass the export on: safelight testimony show %.12s"),
                 (const char *)item->id.at, (const char *)id.at, (const char *)item->id.at);
     }
-    return found;
 }
 
 /* Sorts by verified timestamp, so that a statement from March comes before its denial from June.
@@ -276,8 +268,7 @@ static sl_rc build_export_list(struct exporter *e, struct sl_err *err)
             (struct sl_export_view_item){ .line = line,
                                           .verified_day = e->selected[i].verified_day.text };
         e->view_items[i].unverified_day = e->selected[i].unverified_day.text;
-        e->view_items[i].amended = report_omitted_additions(e, e->selected[i].testimony);
-        e->result->amended += e->view_items[i].amended ? 1 : 0;
+        warn_of_omitted_additions(e, e->selected[i].testimony);
         for (size_t k = 0; k < e->count; k++)
             if (line->about[0] != '\0' && strcmp(line->about, e->selected[k].view.line.id) == 0)
                 e->view_items[i].adds_to = (unsigned)k + 1;
@@ -427,8 +418,6 @@ sl_rc sl_consent_export(struct sl *sl, const struct sl_record_export *job,
     ret->silent = e.coverage.silent;
     ret->incomplete = !e.coverage.complete;
     SL_TRY(select_testimonies_with_consent(&e, err));
-    for (size_t i = 0; i < e.count; i++)
-        sl_export_obstacles_warn_of_rejected_withdrawal(sl, e.selected[i].testimony);
     drop_doubtful_details(&e.record.testimonies);
     SL_TRY(build_export_list(&e, err));
     SL_TRY(sl_export_proofs_init(&e.record, &output, job->court, &e.proofs, err));

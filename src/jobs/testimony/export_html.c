@@ -145,10 +145,6 @@ static void put_testimony_section(struct sl_writer *writer, const struct sl_expo
                        views->items[i].adds_to);
         put_html_paragraph(writer, text);
     }
-    if (views->items[i].amended)
-        put_html_paragraph(
-            writer, _("There is a later addition or correction to this text. It has not been "
-                      "reviewed yet, and is not shown here."));
     if (views->for_court)
         put_reviewer_summary_html(writer, line);
     put_raw(writer, "<div class=\"text\">");

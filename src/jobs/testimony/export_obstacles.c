@@ -29,12 +29,6 @@ static bool has_consent(const struct sl_testimony_item *testimony, unsigned cons
     return (testimony->consent & consent & ~(unsigned)SL_CONSENT_FILES) != 0;
 }
 
-/* Consent cannot confirm a text that is rejected or invalid. */
-static bool is_blocked(const struct sl_testimony_entry *text)
-{
-    return !sl_testimony_entry_is_trusted(text) && text->entry->decision != SL_UNDECIDED;
-}
-
 struct open_question {
     const struct sl_testimony_entry *entry; /* NULL if the witness need not be asked again */
     const char *reason, *text;
@@ -47,10 +41,13 @@ static struct open_question find_open_question(const struct sl_testimony_item *t
     const unsigned lost =
         doubt->lost & consent & (testimony->file_count > 0 ? ~0u : ~(unsigned)SL_CONSENT_FILES);
 
-    if (is_blocked(testimony->submission))
+    if (sl_testimony_entry_is_blocked(testimony->submission))
         return (struct open_question){ 0 };
     if ((lost & doubt->withdrawn) != 0)
-        return (struct open_question){ doubt->withdrawal, "undecided",
+        return (struct open_question){ doubt->withdrawal,
+                                       doubt->withdrawal->entry->decision == SL_UNDECIDED
+                                           ? "undecided"
+                                           : "consent-lost",
                                        _("a blocked or unconfirmed key withdrew its consent") };
     if (lost != 0)
         return (struct open_question){ doubt->review, "consent-lost",
@@ -88,7 +85,7 @@ sl_rc sl_export_obstacles_check(const struct sl_testimony_item *testimony, unsig
     }
     if (!has_consent(testimony, consent))
         return SL_OK;
-    if (is_blocked(text))
+    if (sl_testimony_entry_is_blocked(text))
         return sl_fail_as(
             err, SL_E_REFUSED, text->entry->decision == SL_REJECTED ? SL_CODE("rejected") : NULL,
             text->entry->decision == SL_REJECTED
@@ -103,7 +100,24 @@ sl_rc sl_export_obstacles_check(const struct sl_testimony_item *testimony, unsig
             _("testimony %.12s is held back: another testimony has the same id\n"
               "  if this one is genuine, review it again: safelight testimony sort %.12s~%s"),
             id, id, text->fingerprint);
+    if (testimony->unreviewed_addition != NULL) {
+        const struct testimony_name addition =
+            make_name(testimony->unreviewed_addition, SHORT_ID_DIGITS);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_CODE("addition-unreviewed"),
+            _("testimony %.12s is held back: an addition to it is not reviewed yet, and may "
+              "withdraw consent\n"
+              "  read the addition: safelight testimony show %s\n"
+              "  if it withdraws consent: safelight testimony sort %s --may nobody\n"
+              "  then review the addition: safelight testimony sort %s"),
+            id, addition.text, make_name(testimony, SHORT_ID_DIGITS).text, addition.text);
+    }
     return SL_OK;
+}
+
+bool sl_export_obstacles_has_addition(const struct sl_testimony_item *testimony, unsigned consent)
+{
+    return testimony->unreviewed_addition != NULL && has_consent(testimony, consent);
 }
 
 void sl_export_obstacles_report_held(const struct sl_testimony_item *testimony, unsigned consent,
@@ -113,6 +127,11 @@ void sl_export_obstacles_report_held(const struct sl_testimony_item *testimony, 
     const struct testimony_name name = make_name(testimony, (int)SL_RECORD_ID_TEXT - 1);
     char entry[SL_DECISION_ID_DIGITS + 1] = "";
 
+    if (each != NULL && question.entry == NULL &&
+        sl_export_obstacles_has_addition(testimony, consent))
+        each(ctx,
+             &(struct sl_consent_held){
+                 .id = name.text, .reason = "addition-unreviewed", .author = "", .entry = "" });
     if (question.entry == NULL || each == NULL)
         return;
     if (question.entry->entry->decision == SL_UNDECIDED)
@@ -121,18 +140,4 @@ void sl_export_obstacles_report_held(const struct sl_testimony_item *testimony, 
                                          .reason = question.reason,
                                          .author = name_doubtful_key(question.entry),
                                          .entry = entry });
-}
-
-void sl_export_obstacles_warn_of_rejected_withdrawal(struct sl *sl,
-                                                     const struct sl_testimony_item *testimony)
-{
-    if (testimony->rejected_withdrawal != NULL)
-        sl_warn(sl, NULL,
-                _("'%s' withdrew consent for testimony %.12s, but this does not count because "
-                  "their key is blocked\n"
-                  "  ask the author before you pass this testimony on"),
-                sl_printable(sl_message_key_owner(
-                                 sl_testimony_entry_author(testimony->rejected_withdrawal), true))
-                    .text,
-                (const char *)testimony->submission->id.at);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Explains why a testimony is not exported although somebody recorded consent, and names the step
- * that removes the obstacle (ASK-5).
+ * that removes the obstacle (ASK-5, TELL-18).
  */
 #pragma once
 
@@ -13,8 +13,8 @@
  * exported. Success does not mean that it has consent. */
 sl_rc sl_export_obstacles_check(const struct sl_testimony_item *testimony, unsigned consent,
                                 struct sl_err *err);
-/* Calls `each` if the obstacle is that a trusted reviewer must ask the witness again. */
+/* Returns whether the testimony has some of `consent`, and an unreviewed addition (TELL-18). */
+bool sl_export_obstacles_has_addition(const struct sl_testimony_item *testimony, unsigned consent);
+/* Calls `each` if a trusted reviewer must ask the witness again, or review an addition. */
 void sl_export_obstacles_report_held(const struct sl_testimony_item *testimony, unsigned consent,
                                      sl_consent_each_held *each, void *ctx);
-void sl_export_obstacles_warn_of_rejected_withdrawal(struct sl *sl,
-                                                     const struct sl_testimony_item *testimony);

@@ -13,7 +13,6 @@ struct sl_export_view_item { /* one testimony, as it is shown */
     const struct sl_record_line *line;
     unsigned adds_to; /* the number, in this export, of the testimony that it adds to; 0: none */
     const char *verified_day; /* the day by which two timestamp authorities had signed it, or "" */
-    bool amended;             /* it has an addition that is not reviewed yet */
     const char *unverified_day; /* the day of a timestamp that could not be verified, or "" */
 };
 struct sl_export_views {

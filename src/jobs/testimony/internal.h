@@ -27,9 +27,6 @@ sl_rc sl_testimony_wiped_buf_new(size_t bytes, struct sl_buf *ret, struct sl_err
 void sl_testimony_wiped_buf_clear(struct sl_buf *b);
 #define SL_AUTO_WIPED __attribute__((cleanup(sl_testimony_wiped_buf_clear))) struct sl_buf
 
-/* If *name is NULL, set it to the name of the only locker, or else to "notes". */
-sl_rc sl_testimony_default_locker(const struct sl_vault *v, const char **name, struct sl_err *err);
-
 /* ---- A draft: a testimony that is being prepared ---- */
 
 struct sl_testimony_attachment {
@@ -46,7 +43,8 @@ enum sl_testimony_audience { SL_AUDIENCE_LOCKER, SL_AUDIENCE_PERSON, SL_AUDIENCE
 struct sl_testimony_draft {
     struct sl *sl;
     const struct sl_vault *vault; /* borrowed */
-    /* index in `vault`; for a testimony addressed to others, where its files are stored */
+    /* index in `vault`, or -1 until it is chosen; for a testimony addressed to others, where its
+     * files are stored */
     int locker;
     enum sl_testimony_audience audience;
     struct sl_age_recipient recipient; /* for SL_AUDIENCE_PERSON */
@@ -125,6 +123,8 @@ struct sl_testimony_entry {
 };
 /* Returns whether a text or a file is trusted, or has the administrator's Yes (ARREST-2). */
 bool sl_testimony_entry_is_trusted(const struct sl_testimony_entry *item);
+/* Returns whether it is rejected or invalid, so that no consent can confirm it. */
+bool sl_testimony_entry_is_blocked(const struct sl_testimony_entry *item);
 const char *sl_testimony_entry_author(const struct sl_testimony_entry *item);
 struct sl_testimony_entries {
     struct sl_journal_entries journal_entries; /* the journal entries of all testimonies */
@@ -147,7 +147,7 @@ void sl_testimony_entries_clear(struct sl_testimony_entries *all);
 struct sl_testimony_doubt {
     const struct sl_testimony_entry *review;     /* one of the doubtful reviews, or NULL */
     unsigned lost;                               /* consent that is recorded, but not in force */
-    unsigned withdrawn;                          /* recorded consent that undecided reviews deny */
+    unsigned withdrawn;                          /* recorded consent that untrusted reviews deny */
     const struct sl_testimony_entry *withdrawal; /* one of these reviews */
     const struct sl_testimony_entry *file;       /* the last file, if it is unconfirmed; or NULL */
 };
@@ -158,7 +158,8 @@ struct sl_testimony_item {
     const struct sl_testimony_entry *submission;
     const struct sl_testimony_entry *review; /* the one that is shown, even if doubtful; or NULL */
     const struct sl_testimony_entry *consent_review; /* the one that may be exported, or NULL */
-    const struct sl_testimony_entry *rejected_withdrawal; /* or NULL */
+    /* another testimony of the same account that adds to it and has no trusted review; or NULL */
+    const struct sl_testimony_item *unreviewed_addition;
     const struct sl_testimony_entry *files[SL_ATTACHMENTS_MAX];
     size_t file_count;
     bool shares_id;            /* any other testimony has its id */

@@ -12,6 +12,7 @@ sources = files(
   'attachment_fetch.c',
   'calendar.c',
   'consent.c',
+  'default_locker.c',
   'draft.c',
   'export.c',
   'export_csv.c',

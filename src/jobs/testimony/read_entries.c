@@ -47,6 +47,11 @@ bool sl_testimony_entry_is_trusted(const struct sl_testimony_entry *item)
     return sl_testimony_key_is_confirmed(item->entry);
 }
 
+bool sl_testimony_entry_is_blocked(const struct sl_testimony_entry *item)
+{
+    return !sl_testimony_entry_is_trusted(item) && item->entry->decision != SL_UNDECIDED;
+}
+
 const char *sl_testimony_entry_author(const struct sl_testimony_entry *item)
 {
     return item->entry->fields->author.role != 0 ? item->entry->fields->author.alias

@@ -79,8 +79,8 @@ static bool has_review_with_id(const struct sl_review_history *history, struct s
     return false;
 }
 
-/* A rejected review is kept because a trusted one may have copied it. It is left out if it reuses
- * an id, or a closed key could go on making other reviews doubtful. */
+/* A rejected review is kept because it may be a withdrawal, or a trusted one may have copied it. It
+ * is left out if it reuses an id, or a closed key could go on making other reviews doubtful. */
 static sl_rc collect_reviews(const struct sl_testimony_entries *entries,
                              const struct sl_testimony_entry *submission, bool rejected,
                              struct sl_review_history *ret, struct sl_err *err)

@@ -90,16 +90,20 @@ static void append_id(char list[ID_LIST_BYTES], struct sl_view id)
                    (const char *)id.at);
 }
 
-/* Copied consent must not list an undecided withdrawal: it would lift that withdrawal as soon as
- * its key is trusted. */
+/* Copied consent must not list an untrusted withdrawal: it would lift that withdrawal as soon as
+ * its key is trusted. The witness's new answer replaces every review, even a rejected one. */
+static bool must_replace(const struct sl_review_history *history,
+                         const struct sl_review_target *target, const struct sl_past_review *review)
+{
+    return target->consent_chosen
+               ? !sl_review_history_is_replaced(history, review, SL_REVIEWS_IN_FORCE)
+               : sl_review_history_is_current(history, review, SL_REVIEWS_AS_RECORDED);
+}
+
 static size_t find_review_to_replace(const struct sl_review_history *history,
                                      const struct sl_review_target *target, size_t from)
 {
-    const enum sl_review_view view =
-        target->consent_chosen ? SL_REVIEWS_IN_FORCE : SL_REVIEWS_AS_RECORDED;
-
-    while (from < history->count &&
-           !sl_review_history_is_current(history, &history->at[from], view))
+    while (from < history->count && !must_replace(history, target, &history->at[from]))
         from++;
     return from;
 }

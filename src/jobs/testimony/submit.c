@@ -18,6 +18,7 @@
 #include "journal/roles.h"
 #include "offload/offload.h"
 #include "quorum/locker_text.h"
+#include "testimony/default_locker.h"
 #include "testimony/internal.h"
 
 /* The roll's name has this many digits of the testimony's id, enough to avoid collisions. */
@@ -104,7 +105,8 @@ sl_rc sl_testimony_submit_fields(struct sl *sl, struct sl_production *prod,
 static void format_attachment_roll_name(const struct sl_testimony_draft *draft,
                                         char ret[SL_ALIAS_MAX + 1])
 {
-    (void)snprintf(ret, SL_ALIAS_MAX + 1, "told-%.*s", ROLL_ID_DIGITS, draft->id);
+    (void)snprintf(ret, SL_ALIAS_MAX + 1, SL_DEFAULT_LOCKER_ROLL_PREFIX "%.*s", ROLL_ID_DIGITS,
+                   draft->id);
 }
 
 static sl_rc write_attachment_entry(struct sl_testimony_draft *draft,

@@ -88,7 +88,7 @@ static void warn_of_unread_cancelled_keepers(struct sl *sl, const struct sl_jour
 
 /* A damaged entry that is known from nowhere else may be a withdrawal. Once all keepers answer, no
  * better copy can appear, so junk at a keeper cannot block the export for ever. A keeper that was
- * emptied only raises the warning, because what it held is gone. */
+ * emptied never counts, because it may have held a withdrawal. */
 static uint32_t find_fully_read_keepers(struct sl *sl, const struct sl_journal *j, uint32_t sets)
 {
     const uint32_t answering = sl_disk_sets_answering_keepers(j);
@@ -104,7 +104,7 @@ static uint32_t find_fully_read_keepers(struct sl *sl, const struct sl_journal *
             _("these keepers have damaged or lost journal entries, and one may be a withdrawal of "
               "consent: %s"),
             sl_production_list_keeper_names(j->vault, damaged | emptied).text);
-    return (counted & ~answering) != 0 ? answering & ~damaged : answering;
+    return (counted & ~answering) != 0 ? answering & ~(damaged | emptied) : answering & ~emptied;
 }
 
 /* A keeper with a damaged entry is connected already, and counts again once all others answer. */
@@ -156,6 +156,17 @@ static sl_rc explain_incomplete_journal(struct sl_testimony_record *record,
                        _("no keeper answers, and the copy from parcels has nothing that was "
                          "written after they were packed\n"
                          "  connect the keepers"));
+        return SL_OK;
+    }
+    if (!count.enough && count.lacking == 0) {
+        (void)snprintf(ret, REASON_TEXT,
+                       _("these keepers were emptied, and may have held the only copies of a "
+                         "withdrawal: %s\n"
+                         "  ask each author again and record the answers; then refill each keeper: "
+                         "safelight keeper fill NAME"),
+                       sl_production_list_keeper_names(
+                           record->prod.vault, sl_news_count_emptied_keepers(record->journal))
+                           .text);
         return SL_OK;
     }
     if (!count.enough) {

@@ -15,7 +15,7 @@
 #include "publish/letter_files.h"
 #include "signing/browser_pages.h"
 #include "signing/signers.h"
-#include "testimony/internal.h"
+#include "testimony/default_locker.h"
 
 #define PAGE_BYTES_MAX (16u << 20)
 
@@ -61,7 +61,7 @@ sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     SL_TRY(sl_production_state_read(sl, &prod, SL_READ_QUICK, &state, err));
-    SL_TRY(sl_testimony_default_locker(prod.vault, &name, err));
+    SL_TRY(sl_default_locker_choose(&state, &name, err));
     SL_TRY(sl_recipient_choose_locker(sl, &state, name, &locker, err));
     sl_production_warn_unreachable(sl, &state);
     describe_missing_acceptances(&state, locker, ret);

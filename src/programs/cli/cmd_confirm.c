@@ -214,7 +214,7 @@ static sl_rc confirm_decision(void *who, const struct sl_work_decided *plan, str
                            err);
     sl_cli_print_wrapped_stderr(&c->out, "%s",
                                 _("Such work would be blocked without a question, even a real "
-                                  "revocation or withdrawal of consent.\n"));
+                                  "revocation.\n"));
     return require_yes(c, _("Block it without seeing it? yes / no"),
                        _("connect each of those keepers, and run: safelight confirm"), err);
 }

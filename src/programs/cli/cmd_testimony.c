@@ -60,7 +60,8 @@ static const char HELP[] = gettext_noop(
     "`safelight record` is another name for this command.\n"
     "\n"
     "      --kit FILE      add: use this kit, on a write-only machine\n"
-    "      --to LOCKER     add: the locker, if there are several (default: `notes`)\n"
+    "      --to LOCKER     add: the locker (default: `notes`); not the footage's,\n"
+    "                      which an editor can read\n"
     "      --to CONTACT    export: encrypt it to this contact file\n"
     "      --for trustees  add: a statement that your trustees can unlock without\n"
     "                      unlocking anything else\n"
@@ -75,8 +76,8 @@ static const char HELP[] = gettext_noop(
     "      --about ID      add: this belongs to an earlier testimony\n"
     "      --out DIR       show, export, page: where to write; give a page an\n"
     "                      ordinary name that reveals nothing\n"
-    "      --locker NAME   page: the locker that receives the testimonies, if there\n"
-    "                      are several (default: `notes`)\n"
+    "      --locker NAME   page: the locker that receives the testimonies\n"
+    "                      (default: `notes`)\n"
     "      --date DAY      sort: when; 2026-05-14, 1405-02-24, or 2026-05\n"
     "      --until DAY     sort: the last day\n"
     "      --act ACT       sort: what was done: summons interrogation arrest\n"
@@ -222,8 +223,8 @@ static sl_rc export_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
     if (held.count == 0)
         return SL_OK;
     return sl_fail_as(err, SL_E_RETRY, SL_CODE("consent-lost"),
-                      _("testimonies that are left out until their consent is recorded again: %u\n"
-                        "  ask each witness, record the answers as shown above, and export again"),
+                      _("testimonies that are held back: %u\n"
+                        "  take the steps that are shown above, and export again"),
                       (unsigned)held.count);
 }
 

@@ -5,8 +5,6 @@
  */
 #include <safelight/page.h>
 
-#include <string.h>
-
 #include "base/message.h"
 #include "cli/message_json.h"
 #include "cli/testimony.h"
@@ -39,12 +37,6 @@ sl_rc sl_cli_testimony_write_page(struct sl_cli *c, struct sl_json_writer *write
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, args->out, err));
     SL_TRY(sl_make_tell_page(c->sl, &job, &result, err));
     print_witness_page_instructions(c, args->out, &result);
-    if (args->locker == NULL && strcmp(result.locker, "notes") != 0)
-        sl_cli_warn(&c->out,
-                    SL_TAG("testimony-shares-locker", .locker = sl_cli_escape(result.locker).text),
-                    _("'%s' is the only locker: everyone who can unlock it, including an editor, "
-                      "can read the testimony\n"),
-                    sl_cli_escape(result.locker).text);
     sl_cli_json_name(writer, "out", "out64", args->out);
     sl_cli_json_name(writer, "locker", "locker64", result.locker);
     sl_json_put_string(writer, "digits", result.digits);
