@@ -41,7 +41,6 @@ static sl_rc offload(const char *roll, unsigned packs)
     for (unsigned i = 0; i < KEEPERS; i++)
         desk.m.disks[i].away = (desk.user.stays_out >> i & 1) != 0;
     desk_card((uint64_t)roll[0], (size_t)packs * PACK_BYTES);
-    job.connected_only = true;
     return current == PLAIN ? world_offload_as(&desk.w, &desk.m.os, &job, &desk.v)
                             : desk_offload(roll);
 }

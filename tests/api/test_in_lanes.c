@@ -587,7 +587,7 @@ static void lean_offload__is_not_held_back_by_a_stuck_keeper(void)
     world_end(&w);
 }
 
-static void lean_offload__spools_for_who_is_away(void)
+static void lean_offload__lets_send_update_a_disk_that_was_away(void)
 {
     for (unsigned threads = 0; threads < 2; threads++) {
         struct sl_verdict v = { 0 };
@@ -636,7 +636,7 @@ int main(void)
         CASE(offload__in_lanes_outlives_a_kill),
         CASE(offload__with_a_full_spool_still_ends_right),
         CASE(lean_offload__is_not_held_back_by_a_stuck_keeper),
-        LONG_CASE(lean_offload__spools_for_who_is_away),
+        LONG_CASE(lean_offload__lets_send_update_a_disk_that_was_away),
         LONG_CASE(lean_offload__with_a_full_spool_still_ends_right),
     };
 

@@ -68,15 +68,30 @@ static void keeper_in_memory(struct world *w, struct world_os *os)
     os->in_memory = "keepers/2";
 }
 
-static void keeper_away(struct world *w, struct world_os *os)
+/* The disk is not elsewhere: it is there, and cannot be opened. */
+static void break_keeper(struct world *w, unsigned number)
+{
+    world_hide(w, number, true);
+    const char *path = world_keeper(w, number);
+    CHECK(symlink(path, path) == 0);
+}
+
+static void bring_keeper_back(struct world *w, unsigned number)
+{
+    (void)unlink(world_keeper(w, number));
+    world_hide(w, number, false);
+}
+
+static void keeper_fails(struct world *w, struct world_os *os)
 {
     (void)os;
-    world_hide(w, 4, true);
+    break_keeper(w, 4);
 }
 
 static void two_away(struct world *w, struct world_os *os)
 {
-    keeper_away(w, os);
+    (void)os;
+    world_hide(w, 4, true);
     world_hide(w, 3, true);
 }
 
@@ -119,7 +134,7 @@ static void offload__says_safe_only_when_each_condition_holds(void)
         { "a card in memory", card_in_memory, "memory", "", 4, NULL, true },
         { "a cache that sticks", cache_that_sticks, "memory", "", 0, NULL, false },
         { "a keeper in memory", keeper_in_memory, NULL, NULL, 3, "'k2' is on a RAM disk", true },
-        { "a keeper away", keeper_away, NULL, NULL, 3, "at keeper 'k4' are verified", true },
+        { "a failing keeper", keeper_fails, NULL, NULL, 3, "at keeper 'k4' are verified", true },
         { "only k have proved", two_away, "too-few", "only 2 different disks", 2, NULL, true },
         { "a full keeper", keeper_full, NULL, NULL, 3, "at keeper 'k1' are verified", true },
     };
@@ -152,7 +167,7 @@ static void offload__says_safe_only_when_each_condition_holds(void)
               NULL);
         for (unsigned k = 3; k <= 4; k++)
             if (access(world_path(&w, k == 3 ? "keepers/away-3" : "keepers/away-4"), F_OK) == 0)
-                world_hide(&w, k, false);
+                bring_keeper_back(&w, k);
         if (rows[i].reason != NULL)
             CHECK_EQ(world_offload(&w, NULL, "A001", &v), rows[i].later ? SL_OK : SL_E_UNSAFE);
         if (waits) { /* what waits is not forgotten with the roll */
@@ -534,12 +549,12 @@ static void offload__stops_where_nothing_has_room_and_goes_on(size_t most_bytes)
     CHECK(world_said(&w, "the spool: "));
     CHECK(world_said(&w, "No space left on device"));
     CHECK(world_said(&w, "do not format"));
-    world_hide(&w, 3, true);
+    break_keeper(&w, 3);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK); /* by the two others */
     CHECK(strstr(w.heard, "starts again") == NULL);
     CHECK(world_said(&w, "at keeper 'k3' are verified"));
     CHECK_EQ(v.proved, 2);
-    world_hide(&w, 3, false);
+    bring_keeper_back(&w, 3);
     CHECK_EQ(world_send(&w, NULL, &sent), SL_OK);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(world_same(&w, "card", "back"));

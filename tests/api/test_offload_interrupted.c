@@ -130,7 +130,6 @@ static sl_rc offload(const char *roll, struct open_part plan)
     trial.runs++;
     trial.writes = 0;
     trial.bytes_read = 0;
-    job.connected_only = true;
     return trial.mode == ORDINARY ? world_offload_as(&desk.w, &desk.m.os, &job, &desk.v)
                                   : desk_offload(roll);
 }

@@ -9,11 +9,12 @@
 #include "format/pack_header.h"
 
 #define PACKS       9u
+#define FIRST_ONE   0x1u
 #define FIRST_TWO   0x3u
 #define FIRST_THREE 0x7u
 
 static unsigned stop_at; /* the number of shards on the first disk; 0: never */
-static bool spools, is_earlier_release;
+static bool is_earlier_release;
 
 /* NOLINTBEGIN(bugprone-reserved-identifier): the linker chooses these names */
 struct offload;
@@ -39,7 +40,6 @@ static void begin(void)
     desk_system(false);
     desk_card(1, (size_t)(PACKS * sl_pack_content_bytes(NEED) - 1000000) / 8 * 8);
     desk.m.trouble = stop_when_due;
-    spools = false;
 }
 
 static void connect_only(uint32_t disks)
@@ -55,7 +55,6 @@ static sl_rc offload(uint32_t disks, unsigned shards)
     struct sl_offload job = world_offload_job(&desk.w, "A001");
 
     connect_only(disks);
-    job.connected_only = !spools;
     job.without = fourth;
     job.without_count = 1;
     stop_at = shards;
@@ -110,8 +109,7 @@ static void damaged_entry__is_found_with_a_members_key_too(void)
 static void disk_that_was_away__is_read_after_the_spool_has_reached_it(void)
 {
     begin();
-    spools = true;
-    CHECK_EQ(offload(FIRST_TWO, 3), SL_E_CANCELLED);
+    CHECK_EQ(offload(FIRST_ONE, 3), SL_E_CANCELLED);
     connect_only(FIRST_THREE);
     CHECK_EQ(world_send(&desk.w, &desk.m.os, NULL), SL_OK);
     damage(2, SL_SHARD_BYTES, 0);

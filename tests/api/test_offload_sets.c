@@ -57,11 +57,10 @@ static void begin(const char *disks, const char *full_disks)
     os.fault.os.space = report_space;
 }
 
-static sl_rc offload(const char *roll, bool connected_only)
+static sl_rc offload(const char *roll)
 {
     struct sl_offload job = world_offload_job(&w, roll);
 
-    job.connected_only = connected_only;
     return world_offload_as(&w, &os.fault.os, &job, &verdict);
 }
 
@@ -86,7 +85,7 @@ static bool restores_from(const char *disks, const char *roll)
 static void leave_roll_unfinished(void)
 {
     os.sticky = true;
-    CHECK_EQ(offload("A001", true), SL_E_UNSAFE);
+    CHECK_EQ(offload("A001"), SL_E_UNSAFE);
     os.sticky = false;
 }
 
@@ -116,7 +115,7 @@ static void oldest_set__gets_the_shards_and_the_other_only_entries(void)
 {
     begin("12345", "");
     const size_t first = entries_at(1), second = entries_at(4);
-    CHECK(offload("A001", false) == SL_OK && verdict.keepers == 3);
+    CHECK(offload("A001") == SL_OK && verdict.keepers == 3);
     CHECK(shards_at(1) == 1 && shards_at(4) == 0);
     CHECK_EQ(entries_at(4) - second, entries_at(1) - first);
     CHECK(strstr(w.heard, "k6") == NULL && world_count(&w, "on-set", "s") == 0);
@@ -126,7 +125,7 @@ static void full_set__is_passed_over_and_keeps_its_reserve(void)
 {
     begin("1245", "12");
     const size_t before = entries_at(1);
-    CHECK(offload("A001", true) == SL_OK && shards_at(1) == 0 && entries_at(1) == before);
+    CHECK(offload("A001") == SL_OK && shards_at(1) == 0 && entries_at(1) == before);
     CHECK_EQ(world_count(&w, "on-set", "f"), 0);
     connect_only("46");
     CHECK_EQ(world_send(&w, NULL, NULL), SL_OK);
@@ -136,17 +135,17 @@ static void full_set__is_passed_over_and_keeps_its_reserve(void)
 static void full_disks__name_the_prepared_set_or_else_new_disks(void)
 {
     begin("12", "1245");
-    CHECK(offload("A001", true) == SL_E_SYSTEM && strcmp(w.err.kind, "disks-full") == 0);
+    CHECK(offload("A001") == SL_E_SYSTEM && strcmp(w.err.kind, "disks-full") == 0);
     CHECK(world_said(&w, "'k4', 'k5', 'k6'"));
     connect_only("1245");
-    CHECK(offload("A001", true) == SL_E_SYSTEM && strcmp(w.err.kind, "disks-full") == 0);
+    CHECK(offload("A001") == SL_E_SYSTEM && strcmp(w.err.kind, "disks-full") == 0);
     CHECK(world_said(&w, "keeper add --new-set") && world_count(&w, "keepers", "f") == 0);
 }
 
 static void one_disk_of_each_set__is_refused_with_the_disks_to_plug_in(void)
 {
     begin("14", "1");
-    CHECK(offload("A001", false) == SL_E_RETRY && strcmp(w.err.kind, "too-few") == 0);
+    CHECK(offload("A001") == SL_E_RETRY && strcmp(w.err.kind, "too-few") == 0);
     CHECK(world_said(&w, "another set: 'k1'") && world_said(&w, "'k4', 'k5', 'k6'"));
 }
 
@@ -155,7 +154,7 @@ static void resumed_roll__keeps_its_set(void)
     begin("45", "");
     leave_roll_unfinished();
     connect_only("1245");
-    (void)offload("A001", true);
+    (void)offload("A001");
     CHECK(verdict.resumed_bytes > 0 && shards_at(1) == 0 && shards_at(4) == 1);
 }
 
@@ -164,7 +163,7 @@ static void resumed_roll__starts_again_if_its_set_is_gone(void)
     begin("12", "");
     leave_roll_unfinished();
     connect_only("45");
-    CHECK(offload("A001", true) == SL_OK && verdict.resumed_bytes == 0);
+    CHECK(offload("A001") == SL_OK && verdict.resumed_bytes == 0);
     CHECK_EQ(world_send(&w, NULL, NULL), SL_OK); /* Nothing waits for the first set. */
     CHECK(restores_from("4", "camera/A001"));
 }
@@ -173,23 +172,23 @@ static void clips__are_reused_only_within_a_set(void)
 {
     begin("12", "");
     w.home = "abroad";
-    CHECK_EQ(offload("A001", true), SL_OK);
-    CHECK(offload("A002", true) == SL_OK && verdict.referred_files == 1);
+    CHECK_EQ(offload("A001"), SL_OK);
+    CHECK(offload("A002") == SL_OK && verdict.referred_files == 1);
     connect_only("13");
     CHECK_EQ(world_send(&w, NULL, NULL), SL_OK);
     CHECK(restores_from("3", "camera/A002"));
     connect_only("1245");
     full = "12";
-    CHECK(offload("A003", true) == SL_OK && verdict.referred_files == 0);
+    CHECK(offload("A003") == SL_OK && verdict.referred_files == 0);
     CHECK(restores_from("4", "camera/A003"));
 }
 
 static void spool__is_for_the_set_in_use_if_no_disk_is_connected(void)
 {
     begin("456", "");
-    CHECK_EQ(offload("A001", true), SL_OK);
+    CHECK_EQ(offload("A001"), SL_OK);
     connect_only("");
-    CHECK_EQ(offload("A002", true), SL_E_UNSAFE);
+    CHECK_EQ(offload("A002"), SL_E_UNSAFE);
     connect_only("456");
     CHECK(world_send(&w, NULL, NULL) == SL_OK && shards_at(6) == 2);
 }
@@ -198,7 +197,7 @@ static void reserve__takes_entries_but_no_shard_from_the_spool(void)
 {
     begin("123", "3");
     bytes_left = DISK_BYTES / 200;
-    CHECK(offload("A001", false) == SL_OK && verdict.proved == 2);
+    CHECK(offload("A001") == SL_OK && verdict.proved == 2);
     CHECK(world_send(&w, &os.fault.os, NULL) != SL_OK && shards_at(3) == 0);
     const size_t before = entries_at(3);
     CHECK(world_revoke(&w, &os.fault.os) == SL_OK && entries_at(3) > before);
@@ -209,43 +208,48 @@ static void reserve__takes_entries_but_no_shard_from_the_spool(void)
 static void reserve__lends_half_to_an_update(void)
 {
     begin("12", "3");
-    CHECK_EQ(offload("A001", true), SL_OK);
+    CHECK_EQ(offload("A001"), SL_OK);
     connect_only("13");
     CHECK(world_send(&w, &os.fault.os, NULL) == SL_OK && shards_at(3) == shards_at(1));
 }
 
-/* The card's share is less than 5 MB, and the spool's reserve is a tenth of the disk. */
-static void absent_disk__is_left_out_if_it_would_take_the_spools_reserve(void)
+static void absent_disk__gets_no_copy_on_the_laptop(void)
 {
     begin("12", "");
-    laptop_free_bytes = DISK_BYTES / 10 + 5000000;
-    CHECK(offload("A001", false) == SL_OK && verdict.keepers == 3);
-    laptop_free_bytes -= 1000000;
-    CHECK(offload("A002", false) == SL_OK && verdict.keepers == 2);
+    CHECK(offload("A001") == SL_OK && verdict.keepers == 2);
+    CHECK_EQ(world_count(&w, "on-set", "f"), 0);
     connect_only("23");
     CHECK_EQ(world_send(&w, NULL, NULL), SL_OK);
-    CHECK(restores_from("3", "camera/A002"));
+    CHECK(restores_from("3", "camera/A001"));
+}
+
+/* The card's share is less than 5 MB, and the spool's reserve is a tenth of the disk. */
+static void second_absent_disk__is_left_out_if_it_would_take_the_spools_reserve(void)
+{
+    begin("1", "");
+    laptop_free_bytes = DISK_BYTES / 10 + 10000000;
+    CHECK(offload("A001") == SL_E_UNSAFE && verdict.keepers == 3);
+    laptop_free_bytes -= 2000000;
+    CHECK(offload("A002") == SL_E_UNSAFE && verdict.keepers == 2);
 }
 
 static void absent_disk__stays_left_out_when_the_roll_resumes(void)
 {
-    begin("12", "");
+    begin("1", "");
     laptop_free_bytes = DISK_BYTES / 10;
-    os.in_memory = "/card";
-    CHECK_EQ(offload("A001", false), SL_E_UNSAFE);
-    os.in_memory = NULL;
+    CHECK_EQ(offload("A001"), SL_E_UNSAFE);
     laptop_free_bytes = 0;
-    CHECK(offload("A001", false) == SL_OK && verdict.keepers == 2);
+    CHECK(offload("A001") == SL_E_UNSAFE && verdict.keepers == 2);
 }
 
 static void absent_disk_that_the_card_needs__is_spooled_only_if_it_fits(void)
 {
     begin("1", "");
     laptop_free_bytes = 4000000;
-    CHECK(offload("A001", true) == SL_E_SYSTEM && strcmp(w.err.kind, "too-few") == 0);
+    CHECK(offload("A001") == SL_E_SYSTEM && strcmp(w.err.kind, "too-few") == 0);
     CHECK(shards_at(1) == 0 && world_count(&w, "on-set", "f") == 0);
     laptop_free_bytes = 5000000;
-    CHECK(offload("A001", true) == SL_E_UNSAFE && verdict.keepers == 2 && shards_at(1) == 1);
+    CHECK(offload("A001") == SL_E_UNSAFE && verdict.keepers == 2 && shards_at(1) == 1);
 }
 
 /* PLIST-3 */
@@ -253,7 +257,7 @@ static void full_key_folder__warns_and_leaves_the_verdict_alone(void)
 {
     begin("12", "");
     os.full[0] = "/packing";
-    CHECK(offload("A001", true) == SL_OK && world_said(&w, "needs a member's key folder"));
+    CHECK(offload("A001") == SL_OK && world_said(&w, "needs a member's key folder"));
 }
 
 int main(void)
@@ -270,7 +274,8 @@ int main(void)
         CASE(spool__is_for_the_set_in_use_if_no_disk_is_connected),
         CASE(reserve__takes_entries_but_no_shard_from_the_spool),
         CASE(reserve__lends_half_to_an_update),
-        CASE(absent_disk__is_left_out_if_it_would_take_the_spools_reserve),
+        CASE(absent_disk__gets_no_copy_on_the_laptop),
+        CASE(second_absent_disk__is_left_out_if_it_would_take_the_spools_reserve),
         CASE(absent_disk__stays_left_out_when_the_roll_resumes),
         CASE(absent_disk_that_the_card_needs__is_spooled_only_if_it_fits),
         CASE(full_key_folder__warns_and_leaves_the_verdict_alone),

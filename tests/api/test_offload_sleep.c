@@ -104,7 +104,8 @@ static void offload__does_not_wait_for_a_keeper_that_it_does_not_need(void)
     begin(3);
     time_passes = false;
     CHECK_EQ(offload(0), SL_OK);
-    CHECK(world_count(&w, "on-set", "spool") > 0);
+    CHECK_EQ(world_count(&w, "keepers/away-1", "f"), 0);
+    CHECK_EQ(world_count(&w, "on-set", "f"), 0);
     world_end(&w);
 }
 

@@ -447,11 +447,11 @@ static void resumed_offload__drops_abandoned_shards_from_the_spool(void)
 {
     static const char spooled[] = "on-set/*/*/spool/*/f/*/*";
 
-    begin(3, 1, 1000);
+    begin(2, 1, 1000);
     world_hide(&w, 1, true);
     CHECK_EQ(world_apart(offload_one_pack, NULL), WORLD_KILLED);
     CHECK_EQ(count_files(spooled), 1);
-    CHECK_EQ(world_offload(&w, NULL, "A001", &verdict), SL_OK);
+    CHECK_EQ(world_offload(&w, NULL, "A001", &verdict), SL_E_UNSAFE);
     CHECK_EQ(count_files(spooled), verdict.packs);
     world_end(&w);
 }

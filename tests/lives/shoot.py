@@ -32,7 +32,6 @@ VARIANTS = {
     "trustees": Plan(trustees=("ana", "bo", "cy")),
     "server": Plan(has_server=True, need=2, disks=3),
     "guided": Plan(options=("--unplug",)),
-    "spooled": Plan(options=()),
     "without": Plan(options=("--without",)),  # Earlier releases can play this one, and fail.
     "set_in_advance": Plan(new_set="in advance"),
     "set_when_warned": Plan(new_set="when warned"),

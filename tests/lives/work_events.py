@@ -49,8 +49,7 @@ def offload(life, home, name):
 
 
 def run_offload(life, home, card, roll_name):
-    return life.run(home, "offload", card, "--to", "camera", "--roll", roll_name,
-                    *(["--connected-only"] if life.model.is_mixed else []))
+    return life.run(home, "offload", card, "--to", "camera", "--roll", roll_name)
 
 
 def store_card(life, home, name, roll_name):

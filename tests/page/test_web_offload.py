@@ -340,8 +340,10 @@ def a_key_in_memory_is_copied_first(laptop: Laptop) -> None:
     laptop.mount("-t", "tmpfs", "none", str(laptop.person))
     laptop.found("", only_key=True)
     (laptop.top / "Oslo").rename(laptop.top / "away")
-    laptop.card("EARLIER", "A000")  # The window itself spools nothing for a disk that is elsewhere.
+    (laptop.top / "Lyon").rename(laptop.top / "late")  # With four disks, nothing would wait.
+    laptop.card("EARLIER", "A000")
     laptop.start("offload", "EARLIER", "--to=camera", "--roll=A000").communicate()
+    (laptop.top / "late").rename(laptop.top / "Lyon")
     laptop.card("CARD", "A001")
     laptop.plug("CARD")
     laptop.plug("STICK")

@@ -115,8 +115,8 @@ updates() { kit send && with_json 0 kit status && cards vvv:nowhere vvv:nowhere 
 that "  and_the_kit_updates_it" updates
 pull green
 that "  for_good" places kit here here away
-that "an_offload__warns_scripts_of_a_disk_that_it_spools_for" \
-    yields 0 "said('keeper-failed', keeper='green', routine=1)" shoot A004
+that "an_offload__leaves_out_the_disk_that_is_away" \
+    yields 0 "j.safe and not said('keeper-failed')" shoot A004
 
 # --- the copy abroad
 arrives() {

@@ -54,11 +54,11 @@ connect_only green
 that "one_disk__restores_the_card_that_it_missed" restores A001
 that "one_disk__restores_the_newest_card" restores A002
 
-# --- A002 still waits in the laptop's spool for blue
+that "the_laptop__keeps_no_copy_for_the_disk_that_was_away" is "$(find crew -size +1M)" ""
 connect_only red blue
 that "send__recognises_an_updated_disk" \
-    yields 0 "said('keeper-unverified', keeper='blue')" as crew send --kit set.kit
-that "send__empties_the_spool" result_has "j.waiting == 0"
+    yields 0 "j.waiting == 0 and [(k.name, k.bytes) for k in j.updated] == [('blue', 0)]" \
+    as crew send --kit set.kit
 
 # --- one roll at green was verified on set, the other by the runner
 connect_only red blue green
@@ -85,7 +85,7 @@ that "quick_fill__does_not_count_a_second_copy" leaves 6 as runner keeper fill g
 rm -r disks away director runner* crew set.kit
 that "the_story__has_another_production" set_up
 connect_only red blue
-that "a_kit__backs_up_without_green" shoot A003 --connected-only
+that "a_kit__backs_up_without_green" shoot A003
 connect_only blue green
 that "a_members_verdict__names_the_disk_that_is_behind" \
     yields 0 "j.rotation.update + j.rotation.fill == ['green']" \

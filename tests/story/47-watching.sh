@@ -56,10 +56,10 @@ once() { # the order, and nothing behind it
 }
 mv keepers/5 keepers/five
 that "dumb_terminal__is_watched_with_a_keeper_away" dumb 0 card D1
-that "dumb_terminal__is_told_who_is_away" grep -q "^safelight: keeper 'k5'" .watched
 that "dumb_terminal__stays_calm" calm
 mv keepers/4 keepers/four
 that "dumb_terminal__is_told_what_is_not_safe" dumb 7 small D2
+that "dumb_terminal__is_told_who_is_away" grep -q "^safelight: keeper 'k5'" .watched
 that "dumb_terminal__is_told_once" once
 that "dumb_terminal__stays_calm_then" calm
 apart() { # whoever takes results, and whoever reads a log of errors

@@ -23,10 +23,10 @@ chmod -R a-w abroad
 that "repair__works_with_a_read_only_key_folder" abroad repair
 [ "$(id -u)" != 0 ] || the_end # root can read every file
 
-spooled_only() { # the keepers have the roll's entries, and only the spool has a shard
-    chmod -R u+w abroad && clip second/B.MP4 1 && mv keepers/3 away &&
+spooled_only() { # a keeper has the roll's entries, and only the spool has a shard
+    chmod -R u+w abroad && clip second/B.MP4 1 && mkdir away && mv keepers/[23] away &&
         abroad offload second --to camera --roll B001
-    rm -r keepers/[12]/*/f/* && find abroad/productions/film/spool -size +1M -exec chmod 0 {} +
+    rm -r keepers/1/*/f/* && find abroad/productions/film/spool -size +1M -exec chmod 0 {} +
 }
 that "a_roll_is_only_in_the_spool" spooled_only
 that "restore__names_an_unreadable_spooled_shard" \

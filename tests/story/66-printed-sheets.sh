@@ -141,7 +141,7 @@ echo 'tape on until it says so' >set.words
 that "the_production__gives_a_kit" as maker kit camera --out set/cam.kit \
     --new-passphrase-file set.words
 small_card card
-line="offload /media/ana/A001 --kit cam.kit --to camera --roll A001 --connected-only"
+line="offload /media/ana/A001 --kit cam.kit --to camera --roll A001"
 offloads() { # CODE [OPTION]: the guide's command, with an option that the guide names
     { [ $# = 1 ] || grep -qF "\`$2\`" "$sheet"; } &&
         ends "$1" "$line" /media/ana/A001 "$work/card" '$' " ${2:-}"

@@ -28,10 +28,12 @@ exits 7 repair__waits_without_a_spare_copy abroad repair
 that status__advises_a_fill_instead health_is weak fill
 that "  which_works" follow_advice
 that "  and_ends_the_danger" health_is good none
-that a_member__offloads_with_a_disk_away abroad offload A002 --to camera --roll A002
-plug 2 && unplug 3
+unplug 3
+exits 7 a_member__offloads_with_one_disk abroad offload A002 --to camera --roll A002
+plug 2 3
 that repair__sends_the_spool_first leaves 0 abroad repair
 that "  and_says_so" heard "were sent"
+unplug 3
 
 mv keepers/1 keepers/moved
 that a_keeper__moves abroad keeper move k1 "$PWD/keepers/moved"

@@ -13,9 +13,11 @@ that "keeper_add__names_no_place_twice" \
 that "keeper_add__says_who_lies_there" heard "keeper 'k3' is already in"
 mkdir moved && mv keepers/3 moved/3
 clip card/Clip/A001C001.MXF 1
-that "offload__goes_on_without_it" leaves 0 offload card
+mv keepers/2 unplugged
+that "offload__spools_for_it_beside_one_disk" leaves 7 offload card
+mv unplugged keepers/2
 with_kit() { "$SAFELIGHT" --home "$work/crew" "$@" --kit old.kit; }
-that "offload__with_a_kit_does_too" leaves 0 with_kit offload card --to camera --roll A002
+that "offload__goes_on_without_it" leaves 0 with_kit offload card --to camera --roll A002
 that "keeper_move__says_so" leaves 0 abroad keeper move k3 "$work/moved/3"
 that "kit__that_is_made_after_that" abroad kit camera --out new.kit --new-no-passphrase
 that "send__says_what_to_do_where_one_has_moved" leaves 6 on_set send --verbose
