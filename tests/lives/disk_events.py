@@ -104,6 +104,9 @@ def add(life, home, disk, replaced=""):
                       *(["--replaces", replaced] if replaced else []))
     if disk not in result.got_entries:
         return never_added(life, disk)
+    if replaced:  # AWAY-5
+        model.homes[home].marked_lost.add(replaced)
+        model.homes[home].unnoticed_rot.discard(replaced)
     if model.is_mixed and disk not in model.servers:
         model.sets[disk] = model.sets.get(replaced) or set_in_use(life, home)
     model.write(home, ("added", disk), result.got_entries, topic="keeper")

@@ -24,7 +24,7 @@ class Plan:
     trustees: tuple = ()
     has_server: bool = False
     sends: bool = False  # each card gets small proxy clips, and parcels go abroad each night
-    options: tuple = ("--connected-only",)  # of each offload, as the screens pass them
+    options: tuple = ()  # of each offload
     new_set: str = "when full"  # or "when warned", "when refused", or "in advance"
     mishap: str = ""
     mishap_days: tuple = (3, 17)
@@ -103,7 +103,6 @@ class User:
     def replace_dead_disk(self, disk):
         world = self.world
         world.places[disk] = DEAD
-        world.must(ADMIN, "keeper", "lost", disk)
         new = f"new-{disk}"
         added = world.must(ADMIN, "keeper", "add", self.buy_disk(new, world.sets[disk]),
                            "--replaces", disk)
@@ -129,7 +128,7 @@ class User:
 
     def ask(self, key, command, place=ON_SET):
         result = self.world.run(key, command, disks=self.world.at(place))
-        may_wait = not self.plan.options or not key.kit
+        may_wait = not key.kit
         self.world.expect(result.ok or result.exit == 6 and may_wait, "step-refused",
                           f"{key}, {command} {place}: {result}")
         return self.read(key, result, place)

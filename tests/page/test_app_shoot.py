@@ -234,7 +234,6 @@ def the_new_kit_takes_the_card_after_a_disk_was_replaced(top):
     shoot = Shoot(top)
     shutil.rmtree(shoot.top / "safe/green")
     (shoot.top / "set/oak").mkdir()
-    shoot.native("keeper", "lost", "green")
     shoot.native("keeper", "add", f"oak={shoot.top}/set/oak,device=oak", "--replaces=green")
     shoot.native("kit", "camera", "--out=KIT/second.kit", "--new-passphrase-file=words",
                  "--low-memory")

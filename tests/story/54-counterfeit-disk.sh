@@ -26,8 +26,8 @@ that "repair__fails" leaves 7 abroad repair
 that "  with_the_same_advice" heard "--replaces k2"
 that "status__names_the_disk" yields 0 "said('counterfeit', keeper='k2')" abroad status
 that "new_disk__is_filled" leaves 0 abroad keeper add "k3=$work/keepers/3,device=d3" --replaces k2
-that "  and_the_next_step_is_named" heard "keeper lost k2"
-that "old_disk__is_marked_lost" leaves 0 abroad keeper lost k2
+that "old_disk__is_marked_lost" \
+    yields 0 "[k.name for k in j.keepers if k.lost] == ['k2']" abroad status
 that "both_cards__become_safe" leaves 0 both_cards abroad A001 B001
 that "repair__ends_well" leaves 0 abroad repair
 rm -r keepers/1

@@ -108,7 +108,7 @@ only abcdefg
 that "both_sets__are_repaired_together" as maker repair
 that "  and_stay_apart" eval 'shards a 1 && shards f 1'
 that "a_replacement__joins_the_old_set" fails 0 "joins set 1" add "$(disk g)" --replaces c
-that "  and_says_how_to_stop_counting_the_old_disk" heard "safelight keeper lost c"
+that "  and_stops_counting_the_old_disk" heard "'c' is marked as lost"
 only g
 that "  and_has_only_its_roll" eval 'shards g 1 && restores maker A001'
 only dh

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Replaces a dead keeper by a new disk, or only adds a keeper: `keeper lost`, then `keeper add`.
+// Replaces a dead keeper by a new disk, or only adds a keeper, with `keeper add`.
 // Nothing is changed before the disk has passed its test and `keeper add --dry-run` has succeeded.
 
 import { make } from "../../common/dom";
@@ -20,7 +20,6 @@ import { warnedOf } from "../core/warnings";
 import { type Disk, world } from "../core/world";
 import { codeCheck, explainFailure } from "../people/parts";
 import { builtInWarnings, diskWarnings } from "../shoot/disk_trouble";
-import { confirmTeamWasAsked } from "./lost_news";
 import { addSet } from "./new_set";
 import { canReachServers, otherKeyButton, taskWithStatus } from "./parts";
 import { addRemoteKeeper } from "./remote_keeper";
@@ -109,12 +108,6 @@ async function fillNewDisk(key: Key, status: Status, dead?: Keeper) {
             await addSet(key, status);
         if (wanted !== "fill")
             return;
-    }
-    if (answer.exit === 0 && dead && !dead.lost) {
-        const lost = await run("lose-keeper", { keeper: pathOf(dead, "name") }, key);
-        if (lost.must_ask)
-            await confirmTeamWasAsked(key);
-        answer = lost;
     }
     if (answer.exit !== 0) {
         await explainFailure(() => _("No keeper was changed"), answer);

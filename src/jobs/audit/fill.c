@@ -58,9 +58,8 @@ static sl_rc fail_as_worn_out(const struct audit *audit, struct sl_err *err)
     return sl_fail_as(err, SL_E_BROKEN, SL_TAG("keeper-worn-out", .keeper = alias),
                       _("keeper '%s' has damaged the same file four times, and cannot be repaired\n"
                         "  the administrator replaces it with another disk or server:\n"
-                        "    safelight keeper add NAME=PLACE --replaces %s\n"
-                        "    safelight keeper lost %s"),
-                      alias, sl_shell_quoted(alias).text, sl_shell_quoted(alias).text);
+                        "    safelight keeper add NAME=PLACE --replaces %s"),
+                      alias, sl_shell_quoted(alias).text);
 }
 
 static bool holds_damaged_file(struct sl_keeper *k, const struct sl_object *name,

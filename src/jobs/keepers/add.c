@@ -14,6 +14,7 @@
 #include "context/added_keepers.h"
 #include "context/cancelled_keepers.h"
 #include "context/follow_keepers.h"
+#include "context/lost_news.h"
 #include "context/moved_keepers.h"
 #include "context/production_state.h"
 #include "context/received.h"
@@ -28,11 +29,30 @@
 #include "keepers/new_keeper.h"
 #include "members/person_list.h"
 
+/* *ret has the bit of the keeper that the job replaces, or is 0. */
+static sl_rc find_replaced_keeper(const struct sl_keeper_add *job, const struct sl_vault *v,
+                                  const struct sl_keeper_info *spec, uint32_t *ret,
+                                  struct sl_err *err)
+{
+    size_t old = 0;
+
+    *ret = 0;
+    if (job->replaces == NULL)
+        return SL_OK;
+    if (strcmp(job->replaces, spec->alias) == 0 || sl_sets_skip_label(spec->labels) != spec->labels)
+        return sl_fail(err, SL_E_USAGE,
+                       _("--replaces needs the name of an existing keeper, and cannot be used with "
+                         "the label set="));
+    SL_TRY(sl_production_find_keeper(v, job->replaces, &old, err));
+    *ret = 1u << old;
+    return SL_OK;
+}
+
 /* Unreachable keepers are normal after a raid, so they cause only a warning and do not stop the
  * command. With a copy from parcels, the command has named them already. */
-static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j)
+static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j, uint32_t replaced)
 {
-    const uint32_t ignored = j->vault->lost | sl_disk_sets_put_away(j);
+    const uint32_t ignored = j->vault->lost | replaced | sl_disk_sets_put_away(j);
     unsigned unreachable_count = 0, total = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
@@ -60,10 +80,6 @@ static sl_rc choose_set(const struct sl_keeper_add *job, const struct sl_journal
 
     if (job->replaces != NULL)
         SL_TRY(sl_production_find_keeper(v, job->replaces, &old, err));
-    if (job->replaces != NULL && (labelled || old == v->keeper_count - 1))
-        return sl_fail(err, SL_E_USAGE,
-                       _("--replaces needs the name of an existing keeper, and cannot be used with "
-                         "the label set="));
     if (sl_sets_number_of(k) > sl_sets_newest(v->keepers, v->keeper_count - 1))
         return sl_fail(
             err, SL_E_USAGE,
@@ -175,7 +191,7 @@ static sl_rc check_not_reusing_lost_name(struct sl *sl, const struct sl_journal 
 /* A safe roll is at k + 1 keepers. If that many do not answer, the others may know nothing of
  * it. But whoever fills a keeper from parcels is abroad, and must not take a key to those disks. */
 static void warn_of_unseen_rolls(struct sl *sl, const struct sl_journal *j, size_t keeper_index,
-                                 const char *replaced, struct sl_absent_disks *ret)
+                                 struct sl_absent_disks *ret)
 {
     const struct sl_vault *v = j->vault;
     const unsigned set = sl_sets_number_of(&v->keepers[keeper_index]);
@@ -186,8 +202,7 @@ static void warn_of_unseen_rolls(struct sl *sl, const struct sl_journal *j, size
         return;
     for (size_t i = 0; __builtin_popcount(absent) > v->need && i < v->keeper_count; i++) {
         const struct sl_keeper_info *k = &v->keepers[i];
-        if (((absent & ~v->lost) >> i & 1) == 0 || sl_keeper_is_server_url(k->url) ||
-            (replaced != NULL && strcmp(replaced, k->alias) == 0))
+        if (((absent & ~v->lost) >> i & 1) == 0 || sl_keeper_is_server_url(k->url))
             continue;
         if (j->keepers[i].partly_read) {
             sl_warn(sl, SL_TAG("keeper-failed", .keeper = k->alias),
@@ -205,18 +220,23 @@ static void warn_of_unseen_rolls(struct sl *sl, const struct sl_journal *j, size
     }
 }
 
-/* A dead disk looks like one that is elsewhere, so the crew would be told to bring it. */
-static void warn_if_replaced_keeper_counts(struct sl *sl, const struct sl_vault *v,
-                                           const char *alias)
+/* A dead disk looks like one that is elsewhere, and would count as a copy in a safe place. A lost
+ * keeper that still answers remains a source for the fill. */
+static sl_rc mark_replaced_keeper_lost(struct sl *sl, struct sl_production *prod, const char *alias,
+                                       struct sl_err *err)
 {
     size_t old = 0;
 
-    if (alias != NULL && sl_production_find_keeper(v, alias, &old, NULL) == SL_OK &&
-        !sl_vault_keeper_is_lost(v, old))
-        sl_warn(sl, NULL,
-                _("the replaced keeper '%s' still counts as a copy\n"
-                  "  before you make new kits, run: safelight keeper lost %s"),
-                alias, sl_shell_quoted(alias).text);
+    SL_TRY(sl_production_find_keeper(prod->vault, alias, &old, err));
+    if (sl_vault_keeper_is_lost(prod->vault, old))
+        return SL_OK;
+    SL_TRY(sl_lost_news_note_loss(prod, old, err));
+    SL_TRY(sl_lost_keepers_mark(prod->home, prod->vault, old, true, err));
+    sl_log(sl, SL_SAY_INFO,
+           _("keeper '%s' is marked as lost, and no longer counts as a copy\n"
+             "  to undo this: safelight keeper fill %s"),
+           alias, sl_shell_quoted(alias).text);
+    return SL_OK;
 }
 
 /* From now on the server alone confirms a withdrawal of consent. Somebody who reads only disks must
@@ -245,7 +265,11 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
                                    struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
+    const uint32_t lost_before = prod->vault->lost;
 
+    if (job->replaces != NULL)
+        SL_TRY(mark_replaced_keeper_lost(sl, prod, job->replaces, err));
+    const bool has_marked = prod->vault->lost != lost_before;
     SL_TRY(sl_production_sync_journal(sl, prod, false, &j, err));
     if (!sl_new_keeper_is_in_journal(j, &prod->vault->keepers[keeper_index])) {
         SL_TRY(sl_new_keeper_publish(sl, prod, j, 1u << keeper_index, err));
@@ -258,8 +282,9 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
         !sl_journal_has_received_copy(j))
         SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
     const sl_rc rc = sl_keepers_fill(sl, prod, j, keeper_index, false, ret, err);
-    warn_of_unseen_rolls(sl, j, keeper_index, job->replaces, absent);
-    warn_if_replaced_keeper_counts(sl, prod->vault, job->replaces);
+    warn_of_unseen_rolls(sl, j, keeper_index, absent);
+    if (has_marked && !sl_journal_has_received_copy(j))
+        sl_lost_news_warn(sl, prod, j);
     warn_if_server_is_unannounced(sl, j, keeper_index);
     return rc;
 }
@@ -297,6 +322,7 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
     struct sl_keeper_info spec = { 0 };
     struct sl_filled estimate = { 0 };
     size_t keeper_index = 0;
+    uint32_t replaced = 0;
 
     *ret = (struct sl_filled){ 0 };
     absent->count = 0;
@@ -306,6 +332,7 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
     SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     /* All keepers must be known, so that the new shard number is really unused. */
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));
+    SL_TRY(find_replaced_keeper(job, prod.vault, &spec, &replaced, err));
     SL_TRY(reuse_cancelled_name(&prod, j, &spec, job->dry_run, err));
     bool known = sl_production_find_keeper(prod.vault, spec.alias, &keeper_index, NULL) == SL_OK;
     if (known) {
@@ -313,7 +340,7 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
         SL_TRY(check_not_reusing_lost_name(sl, j, keeper_index, job->keeper, err));
         SL_TRY(sl_new_keeper_check_same_address(prod.vault, keeper_index, &spec, err));
     } else {
-        warn_if_half_unreachable(sl, j);
+        warn_if_half_unreachable(sl, j, replaced);
         SL_TRY(sl_new_keeper_pick_shard_number(prod.vault, j, &spec.shard, err));
         if (prod.vault->keeper_count == SL_KEEPERS_MAX)
             SL_TRY(sl_added_keepers_evict_one_if_replaceable(sl, &prod, j, err));

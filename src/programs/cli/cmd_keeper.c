@@ -89,7 +89,7 @@ static const char HELP[] = gettext_noop(
     "      --account NAME try: the account at the server\n"
     "      --folder PATH  try: a folder or bucket to add to the address\n"
     "      --proxy URL    try: the network proxy (default: that of --production)\n"
-    "      --replaces OLD add: join the set of disks of the keeper OLD\n"
+    "      --replaces OLD add: mark the keeper OLD as lost, and join its set\n"
     "      --yes          add: fill the disk even if no card fits afterwards\n"
     "      --new-set      add: begin the next set of disks\n"
     "      --in-advance   --new-set: the disks in use are not full yet\n"

@@ -88,9 +88,8 @@ static void warn_if_keeper_not_repairable(struct sl_cli_out *o, const struct sl_
         sl_cli_warn(o, SL_TAG("keeper-worn-out", .keeper = name.text),
                     _("keeper '%s' has damaged the same file four times, and cannot be repaired\n"
                       "  the administrator replaces it with another disk or server:\n"
-                      "    safelight keeper add NAME=PLACE --replaces %s\n"
-                      "    safelight keeper lost %s"),
-                    name.text, sl_shell_quoted(k->alias).text, sl_shell_quoted(k->alias).text);
+                      "    safelight keeper add NAME=PLACE --replaces %s"),
+                    name.text, sl_shell_quoted(k->alias).text);
 }
 
 /* Returns true if some packs can be rebuilt only from a keeper that is marked as lost but still
