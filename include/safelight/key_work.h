@@ -93,6 +93,7 @@ struct sl_work_question {
     void *who;
 };
 
+struct sl_seized_done;
 struct sl_key_revoke {
     struct sl_home_at at;
     const char *name;
@@ -100,6 +101,9 @@ struct sl_key_revoke {
     bool again; /* the key is already revoked: trust all its work, and ask nothing */
     bool dry_run;
     const struct sl_work_question *question; /* NULL: every answer is Yes */
+    /* Receives a member's replaced lockers (safelight/seized.h). The caller zeroes it first, and
+     * clears it, even after a failure. May be NULL. */
+    struct sl_seized_done *replaced;
 };
 /* Works like sl_member_revoke() or sl_kit_revoke_one(), but only work with a Yes stays trusted. */
 sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,

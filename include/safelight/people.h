@@ -191,9 +191,9 @@ struct sl_member_revoked {
     /* lockers granted to them or requested by them, which they may still read */
     char lockers[64][65];
 };
-/* Revoke a member. `name` is an alias, or a prefix of their key. SL_E_REFUSED: the key is already
- * revoked and `again` is not set, or it is a key from the production's setup. SL_E_USAGE: several
- * people have that name. */
+/* Revoke a member, and replace the lockers that they may be able to read. `name` is an alias, or a
+ * prefix of their key. SL_E_REFUSED: the key is already revoked and `again` is not set, or it is a
+ * key from the production's setup. SL_E_USAGE: several people have that name. */
 sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *name, bool again,
                        struct sl_member_revoked *ret, struct sl_err *err);
 

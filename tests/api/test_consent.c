@@ -4,6 +4,7 @@
  * consent, and never opens or exports another text than the one that was meant.
  */
 #include <safelight/consent.h>
+#include <safelight/seized.h>
 
 #include "api/recovered_key_folder.h"
 #include "base/hex.h"
@@ -307,7 +308,8 @@ static struct held held_back(struct scene *s)
 
 static void begin_with_revoked_member(struct scene *s)
 {
-    struct sl_member_revoked revoked;
+    static const char *const camera[] = { "camera" };
+    struct sl_seized_done done;
     struct sl_invited invited;
     struct world *w = &s->c.w;
 
@@ -320,8 +322,12 @@ static void begin_with_revoked_member(struct scene *s)
     CHECK_EQ(team_accept(&s->c, NULL, "bob"), SL_OK);
     CHECK_EQ(allow(s, TEAM_EDITOR, s->id, "court"), SL_OK);
     sl = world_start(w, NULL);
-    CHECK_EQ(world_finish(w, sl, sl_member_revoke(sl, &invite.at, "bob", false, &revoked, &w->err)),
-             SL_OK);
+    /* The testimony's locker is not replaced, so that the editor can go on writing to it. */
+    const struct sl_seized job = {
+        .at = invite.at, .name = "bob", .only = camera, .only_count = 1
+    };
+    CHECK_EQ(world_finish(w, sl, sl_seized_respond(sl, &job, &done, &w->err)), SL_OK);
+    sl_seized_done_clear(&done);
 }
 
 /* ARREST-4. The second export skips the entries that the first has dropped. */

@@ -270,13 +270,19 @@ def record_block(life, home, key, view, policy, result):
 
 @event
 def revoke(life, home, name, policy="enter"):
-    """Revokes a kit or person whose key nobody has stolen; a crew may go on using it."""
+    """Revokes a kit or person whose key nobody has stolen; a crew may go on using it.
+
+    A person reads nothing that is written afterwards, as after a seizure (LATER-9).
+    """
     model = life.model
     require(life.administrator(home).key != name and ("named", name) in model.depends)
     view, noun = model.view(home), "person" if name in model.invitations else "kit"
+    model.lockers_changed |= noun == "person"
     result, _ = run_revocation(life, home, policy, noun, "revoke", name)
     if result.ok:
         record_block(life, home, name, view, policy, result)
+    if result.ok and noun == "person":
+        record_replacements(life, home, name, result, result.json["replaced"])
 
 
 @event
@@ -307,8 +313,14 @@ def report_seizure(life, name, key, policy):
         life.expect(result.ok, "seized-refused", f"with {sorted(view.disks)}: {result}")
     if result.json.get("revoked") and not result.json["again"]:
         record_block(life, name, key, view, policy, result)
-    replacements = {row["replacement"]: row["again"] for row in result.json.get("lockers", [])}
-    records = set()
+    if is_person:
+        record_replacements(life, name, key, result, result.json.get("lockers", []))
+    return result
+
+
+def record_replacements(life, name, key, result, rows):
+    model, records = life.model, set()
+    replacements = {row["replacement"]: row["again"] for row in rows}
     for row in life.lockers(name) if replacements else ():
         if row["locker"] in replacements:
             records.add(("locker", row["recipient"]))
@@ -319,13 +331,12 @@ def report_seizure(life, name, key, policy):
                     model.newest_camera = row["recipient"]
             if row["writable"] or result.got_entries and not replacements[row["locker"]]:
                 model.homes[name].adopted.add(row["recipient"])
-    if result.ok and is_person:
+    if result.ok:
         model.learn(name)
         if key not in model.seized:
             model.write(name, ("seized", key), result.got_entries, records, "seizure", False)
         model.seized.add(key)
         model.counts["seizures answered"] += 1
-    return result
 
 
 def motion_step(life, home, result):

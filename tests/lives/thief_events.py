@@ -113,6 +113,7 @@ def grant(life, person):
 
 @forgery
 def revocation(life, key):
+    life.model.lockers_changed |= key in life.model.invitations
     return (["person" if key in life.model.invitations else "kit", "revoke", key],
             life.model.numbered("revoked", key), "seizure")
 
@@ -199,10 +200,12 @@ def forge(life, home, act, target=""):
     key = model.homes[home].key
     record, topic, result = act_in_hideout(life, home, act, target)
     model.counts["forged: " + act] += 1
-    if record:
-        model.trust.work[record] = Work(key, topic, forged=True)
-        model.depends[record] = set() if record[0] == "item" else {("named", key)}
-        model.hideouts[key].records[record] = result.got_entries
+    lockers = {("false locker", row["replacement"]) for row in result.json.get("replaced", [])
+               if row["replacement"] and not row["again"]}  # by a person's revocation
+    for one in [record, *sorted(lockers)] if record else ():
+        model.trust.work[one] = Work(key, topic, forged=True)
+        model.depends[one] = set() if one[0] == "item" else {("named", key)}
+        model.hideouts[key].records[one] = result.got_entries
     if topic == "roll":
         model.trust.work[record].number = result.json.get("number")
     if act in ("kit", "invitation") and target:

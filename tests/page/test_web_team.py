@@ -88,9 +88,11 @@ def two_people_of_one_name_are_invited_and_one_is_seized(laptop: Laptop) -> None
             "granted", state]
     assert not holders(laptop)["Ali-2"]["revoked"]
     steps.desk(f"#row-{second}")
-    steps.click("holder", "unused")
-    steps.click("confirm-revoke", "yes")
-    steps.click("revoked")
+    steps.at("holder")
+    assert window.count("#unused") == 0
+    steps.click("holder", "taken")
+    steps.click("confirm-seizure", "yes")
+    steps.click("seizure-steps", "read")
     window.reads("blocked", f"#row-{second}")
 
 

@@ -53,8 +53,9 @@ that "settle__is_for_who_was_ordered" fails 5 "have not appointed you" as ed ord
 that "settle__shows_the_thiefs_words_first" \
     fails 0 "revokes the key of 'ed'" as reza order settle --dry-run
 that "settle__wants_to_be_told" fails 2 "--undo N" as reza order settle
+# The revocation, the two lockers that it replaced, and the invitation.
 that "settle__ends_the_old_key" fails 0 "You are the administrator" \
-    as reza order settle --undo 2
+    as reza order settle --undo 4
 cut=$(asks ed camera "the cut")
 that "editor__speaks_again" test -n "$cut"
 stranger() { # somebody whom only the thief let in

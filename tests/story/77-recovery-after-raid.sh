@@ -73,7 +73,8 @@ that "approve__of_the_maker" as bo approve "$id" --yes
 that "approve__by_another" as ana approve "$id" --yes
 that "invite__of_whom_they_ordered" as ana invite cards/reza.card
 that "reza__comes_in" as reza person accept cards/reza.invite
-that "settle__ends_the_thief" fails 0 "You are the administrator" as reza order settle --undo 3
+# Two revocations, each with its replaced locker, and the invitation.
+that "settle__ends_the_thief" fails 0 "You are the administrator" as reza order settle --undo 5
 that "thief__is_maker_no_more" fails 5 "nobody would trust its entries" \
     as taken-maker person revoke ed
 small_card second

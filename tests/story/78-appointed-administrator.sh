@@ -9,20 +9,21 @@
 . "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
-# Each of these runs as $admin, in round $n.
+# Each of these runs as $admin, in round $n. New cards go into $cards_to.
+cards_to=camera
 kit_offloads() {
     tiny_card "R$n" && as "$admin" kit camera --out "kit$n" --name "cam$n" --new-no-passphrase &&
         as cap offload "R$n" --kit "kit$n" --to camera --roll "R$n" &&
         says "cam$n" as "$admin" kit list
 }
 invites_with_a_grant() {
-    newcomer person "cutter$n" && as "$admin" invite "cards/cutter$n.card" --grant camera &&
+    newcomer person "cutter$n" && as "$admin" invite "cards/cutter$n.card" --grant "$cards_to" &&
         as "cutter$n" person accept "cards/cutter$n.invite" --yes && restores "cutter$n" "R$n"
 }
 invites_and_grants_later() {
     newcomer person "mixer$n" && as "$admin" invite "cards/mixer$n.card" &&
         as "mixer$n" person accept "cards/mixer$n.invite" --yes && ! restores "mixer$n" "R$n" &&
-        as "$admin" locker grant camera "cards/mixer$n.card" && restores "mixer$n" "R$n"
+        as "$admin" locker grant "$cards_to" "cards/mixer$n.card" && restores "mixer$n" "R$n"
 }
 is_listed() {
     as "mixer$n" --json person list | python3 -c 'import json, sys
@@ -84,7 +85,7 @@ round() { # NUMBER ADMINISTRATOR VOICE-FOLDER TRUSTEE TRUSTEE
     that "round_${n}__opens_a_locker" opens "$admin" sound "$4" "$5"
     that "round_${n}__has_a_letter_signed" signed_letter "$admin" "$3" "$4" "$5"
     for step in kit_offloads invites_with_a_grant invites_and_grants_later is_listed \
-        keeps_the_name revokes_a_person revokes_a_kit adds_and_moves_a_keeper \
+        keeps_the_name revokes_a_kit adds_and_moves_a_keeper \
         restores_from_that_keeper_alone copies_the_home comes_back_by_phrase \
         comes_back_by_own_invitation looks_after_the_rest; do
         that "round_${n}__$step" "$step"
@@ -132,5 +133,12 @@ that "all__sign_the_new_voice" all_approve "$(field sha256 .voice)" mina nils an
 that "voice__is_handed_on" as reza voice --out voice2
 that "invite__does_not_give_a_new_trustees_name" fails 5 "name of a trustee" \
     as reza invite mina=cards/other1.card
+that "kit__refuses_a_locker_that_the_blocked_key_reads" fails 5 "safelight seized ed" \
+    as reza kit camera --out exposed.kit --new-no-passphrase
+that "  until_it_is_replaced" as reza seized ed
+cards_to="camera-2"
+that "trustees__open_the_replacement" opens reza "$cards_to" mina omid
 round 2 reza voice2 mina omid
+# This comes last, because it replaces the lockers.
+that "round_2__revokes_a_person" revokes_a_person
 the_end

@@ -62,11 +62,10 @@ that "locker_grant__shows_the_words_of_the_card" says "$("$SAFELIGHT" person sho
 that "the_second__restores_the_other_then" as fay restore camera/A001 "$work/back-3"
 that "it__is_the_card_too" same card back-3
 that "locker_list__tells_why_it_is_open" says "granted to you" as fay locker list
-that "person_revoke__says_what_it_cannot_do" says "until the kits encrypt to a new locker" \
+that "person_revoke__replaces_the_lockers" says "new kits write to 'camera-2'" \
     as maker person revoke fay
-both() { grep -qx "  camera" .heard && grep -qx "  sound" .heard; }
-that "person_revoke__names_the_lockers" both
-that "person_revoke__says_what_helps_next" heard " seized fay"
+that "  both_of_them" heard "new kits write to 'sound-2'"
+that "  and_says_what_to_do_next" heard "kit camera sound --out"
 has_what() { # NAME VERB WANTED: what `list` says of them at the maker's
     called=$1 verb=$2 wanted=$3
     as maker "$verb" list --json >.list && is "$(python3 -c 'import json, sys

@@ -133,7 +133,7 @@ unplug 2
 that settle__says_what_it_could_not_see yields 0 "not j.closed and j.silent == ['k2']" \
     as reza motion settle --undo 0
 plug 2
-that the_revocation__appears waiting revocation reza
+that the_revocation__appears waiting "revocation locker locker" reza
 pauses() { yields 0 "any(p.paused for p in j.people) == $2" as "$1" person list; }
 that "  and_pauses_the_editor" pauses reza True
 that enter__does_not_make_it_final dialogue reza confirm ""
@@ -142,8 +142,9 @@ that the_key__is_in_safe_hands dialogue reza confirm yes
 that "  which_ends_the_pause" pauses reza False
 rm -rf homes keepers && mv saved/* .
 that runs__begin_like_the_list \
-    is "$(column runs said reza motion settle --dry-run | sed -n 1p)" "revokes the key of 'ed'"
-that settle__closes_the_key yields 0 j.closed as reza motion settle --undo 1
+    is "$(column runs said reza motion settle --dry-run | sed -n 1p)" \
+    "creates a locker named 'sound-2', which replaces 'sound'"
+that settle__closes_the_key yields 0 j.closed as reza motion settle --undo 3
 that "  and_leaves_no_question" waiting "" reza
 that seized__follows as reza seized maker
 
@@ -162,8 +163,8 @@ that enter__keeps_neither_change \
 corrects_unseen() {
     rm -rf homes cards keepers && small_production && member reza && member fay &&
         appoint reza ana bo && as maker person revoke ed &&
-        revocation=$(column work id reza motion settle --dry-run | cut -d' ' -f1) &&
-        as reza motion settle --undo 1 && appoint fay ana bo &&
+        revocation=$(column work id reza motion settle --dry-run | cut -d' ' -f3) &&
+        as reza motion settle --undo 3 && appoint fay ana bo &&
         unplug 2 && as reza kit believe "$revocation" && plug 2 &&
         unplug 1 && as fay motion settle --undo 0 && plug 1
 }

@@ -217,7 +217,7 @@ export interface RestoredFilm {
 
 export type JoinJob = `join-${"member" | "trustee"}`;
 export type ProposeJob = "propose-administrator" | "propose-trustees";
-type RevokeJob = "revoke-person" | "revoke-kit";
+type RevokeJob = "revoke-kit";
 type CloseJob = "close-key" | "reject-unknown";
 export type KitJob = "kit-here" | "kit-on-stick" | "kit-as-file";
 export type PageJob = "trustee-page" | "app-page" | "tell-page";

@@ -79,7 +79,7 @@ function kitState(kit: ListedKit, team: Team) {
         pill(_("must be replaced"), "alert", "warn");
 }
 
-/** Revoking has two choices, because revoking alone does not keep future cards from a thief. */
+/** A person is revoked in one way only, because any key of theirs could read future cards. */
 async function manageHolder(one: ListedPerson | ListedKit, team: Team) {
     const { key, state } = team, person = team.people.find((other) => other === one);
     const task = await question<TeamTask | Back>("holder", (done) => [
@@ -89,11 +89,12 @@ async function manageHolder(one: ListedPerson | ListedKit, team: Team) {
             choice("grant", "film", _("Give access"), _("Choose that person's contact file."),
                 () => done(() => grantLockers(person, key))),
         !person && button("make-kit", _("Make a kit"), () => done(() => makeCrewKit(key))),
-        heading(_("Revoke the key")),
-        choice("taken", "alert", _("It was taken or lost, or I am not sure"),
+        !person && heading(_("Revoke the key")),
+        choice("taken", "alert",
+            person ? _("Revoke the key") : _("It was taken or lost, or I am not sure"),
             _("Revoke it, and protect future cards."), () => done(() => afterSeizure(key, one))),
-        choice("unused", "x", _("It is safe, but no longer needed"), _("Only revoke it."),
-            () => done(() => askToRevoke(one, key))), back(done)]);
+        !person && choice("unused", "x", _("It is safe, but no longer needed"),
+            _("Only revoke it."), () => done(() => askToRevoke(one, key))), back(done)]);
     return task !== BACK && task(team);
 }
 

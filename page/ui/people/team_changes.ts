@@ -31,27 +31,24 @@ import { isAdministrator, type Team } from "./team_state";
 
 function confirmRevocation(holder: Holder, plan: Answer) {
     return question<boolean>("confirm-revoke", (done) => [heading(revocationTitle(holder)),
-        holder.role === "kit" ? [big(_(
-            "Revoke an old kit only when its crew has the new one, and has sent everything.")),
-        big(_("Tell the crew. A blocked kit still calls cards safe, but they are not."))]
-            : big(_("This person can still read the same footage, even future cards.")),
+        big(_("Revoke an old kit only when its crew has the new one, and has sent everything.")),
+        big(_("Tell the crew. A blocked kit still calls cards safe, but they are not.")),
         keptWorkNote(holder), warning(_("This cannot be undone. Nothing has been changed yet.")),
         confirmOrCancel(_("Revoke the key"), done), revocationNotes(plan)]);
 }
 
 /**
  * The command gets the key, because two holders can have one name.
- * @param holder a member or a kit
+ * @param holder a kit; afterSeizure() revokes a person, whose lockers must be replaced
  * @returns it was revoked
  */
 export async function askToRevoke(holder: Holder, key: Key): Promise<boolean> {
-    const job = holder.role === "kit" ? "revoke-kit" : "revoke-person";
     moment();
-    const plan = await run(`try-${job}`, { holder: holder.key }, key);
+    const plan = await run("try-revoke-kit", { holder: holder.key }, key);
     if (plan.exit === 0 && !await confirmRevocation(holder, plan))
         return false;
     moment();
-    const answer = plan.exit !== 0 ? plan : await run(job, { holder: holder.key }, key);
+    const answer = plan.exit !== 0 ? plan : await run("revoke-kit", { holder: holder.key }, key);
     await (answer.exit !== 0 ? explainFailure(() => _("The work was not finished"), answer)
         : tell("revoked", () =>
             [heading(blockedTitle(holder)), keptWorkNote(holder), revocationNotes(answer)]));

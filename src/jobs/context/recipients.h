@@ -41,8 +41,8 @@ sl_rc sl_recipient_lockers_for_kit(struct sl *sl, const struct sl_production_sta
 /* ---- Checks (recipient_checks.c) ---- */
 
 /* Returns SL_E_REFUSED, with advice, if the locker is paused or was replaced ("locker-replaced"),
- * or a seized key can read it ("locker-exposed"). It only warns of any other revoked or paused
- * reader. */
+ * or a revoked key is known to read it ("locker-exposed"). It only warns of a paused reader, and of
+ * a revoked key that may have unlocked it. */
 sl_rc sl_recipient_check_not_exposed(struct sl *sl, const struct sl_production_state *s, int locker,
                                      struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, while a replacement is undecided ("locker-paused"). */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Revokes the key of a member or a kit, and lists the lockers that the key may still
- * be able to read.
+ * Revokes the key of a member or a kit, and replaces the lockers that a member may be able to
+ * read (LATER-9).
  */
 #include <stdio.h>
 #include <string.h>
@@ -9,7 +9,9 @@
 #include "base/message.h"
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
+#include "members/new_locker.h"
 #include "members/revoke.h"
+#include "members/seized.h"
 #include "members/trusted_entries.h"
 
 /* The keys in the setup entry (the administrator's and the trustees') cannot be revoked
@@ -66,16 +68,38 @@ static sl_rc list_accessible_lockers(struct sl *sl, const struct sl_journal *j,
     return SL_OK;
 }
 
+/* A second `person revoke` is refused, so the advice names the command that continues. */
+static sl_rc replace_lockers(struct sl *sl, struct sl_production *prod,
+                             const struct sl_key_revoke *job,
+                             const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err)
+{
+    SL_AUTO_CLEAR(seized_done) unreported = { 0 };
+    struct sl_err cause = { 0 };
+    const sl_rc rc = sl_seized_replace_lockers_of_member(
+        sl, prod, key, job->replaced != NULL ? job->replaced : &unreported, &cause);
+
+    if (rc == SL_OK)
+        return SL_OK;
+    return sl_fail_as(err, rc, SL_CAUSE(&cause),
+                      _("the key is blocked, but its lockers are not replaced yet: %s\n"
+                        "  to finish, run: safelight seized %s"),
+                      cause.text, sl_shell_quoted(job->name).text);
+}
+
 sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
                         struct sl_member_revoked *ret, struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
+    SL_AUTO_FD lock = { sl_context_os(sl), -1 };
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
     struct sl_kit_revoked result = { 0 };
+    const bool replaces_lockers = !job->kit && !job->again && !job->dry_run;
 
     *ret = (struct sl_member_revoked){ 0 };
+    if (replaces_lockers)
+        SL_TRY(sl_new_locker_lock_home(sl, &job->at, &lock, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
     if (!job->kit)
         SL_TRY(refuse_revoking_setup_key(prod.vault, job->name, err));
@@ -85,7 +109,9 @@ sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
     SL_TRY(sl_revoke_by_name(sl, &prod, j, job, key, &result, err));
     ret->sessions = result.sessions;
     ret->parts = result.parts;
-    return list_accessible_lockers(sl, j, key, ret, err);
+    SL_TRY(list_accessible_lockers(sl, j, key, ret, err));
+    sl_journal_free(SL_TAKE(j));
+    return replaces_lockers ? replace_lockers(sl, &prod, job, key, err) : SL_OK;
 }
 
 sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *name, bool again,

@@ -25,7 +25,7 @@ struct seizure {
     struct sl *sl;
     const struct sl_seized *job;
     struct sl_seized_done *result;
-    struct sl_production prod;
+    struct sl_production *prod;
     struct sl_journal *journal;
     struct sl_exposed_lockers exposed; /* in the order of result->lockers */
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
@@ -35,7 +35,6 @@ static void seizure_clear(struct seizure *s)
 {
     sl_exposed_lockers_clear(&s->exposed);
     sl_journal_free(s->journal);
-    sl_production_clear(&s->prod);
 }
 #define AUTO_SEIZURE __attribute__((cleanup(seizure_clear))) struct seizure
 
@@ -109,13 +108,13 @@ static sl_rc revoke_seized_key(struct seizure *s, struct sl_err *err)
 
     if (result->revoked || result->role == SL_SEIZED_FORMER_TRUSTEE)
         return SL_OK;
-    SL_TRY(sl_revoke_by_name(s->sl, &s->prod, s->journal, &job, s->key, &revoked, err));
+    SL_TRY(sl_revoke_by_name(s->sl, s->prod, s->journal, &job, s->key, &revoked, err));
     result->revoked = !job.dry_run;
     if (job.dry_run || s->exposed.count == 0)
         return SL_OK;
     /* Reload the journal, because the next steps must see the revocation. */
     sl_journal_free(SL_TAKE(s->journal));
-    return sl_production_sync_journal(s->sl, &s->prod, false, &s->journal, err);
+    return sl_production_sync_journal(s->sl, s->prod, false, &s->journal, err);
 }
 
 /* Records the replacement for every exposed locker in the same chain of replacements, since one new
@@ -144,7 +143,7 @@ static sl_rc find_existing_replacement(const struct seizure *s, const struct sl_
     SL_TRY(sl_new_locker_find_reusable_replacement(s->journal, old, &locker_index, err));
     if (locker_index < 0)
         return SL_OK;
-    const struct sl_later_locker *l = &s->prod.vault->later[locker_index];
+    const struct sl_later_locker *l = &s->prod->vault->later[locker_index];
     *ret = (struct sl_locker_made){ .again = true, .ready = l->ready };
     (void)snprintf(ret->name, sizeof ret->name, "%s", l->local_name);
     (void)snprintf(ret->first, sizeof ret->first, "%s", l->root_name);
@@ -162,7 +161,7 @@ static sl_rc replace_exposed_locker(struct seizure *s, size_t index, struct sl_e
     if (s->job->dry_run)
         rc = find_existing_replacement(s, &e->id, &made, &cause);
     else
-        rc = sl_new_locker_replace(s->sl, &s->prod, &s->journal, &e->id, &made, &cause);
+        rc = sl_new_locker_replace(s->sl, s->prod, &s->journal, &e->id, &made, &cause);
     if (rc != SL_OK && (rc != SL_E_RETRY || made.name[0] == '\0'))
         return sl_fail_from(err, rc, &cause);
     if (made.name[0] != '\0')
@@ -215,11 +214,20 @@ static void warn_of_undecided_kits(const struct seizure *s)
     }
 }
 
+/* The table of lockers can fill up, so those that the key certainly reads come first. */
+static sl_rc replace_all_exposed_lockers(struct seizure *s, struct sl_err *err)
+{
+    SL_TRY(replace_exposed_lockers(s, true, err));
+    SL_TRY(replace_exposed_lockers(s, false, err));
+    warn_of_undecided_kits(s);
+    return SL_OK;
+}
+
 /* A replacement that no keeper has stored must not delay the other replacements, so this
  * error comes last. */
 static sl_rc fail_if_replacement_pending(struct seizure *s, struct sl_err *err)
 {
-    const struct sl_vault *v = s->prod.vault;
+    const struct sl_vault *v = s->prod->vault;
 
     for (size_t i = 0; i < s->result->locker_count && !s->job->dry_run; i++) {
         const struct sl_seized_locker *l = &s->result->lockers[i];
@@ -235,7 +243,8 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_FD lock = { sl_context_os(sl), -1 };
-    AUTO_SEIZURE s = { .sl = sl, .job = job, .result = ret };
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    AUTO_SEIZURE s = { .sl = sl, .job = job, .result = ret, .prod = &prod };
     SL_AUTO_CLEAR(production_state) state = { 0 };
 
     *ret = (struct sl_seized_done){ 0 };
@@ -245,22 +254,39 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
         SL_TRY(sl_new_locker_lock_home(sl, &job->at, &lock, err));
     /* Open the production in any role, so that a member also gets the advice about a seized trustee
      * or administrator. */
-    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &s.prod, err));
-    SL_TRY(sl_production_state_read(sl, &s.prod, SL_READ_THOROUGH, &state, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
+    SL_TRY(sl_production_state_read(sl, &prod, SL_READ_THOROUGH, &state, err));
     s.journal = SL_TAKE(state.journal);
-    ret->trustees = s.prod.vault->quorum_bytes > 0;
+    ret->trustees = prod.vault->quorum_bytes > 0;
     SL_TRY(sl_seized_find_person(s.journal, job->name, s.key, ret, err));
     SL_TRY(sl_seized_check_revocable(ret, err));
-    SL_TRY(sl_production_require_admin(s.prod.vault, err));
+    SL_TRY(sl_production_require_admin(prod.vault, err));
     SL_TRY(list_exposed_lockers(&s, &state, err));
     list_remote_or_unreachable_keepers(&state, ret);
 
     SL_TRY(revoke_seized_key(&s, err));
-    /* The table of lockers can fill up, so those that the key certainly reads come first. */
-    SL_TRY(replace_exposed_lockers(&s, true, err));
-    SL_TRY(replace_exposed_lockers(&s, false, err));
-    warn_of_undecided_kits(&s);
+    SL_TRY(replace_all_exposed_lockers(&s, err));
     if (ret->again)
-        sl_access_copies_warn_of_revocations(sl, s.prod.home, s.journal);
+        sl_access_copies_warn_of_revocations(sl, prod.home, s.journal);
+    return fail_if_replacement_pending(&s, err);
+}
+
+sl_rc sl_seized_replace_lockers_of_member(struct sl *sl, struct sl_production *prod,
+                                          const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                                          struct sl_seized_done *ret, struct sl_err *err)
+{
+    const struct sl_seized job = { 0 };
+    AUTO_SEIZURE s = { .sl = sl, .job = &job, .result = ret, .prod = prod };
+    SL_AUTO_CLEAR(production_state) state = { 0 };
+
+    *ret = (struct sl_seized_done){ .role = SL_SEIZED_MEMBER,
+                                    .revoked = true,
+                                    .trustees = prod->vault->quorum_bytes > 0 };
+    memcpy(s.key, key, sizeof s.key);
+    SL_TRY(sl_production_state_read(sl, prod, SL_READ_THOROUGH, &state, err));
+    s.journal = SL_TAKE(state.journal);
+    SL_TRY(list_exposed_lockers(&s, &state, err));
+    list_remote_or_unreachable_keepers(&state, ret);
+    SL_TRY(replace_all_exposed_lockers(&s, err));
     return fail_if_replacement_pending(&s, err);
 }

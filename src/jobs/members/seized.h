@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The steps of sl_seized_respond() that only read the journal: whose key was seized
- * (seized_key.c), and which lockers it could read (seized_lockers.c).
+ * The steps of sl_seized_respond(): whose key was seized (seized_key.c), which lockers it could
+ * read (seized_lockers.c), and their replacement (seized.c).
  */
 #pragma once
 
@@ -36,3 +36,9 @@ sl_rc sl_seized_find_exposed_lockers(const struct sl_production_state *state,
                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                                      const struct sl_seized *job, struct sl_exposed_lockers *ret,
                                      struct sl_err *err);
+
+/* Replaces those lockers for a member who has just been revoked. The caller holds the lock of
+ * sl_new_locker_lock_home(), and clears *ret, even after a failure. */
+sl_rc sl_seized_replace_lockers_of_member(struct sl *sl, struct sl_production *prod,
+                                          const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                                          struct sl_seized_done *ret, struct sl_err *err);

@@ -10,6 +10,7 @@
 #include "base/hex.h"
 #include "checklist/internal.h"
 #include "context/quorum.h"
+#include "home/later_lockers.h"
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
 
@@ -120,23 +121,37 @@ static sl_rc invite_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_per
     return SL_OK;
 }
 
+static sl_rc grant_with_replacements(struct sl_checklist_cmd *cmd, const char *name,
+                                     const char *contact, struct sl_err *err)
+{
+    const struct sl_vault *v = cmd->prod.vault;
+    const int first = sl_vault_find_locker(v, name);
+    struct sl_grant job = { .at = cmd->at, .locker = name, .card = contact };
+    struct sl_granted granted;
+
+    SL_TRY(sl_grant_locker(cmd->sl, &job, &granted, err));
+    for (int i = 0; i < (int)v->locker_count; i++) {
+        job.locker = v->lockers[i].alias;
+        if (sl_later_locker_replaces(v, i, first))
+            SL_TRY(sl_grant_locker(cmd->sl, &job, &granted, err));
+    }
+    return SL_OK;
+}
+
 /* Grants only "camera" and "sound". Other lockers may hold interviews or testimony, so each needs a
  * decision of its own. */
 static sl_rc grant_default_lockers(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
                                    const char *contact, struct sl_err *err)
 {
     for (size_t i = 0; i < cmd->list->locker_count; i++) {
-        const struct sl_grant job = { .at = cmd->at,
-                                      .locker = cmd->list->lockers[i],
-                                      .card = contact };
-        struct sl_granted granted;
-        if (strcmp(job.locker, "camera") == 0 || strcmp(job.locker, "sound") == 0)
-            SL_TRY(sl_grant_locker(cmd->sl, &job, &granted, err));
+        const char *name = cmd->list->lockers[i];
+        if (strcmp(name, "camera") == 0 || strcmp(name, "sound") == 0)
+            SL_TRY(grant_with_replacements(cmd, name, contact, err));
         else
-            sl_warn(cmd->sl, SL_TAG("grant-failed", .locker = job.locker),
+            sl_warn(cmd->sl, SL_TAG("grant-failed", .locker = name),
                     _("locker '%s' was not granted to '%s'; to grant it, use: safelight locker "
                       "grant"),
-                    job.locker, person->name);
+                    name, person->name);
     }
     person->progress.equipped = true;
     return SL_OK;
@@ -198,7 +213,7 @@ sl_rc sl_checklist_revoke_editor(struct sl_checklist_cmd *cmd, struct sl_checkli
     if (revoked.locker_count > 0 || person->progress.request_bytes > 0)
         sl_warn(cmd->sl, SL_TAG("revoked-key-reads", .name = name),
                 _("the key of '%s' is revoked, but can still read what it has unlocked\n"
-                  "  if somebody else may have it, see: safelight help seized"),
+                  "  those lockers are replaced: give the crews new kits"),
                 name);
     return SL_OK;
 }

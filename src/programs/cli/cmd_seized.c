@@ -94,6 +94,14 @@ static void print_revocation(struct sl_cli_out *o, const struct sl_seized_done *
         sl_cli_print(o, _("'%s' would be blocked.\n"), name.text);
 }
 
+static void print_replacement(struct sl_cli_out *o, const struct sl_seized_locker *l)
+{
+    sl_cli_print_wrapped(o,
+                         l->again ? _("  It was already replaced: new kits write to '%s'.\n")
+                                  : _("  It is replaced: new kits write to '%s'.\n"),
+                         sl_cli_escape(l->replacement).text);
+}
+
 static void print_exposed_locker(struct sl_cli_out *o, const struct sl_seized_locker *l)
 {
     const struct sl_cli_safe_text name = sl_cli_escape(l->name),
@@ -124,10 +132,7 @@ static void print_exposed_locker(struct sl_cli_out *o, const struct sl_seized_lo
             _("  Its replacement '%s' cannot be used until more keepers have its encrypted key.\n"),
             replacement.text);
     else
-        sl_cli_print_wrapped(o,
-                             l->again ? _("  It was already replaced: new kits write to '%s'.\n")
-                                      : _("  It is replaced: new kits write to '%s'.\n"),
-                             replacement.text);
+        print_replacement(o, l);
 }
 
 static void print_exposed_lockers(struct sl_cli_out *o, const struct sl_seized_done *result)
@@ -229,7 +234,7 @@ static void advise_new_kits(struct step_list *steps, const struct sl_seized_done
         steps, "new-kit",
         _("Replace each of these kits, unless it writes only to other lockers. Name all the "
           "lockers that the crew needs. Until it has the new kit, the crew goes on "
-          "offloading with the old one, and the thief can read those cards."));
+          "offloading with the old one, and the blocked key can read those cards."));
     for (size_t i = 0; i < result->old.kit_count; i++) {
         (void)snprintf(file, sizeof file, "%s.kit", result->old.kits[i].new_alias);
         (void)snprintf(arguments, sizeof arguments, "kit%s --out %s", lockers,
@@ -313,7 +318,7 @@ static void show_next_steps(struct step_list *steps, const struct sl_seized_done
     if (result->trustees)
         print_step_heading(
             steps, "trustees",
-            _("Tell the trustees to approve nothing for the seized key. A trustee who "
+            _("Tell the trustees to approve nothing for the blocked key. A trustee who "
               "reaches no keeper does not learn that it is revoked."));
     advise_access_for_editors(steps, result);
     if (result->old.kit_count > 0)
@@ -335,17 +340,10 @@ void sl_cli_outdated_kits_json(struct sl_json_writer *writer, const struct sl_ol
     sl_json_end(writer);
 }
 
-static void write_seized_json(struct sl_json_writer *writer, const struct sl_seized_done *result,
-                              bool dry_run)
+static void write_lockers_json(struct sl_json_writer *writer, const char *key,
+                               const struct sl_seized_done *result)
 {
-    sl_cli_json_name(writer, "alias", "alias64", result->alias);
-    sl_json_put_string(writer, "key", result->key);
-    sl_json_put_string(writer, "role", role_json_name(result->role));
-    sl_json_put_bool(writer, "trustees", result->trustees);
-    sl_json_put_bool(writer, "dry_run", dry_run);
-    sl_json_put_bool(writer, "revoked", result->revoked);
-    sl_json_put_bool(writer, "again", result->again);
-    sl_json_begin_array(writer, "lockers");
+    sl_json_begin_array(writer, key);
     for (size_t i = 0; i < result->locker_count; i++) {
         const struct sl_seized_locker *l = &result->lockers[i];
         sl_json_begin_object(writer, NULL);
@@ -359,6 +357,39 @@ static void write_seized_json(struct sl_json_writer *writer, const struct sl_sei
     }
     sl_json_end(writer);
     sl_cli_outdated_kits_json(writer, &result->old);
+}
+
+static void write_seized_json(struct sl_json_writer *writer, const struct sl_seized_done *result,
+                              bool dry_run)
+{
+    sl_cli_json_name(writer, "alias", "alias64", result->alias);
+    sl_json_put_string(writer, "key", result->key);
+    sl_json_put_string(writer, "role", role_json_name(result->role));
+    sl_json_put_bool(writer, "trustees", result->trustees);
+    sl_json_put_bool(writer, "dry_run", dry_run);
+    sl_json_put_bool(writer, "revoked", result->revoked);
+    sl_json_put_bool(writer, "again", result->again);
+    write_lockers_json(writer, "lockers", result);
+}
+
+void sl_cli_show_replaced_lockers(struct sl_cli *c, struct sl_json_writer *writer,
+                                  const struct sl_seized_done *result)
+{
+    struct step_list steps = { .c = c, .writer = writer };
+
+    for (size_t i = 0; i < result->locker_count; i++) {
+        const struct sl_seized_locker *l = &result->lockers[i];
+        if (l->state != SL_SEIZED_REPLACED)
+            continue;
+        sl_cli_print_wrapped(&c->out,
+                             _("The blocked key may be able to read locker '%s' for ever.\n"),
+                             sl_cli_escape(l->name).text);
+        print_replacement(&c->out, l);
+    }
+    write_lockers_json(writer, "replaced", result);
+    sl_json_begin_array(writer, "steps");
+    show_next_steps(&steps, result);
+    sl_json_end(writer);
 }
 
 /* After a failure no steps are listed, because the error message says what to do next. */

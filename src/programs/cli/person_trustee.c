@@ -7,6 +7,7 @@
 #include <safelight/mail.h>
 #include <safelight/page.h>
 #include <safelight/plugged.h>
+#include <safelight/seized.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
@@ -337,40 +338,20 @@ static sl_rc run_list_members(struct sl_cli *c, const struct person_args *args, 
     return sl_cli_list_key_holders(c, args->writer, false, err);
 }
 
-static void print_revocation(struct sl_cli *c, const char *name, const struct sl_member_revoked *r)
-{
-    char command[SL_CLI_COMMAND_BYTES];
-
-    sl_cli_work_print_blocked(&c->out, name, false);
-    sl_cli_print_wrapped(
-        &c->out, "%s",
-        _("Revoking removes no access. The revoked person can still read the same lockers,\n"
-          "including all future cards, until the kits encrypt to a new locker.\n"));
-    if (r->locker_count > 0)
-        sl_cli_print(&c->out, "%s",
-                     _("Lockers that the revoked person was granted or has requested:\n"));
-    for (unsigned i = 0; i < r->locker_count; i++)
-        sl_cli_print(&c->out, "  %s\n", sl_cli_escape(r->lockers[i]).text);
-    sl_cli_format_suggested_command(c, "seized ", sl_shell_quoted(name).text, command);
-    sl_cli_print(&c->out, _("To protect future cards, replace their lockers:\n  %s\n"), command);
-    sl_cli_print_wrapped(
-        &c->out, "%s",
-        _("The revoked person also knows the keepers' credentials: change those at each\n"
-          "keeper.\n"));
-}
-
 static sl_rc run_revoke_member(struct sl_cli *c, const struct person_args *args, struct sl_err *err)
 {
     struct sl_cli_work_question q = {
         .c = c, .writer = args->writer, .options = args->work, .dry_run = args->dry_run
     };
-    struct sl_key_revoke job = { .again = args->again };
+    SL_AUTO_CLEAR(seized_done) replaced = { 0 };
+    struct sl_key_revoke job = { .again = args->again, .replaced = &replaced };
     struct sl_member_revoked result;
 
     SL_TRY(sl_cli_get_args(c, 1, 1, "NAME", &job.name, err));
     SL_TRY(sl_cli_work_revoke_key(&q, job, &result, err));
     if (!args->dry_run)
-        print_revocation(c, job.name, &result);
+        sl_cli_work_print_blocked(&c->out, job.name, false);
+    sl_cli_show_replaced_lockers(c, args->writer, &replaced);
     sl_json_begin_array(args->writer, "lockers");
     for (unsigned i = 0; i < result.locker_count; i++) {
         sl_json_begin_object(args->writer, NULL);
