@@ -13,6 +13,7 @@
 #include "journal/answered.h"
 #include "journal/missing_parts.h"
 #include "journal/newer_entries.h"
+#include "journal/news_count.h"
 #include "journal/unsent_entries.h"
 #include "restore/holders.h"
 #include "select/hidden_rolls.h"
@@ -278,6 +279,36 @@ sl_rc sl_restore_advice_fail_entries_missing(struct sl_err *err)
           "  connect the other keepers"));
 }
 
+static sl_rc fail_if_server_refuses(const struct sl_journal *j, struct sl_err *err)
+{
+    const uint32_t refusing = sl_news_count_refusing_servers(j);
+
+    if (refusing == 0)
+        return SL_OK;
+    const char *alias = j->vault->keepers[__builtin_ctz(refusing)].alias;
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("server-may-have-news", .keeper = alias),
+                      _("do not trust these rolls yet: only keeper '%s' may know of a seized key\n"
+                        "  enter its new password or key, and restore again; if it is gone for "
+                        "ever, run: safelight keeper lost %s"),
+                      alias, sl_shell_quoted(alias).text);
+}
+
+sl_rc sl_restore_advice_require_keepers(struct sl *sl, const struct sl_production *prod,
+                                        const struct sl_journal *j, bool will_run_again, sl_rc rc,
+                                        struct sl_err *err)
+{
+    const struct sl_hidden_rolls hidden =
+        sl_hidden_rolls_find_at_keepers(prod, j, SL_HIDING_SETS_OPEN);
+
+    if (rc == SL_OK)
+        rc = fail_if_server_refuses(j, err);
+    if (rc == SL_OK && sl_hidden_rolls_are_possible(hidden) &&
+        (hidden.whole_set || !will_run_again))
+        return sl_hidden_rolls_fail(prod->vault, hidden, err);
+    sl_hidden_rolls_warn(sl, prod->vault, hidden);
+    return rc;
+}
+
 sl_rc sl_restore_advice_require_every_roll(struct sl *sl, const struct sl_production *prod,
                                            const struct sl_restore *job,
                                            const struct sl_selection *selection, sl_rc rc,
@@ -285,11 +316,7 @@ sl_rc sl_restore_advice_require_every_roll(struct sl *sl, const struct sl_produc
 {
     if (!may_mean_unlisted_rolls(job, selection->journal))
         return rc;
-    const struct sl_hidden_rolls hidden =
-        sl_hidden_rolls_find_at_keepers(prod, selection->journal, SL_HIDING_SETS_OPEN);
-    if (rc == SL_OK && hidden.whole_set)
-        return sl_hidden_rolls_fail(prod->vault, hidden, err);
-    sl_hidden_rolls_warn(sl, prod->vault, hidden);
+    rc = sl_restore_advice_require_keepers(sl, prod, selection->journal, job->dry_run, rc, err);
     if (rc == SL_OK && may_mean_newer_parts(job, selection->journal))
         return sl_newer_entries_fail(selection->journal, err);
     if (rc == SL_OK && !sl_journal_is_only_from_parcels(selection->journal) &&

@@ -28,7 +28,13 @@ void sl_restore_advice_explain_not_found(struct sl *sl, const struct sl_producti
 
 /* Returns the unplugged disks, which need no warning: a roll that fails names its own (SHOOT-6). */
 uint32_t sl_restore_advice_disks_not_to_name(const struct sl_journal *j);
-/* If the job asks for a locker or a pattern, fails or warns when rolls may be left out (AWAY-6).
+/* Ends every restore that does not name its rolls. It fails if unread keepers may hold more rolls,
+ * or a revocation (AWAY-6). With `will_run_again`, it only warns of rolls, unless a whole set is
+ * silent. `rc` is the result of the restore; a failure is passed on. */
+sl_rc sl_restore_advice_require_keepers(struct sl *sl, const struct sl_production *prod,
+                                        const struct sl_journal *j, bool will_run_again, sl_rc rc,
+                                        struct sl_err *err);
+/* If the job asks for a locker or a pattern, fails when rolls may be left out (AWAY-6).
  * `rc` is the result of the restore; a failure is passed on. */
 sl_rc sl_restore_advice_require_every_roll(struct sl *sl, const struct sl_production *prod,
                                            const struct sl_restore *job,

@@ -338,8 +338,7 @@ static sl_rc fail_if_rolls_may_be_unlisted(const struct film_restore *run, struc
     return SL_OK;
 }
 
-static sl_rc restore_and_judge(struct film_restore *run, struct sl_hidden_rolls hidden,
-                               struct sl_err *err)
+static sl_rc restore_and_judge(struct film_restore *run, struct sl_err *err)
 {
     sl_rc rc = restore_surveyed_rolls(run, err);
 
@@ -348,10 +347,8 @@ static sl_rc restore_and_judge(struct film_restore *run, struct sl_hidden_rolls 
     if (rc == SL_OK)
         rc = fail_if_film_incomplete(run, err);
     /* With --new, the next run brings what this one could not see (AWAY-6). */
-    if (rc == SL_OK && sl_hidden_rolls_are_possible(hidden) &&
-        (hidden.whole_set || !run->job->only_new))
-        return sl_hidden_rolls_fail(run->prod->vault, hidden, err);
-    sl_hidden_rolls_warn(run->sl, run->prod->vault, hidden);
+    rc = sl_restore_advice_require_keepers(run->sl, run->prod, run->selection->journal,
+                                           run->job->only_new, rc, err);
     return rc == SL_OK ? fail_if_rolls_may_be_unlisted(run, err) : rc;
 }
 
@@ -391,7 +388,7 @@ sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
                                 .selection = &selection,
                                 .copies = &copies,
                                 .result = ret };
-    return restore_and_judge(&run, hidden, err);
+    return restore_and_judge(&run, err);
 }
 
 void sl_restored_all_clear(struct sl_restored_all *restored)

@@ -86,6 +86,7 @@ as reza --passphrase-file right passphrase change --new-no-passphrase >/dev/null
 # --- new credentials
 that a_kit__lacks_the_credentials_to_write yields 0 "said('no-write-credentials', keeper='far')" \
     as reza kit camera --out early.kit --new-no-passphrase
+opens reza camera ana bo >/dev/null 2>&1
 renew() { stop && (umask 077 && "$SAFELIGHT" keep renew --root far film >new.access) && start; }
 that the_password__changes renew
 that a_trustee__is_sent_to_keeper_move fails 6 "keeper move far --access" as ana requests
@@ -95,6 +96,14 @@ reads_disks() {
 }
 that a_reader_of_a_disk__is_told_what_it_may_miss \
     eval 'reads_disks && heard_kind server-may-have-news "keeper move far --access"'
+distrusts() { # WHAT...: all three disks are connected, so no roll can be hidden
+    rm -rf out && mv off/drawer/shut/* keepers
+    yields 6 "j.error_message.kind == 'server-may-have-news'" as reza restore "$@" out
+    distrusted=$?
+    unplug_all && return "$distrusted"
+}
+that a_restore_of_the_film__is_not_trusted distrusts --all
+that "  nor_one_of_a_locker" distrusts camera
 move() { for mover; do as "$mover" keeper move far --access new.access || return 1; done; }
 that "  which_works" eval 'move ana bo reza && as ana requests'
 that a_kit__is_made_without_a_warning \

@@ -41,12 +41,13 @@ rm -r keepers/a/*/*
 that an_emptied_disk__is_not_read saves 6 A1 b reader --all
 afresh one-set c
 that two_disks_away__let_new_rolls_only_warn saves 0 A1 ab reader --all --new
-that "  and_a_locker" saves 0 A1 ab reader camera
 that "  and_a_dry_run" \
     yields 0 "said('later-rolls-unlisted') and j.unread_keepers == ['a', 'b']" \
     as reader restore --all --dry-run
 that "  and_do_not_concern_a_named_roll" saves 0 A1 "" reader camera/A1
 that "  but_fail_the_whole_film" saves 6 A1 ab reader --all
+that "  and_a_locker" saves 6 A1 ab reader camera
+that "  and_a_pattern" saves 6 A1 ab reader "camera/A?"
 that "  and_a_report" reports 3 reader
 confirms() { loses a && as reader keeper lost --asked && saves 6 A1 b reader --all; }
 that a_lost_disk__may_leave_the_last_copy_elsewhere confirms
@@ -56,6 +57,13 @@ replaced() {
 that "  also_after_a_replacement" replaced
 met() { only bci && as reader keeper fill c && only ci && saves 0 "A1 A2" "" reader --all; }
 that "  until_that_disk_is_read" met
+afresh one-set bci
+stops_counting() {
+    as reader keeper add "$(disk i)" --replaces a &&
+        yields 0 "[k.name for k in j.keepers if k.lost] == ['a']" as reader status
+}
+that a_replaced_disk__stops_counting stops_counting
+that "  but_none_replaces_itself" leaves 2 as reader keeper add "$(disk i)" --replaces i
 afresh one-set c
 all_lost() { loses a b && saves 0 A1 "" reader --all; }
 that lost_disks__hide_nothing all_lost

@@ -148,7 +148,7 @@ export function keeperReport(answer?: Restored, path?: string) {
 
 /** Advice, if data could not be rebuilt while some keepers were not connected. */
 export function tooFewKeepers(answer: Restored, path?: string) {
-    if (failedWith(answer, ...SERVER_REFUSALS))
+    if (failedWith(answer, ...SERVER_REFUSALS, "server-may-have-news", "locker-locked"))
         return problemOf(answer);
     if (failedWith(answer, UNCONFIRMED))
         return false;

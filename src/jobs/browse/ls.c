@@ -12,6 +12,7 @@
 #include "context/later_lockers.h"
 #include "context/production.h"
 #include "context/received.h"
+#include "home/later_lockers.h"
 #include "journal/later_lockers.h"
 #include "journal/roll_name.h"
 #include "members/revoked_rolls.h"
@@ -153,7 +154,7 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *listing, struct sl_j
 }
 
 static sl_rc list_rolls_of_locker(struct sl *sl, struct listing_state *listing,
-                                  struct sl_journal *j, int locker, bool include_locker,
+                                  struct sl_journal *j, int locker, bool is_overview,
                                   struct sl_err *err)
 {
     const struct sl_vault *v = listing->prod->vault;
@@ -163,11 +164,13 @@ static sl_rc list_rolls_of_locker(struct sl *sl, struct listing_state *listing,
                                  .readable = v->locker_identities[locker] != NULL,
                                  .whole = true };
 
-    if (include_locker)
+    if (is_overview)
         SL_TRY(listing->callback(listing->ctx, &line, err));
     for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (roll.locker == locker)
+        /* In the overview, each replacement has its own heading. */
+        if (roll.locker == locker ||
+            (!is_overview && sl_later_locker_replaces(v, roll.locker, locker)))
             SL_TRY(list_roll(sl, listing, j, &roll, err));
     }
     return SL_OK;
@@ -409,7 +412,7 @@ sl_rc sl_list_with_trust(struct sl *sl, const struct sl_list_job *job, struct sl
         struct sl_err cause = { 0 };
         sl_rc rc =
             (job->proxies ? list_proxy_clips : list_query)(sl, &listing, j, job->what[i], &cause);
-        sl_later_lockers_warn_replaced(sl, j, job->what[i], false);
+        (void)sl_later_lockers_warn_locked(sl, j, job->what[i]);
         SL_TRY(sl_journal_io_status(j, err));
         if (rc != SL_OK && rc != SL_E_MISSING)
             return sl_fail_from(err, rc, &cause);

@@ -267,66 +267,78 @@ sl_rc sl_later_lockers_resolve_name(struct sl_production *prod, struct sl_journa
                : SL_OK;
 }
 
-/* ---- Warning that newer rolls are in a replacement locker ---- */
+/* ---- Warning of the locked lockers in a chain of replacements ---- */
 
-static void warn_of_replacement_locker(struct sl *sl, const struct sl_journal *j, const char *old,
-                                       const struct sl_journal_later_locker *l, bool readable_too)
+static bool warn_of_locked_replacements(struct sl *sl, const struct sl_journal *j, int old)
 {
-    const int locker = sl_vault_find_locker_by_id(j->vault, &l->announced.id, 0);
-    size_t rolls = 0;
-
-    if (locker < 0 || j->vault->locker_identities[locker] == NULL) {
-        struct sl_err locked = { 0 };
-        (void)sl_production_fail_locker_locked(j->vault, l->local_name, &locked);
-        sl_warn(sl,
-                SL_TAG("locker-replaced", .locker = old, .name = l->local_name, .cause = &locked),
-                _("newer rolls of '%s' are in its replacement '%s': %s"), old, l->local_name,
-                locked.text);
-        return;
-    }
-    for (size_t i = 0; i < j->roll_count; i++)
-        rolls += sl_journal_roll_at(j, i).locker == locker ? 1 : 0;
-    if (readable_too)
-        sl_warn(sl, SL_TAG("locker-replaced", .locker = old, .name = l->local_name),
-                N_("locker '%s' was replaced by '%s', which has %zu roll\n"
-                   "  to include it, use the name '%s*'",
-                   "locker '%s' was replaced by '%s', which has %zu rolls\n"
-                   "  to include them, use the name '%s*'",
-                   rolls),
-                old, l->local_name, rolls, old);
-}
-
-static void warn_of_replacement_lockers(struct sl *sl, const struct sl_journal *j, int old,
-                                        bool readable_too)
-{
+    const struct sl_vault *v = j->vault;
     unsigned reported = 0;
 
     for (size_t i = 0; i < j->later_lockers.count && reported < REPORTED_MAX; i++) {
         const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
-        if (!sl_id_equal(&l->chain_root, sl_later_locker_original_locker_id(j->vault, old)) ||
-            l->depth <= j->vault->later[old].depth)
+        const int locker = sl_vault_find_locker_by_id(v, &l->announced.id, 0);
+        struct sl_err locked = { 0 };
+        if (!sl_id_equal(&l->chain_root, sl_later_locker_original_locker_id(v, old)) ||
+            l->depth <= v->later[old].depth ||
+            (locker >= 0 && v->locker_identities[locker] != NULL))
             continue;
-        warn_of_replacement_locker(sl, j, j->vault->lockers[old].alias, l, readable_too);
+        (void)sl_production_fail_locker_locked(v, l->local_name, &locked);
+        sl_warn(sl,
+                SL_TAG("locker-replaced", .locker = v->lockers[old].alias, .name = l->local_name,
+                       .cause = &locked),
+                _("newer rolls of '%s' are in its replacement '%s': %s"), v->lockers[old].alias,
+                l->local_name, locked.text);
         reported++;
     }
+    return reported > 0;
 }
 
-void sl_later_lockers_warn_replaced(struct sl *sl, const struct sl_journal *j, const char *path,
-                                    bool replacements_included)
+bool sl_later_lockers_has_unlocked_replacement(const struct sl_vault *v, int old)
 {
+    for (int i = 0; i < (int)v->locker_count; i++)
+        if (sl_later_locker_replaces(v, i, old) && v->locker_identities[i] != NULL)
+            return true;
+    return false;
+}
+
+static bool warn_if_only_replacement_is_unlocked(struct sl *sl, const struct sl_vault *v, int old)
+{
+    struct sl_err locked = { 0 };
+
+    if (v->locker_identities[old] != NULL || !sl_later_lockers_has_unlocked_replacement(v, old))
+        return false;
+    (void)sl_production_fail_locker_locked(v, v->lockers[old].alias, &locked);
+    sl_warn(sl, SL_CAUSE(&locked), "%s", locked.text);
+    return true;
+}
+
+bool sl_later_lockers_warn_locked(struct sl *sl, const struct sl_journal *j, const char *path)
+{
+    const struct sl_vault *v = j->vault;
     char name[SL_ALIAS_MAX + 1];
+    bool is_locked = false;
 
     if (j->later_lockers.count == 0 || path == NULL)
-        return;
+        return false;
     const size_t len = strcspn(path, "/*");
-    const bool is_whole_locker = path[len + strspn(path + len, "/")] == '\0';
-    const bool is_pattern = strpbrk(path, "*?[") != NULL;
     (void)snprintf(name, sizeof name, "%.*s", len > SL_ALIAS_MAX ? 0 : (int)len, path);
-    const int old = sl_vault_find_locker(j->vault, name);
-    if (old >= 0 && (is_whole_locker || is_pattern))
-        warn_of_replacement_lockers(sl, j, old, is_whole_locker && !replacements_included);
+    const int old = sl_vault_find_locker(v, name);
+    const char *roll = old >= 0 ? path + len + strspn(path + len, "/") : path;
+    if (roll[0] != '\0' && strcspn(roll, "*?[") >= strcspn(roll, "/"))
+        return false;
+    if (old >= 0)
+        is_locked = warn_if_only_replacement_is_unlocked(sl, v, old);
     /* A pattern without a locker, such as "*.MXF", applies to every unlocked locker. */
-    for (int i = 0; old < 0 && is_pattern && i < (int)j->vault->locker_count; i++)
-        if (j->vault->locker_identities[i] != NULL)
-            warn_of_replacement_lockers(sl, j, i, false);
+    for (int i = 0; i < (int)v->locker_count; i++)
+        if (old >= 0 ? i == old : roll[0] != '\0' && v->locker_identities[i] != NULL)
+            is_locked |= warn_of_locked_replacements(sl, j, i);
+    return is_locked && sl_production_count_locked_parts(j) > 0;
+}
+
+sl_rc sl_later_lockers_fail_locked(struct sl_err *err)
+{
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("locker-locked"),
+        _("rolls may be left out, because this key folder cannot read every locker\n"
+          "  get the missing key, and repeat the command; see: safelight locker list"));
 }

@@ -26,11 +26,12 @@ sl_rc sl_later_lockers_resolve_name(struct sl_production *prod, struct sl_journa
  * SL_E_USAGE if several have that name. Otherwise it returns SL_OK. `j` may be NULL. */
 sl_rc sl_later_lockers_fail_if_locked(const struct sl_vault *v, const struct sl_journal *j,
                                       const char *name, struct sl_err *err);
-/* If `path` is a whole locker that was replaced, names each replacement and its number of rolls.
- * For a pattern, or if the command has `replacements_included` them anyway, it names only the
- * replacements that this home cannot read. */
-void sl_later_lockers_warn_replaced(struct sl *sl, const struct sl_journal *j, const char *path,
-                                    bool replacements_included);
+bool sl_later_lockers_has_unlocked_replacement(const struct sl_vault *v, int old);
+/* A locker's name includes its replacements (LATER-11). If `path` is a locker or a pattern for
+ * rolls, this names those that this home cannot read. Returns whether rolls may be in them; the
+ * command then does what it can, and ends with sl_later_lockers_fail_locked(). */
+bool sl_later_lockers_warn_locked(struct sl *sl, const struct sl_journal *j, const char *path);
+sl_rc sl_later_lockers_fail_locked(struct sl_err *err);
 
 /* Decrypts the key in a GRANT entry for this person. The caller owns *ret. */
 sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journal_entry *e,

@@ -208,6 +208,12 @@ static sl_rc find_roll_by_name_or_number(const struct sl_journal *j, struct sl_v
                    sl_message_escape(typed, text, sizeof text));
 }
 
+static bool is_pattern_for_replacement(const struct sl_journal *j, int locker, struct sl_view roll)
+{
+    return strcspn((const char *)roll.at, "*?[") < roll.len &&
+           sl_later_lockers_has_unlocked_replacement(j->vault, locker);
+}
+
 static void set_subpath(const char *at, struct sl_production_path *ret)
 {
     ret->subpath = sl_view_of(at);
@@ -250,7 +256,7 @@ static sl_rc resolve_path_components(const struct sl_production *prod, const str
     if (ret->roll == NULL)
         SL_TRY(find_roll_by_number(j, roll, ret, err));
     /* Without the locker's key its rolls are invisible, so report that the locker is locked. */
-    if (ret->roll == NULL)
+    if (ret->roll == NULL && !is_pattern_for_replacement(j, ret->locker, roll))
         SL_TRY(sl_production_require_unlocked(prod, ret->locker, err));
     if (ret->roll == NULL) {
         struct sl_roll suggestion;

@@ -8,6 +8,7 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "context/files.h"
+#include "context/later_lockers.h"
 #include "context/received.h"
 #include "context/recipients.h"
 #include "handover/hand_over_output.h"
@@ -198,14 +199,16 @@ static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod
     };
     struct sl_err cause = { 0 };
     const sl_rc rc = sl_selection_resolve(sl, prod, &restore_job, selection, &cause);
+    const bool lacks_key = sl_restore_warn_of_locked_lockers(sl, &restore_job, selection->journal);
 
-    sl_restore_warn_of_replaced_lockers(sl, &restore_job, selection->journal);
     if (selection->journal != NULL && job->used_in_count == 0 && rc != SL_E_REFUSED)
         SL_TRY(refuse_locker_arguments(prod, &restore_job, selection->journal, err));
     if (selection->journal != NULL && rc == SL_E_MISSING && restore_job.word_count == 1)
         return fail_with_ls_hint(prod, selection->journal, restore_job.words[0], &cause, err);
     if (rc != SL_OK)
         return sl_fail_from(err, rc, &cause);
+    if (lacks_key)
+        return sl_later_lockers_fail_locked(err);
     *unconfirmed = selection->unconfirmed;
     SL_TRY(sl_selection_finish(sl, prod, selection, err));
     if (job->used_in_count == 0)

@@ -7,11 +7,13 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/later_lockers.h"
 #include "members/revoked_rolls.h"
 #include "packing/journal_clips.h"
 #include "packing/run.h"
 #include "packing/source_journal.h"
 #include "select/misread.h"
+#include "select/restore_warnings.h"
 #include "select/used_in.h"
 
 static sl_rc name_whole_roll(struct sl_packing *run, size_t index, struct sl_err *err)
@@ -79,6 +81,11 @@ static sl_rc name_selection(struct sl_packing *run, const struct sl_restore *cli
     }
     for (size_t i = 0; i < selection->rolls.count; i++)
         SL_TRY(name_selected_roll(run, selection, i, err));
+    if (sl_restore_warn_of_locked_lockers(run->sl, clips, selection->journal)) {
+        struct sl_err cause = { 0 };
+        (void)sl_later_lockers_fail_locked(&cause);
+        sl_packing_report_omission(run, &cause);
+    }
     if (run->named.count > 0)
         return SL_OK;
     if (run->result->left_out > 0)

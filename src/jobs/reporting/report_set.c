@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/later_lockers.h"
 #include "context/received.h"
 #include "journal/roll_name.h"
 #include "members/identity.h"
@@ -86,6 +87,10 @@ static sl_rc select_rolls_by_name(struct set_report *r, const char *name, struct
         rc = sl_production_resolve_path(&r->prod, r->journal, name, &path, &cause);
     }
     *locked = rc == SL_E_REFUSED ? cause : (struct sl_err){ 0 };
+    /* Without a locker, a pattern gives each locked roll a row of its own. */
+    if (rc != SL_E_REFUSED && strcspn(name, "*?[") > strcspn(name, "/") &&
+        sl_later_lockers_warn_locked(r->sl, r->journal, name))
+        (void)sl_later_lockers_fail_locked(locked);
     r->may_miss_rolls |= sl_find_has_wildcards(name);
     for (size_t i = 0; i < sl_journal_total_roll_count(r->journal); i++) {
         const struct sl_roll roll = sl_journal_roll_at(r->journal, i);

@@ -64,19 +64,16 @@ void sl_restore_warn_of_all_keeper_faults(struct sl *sl, const struct sl_vault *
     sl_restore_warn_of_faulty_keepers(sl, v, r, none, 0);
 }
 
-/* Names the lockers that replace the requested ones. This is done after a failure too,
- * because the rolls that were not found may be in them. */
-void sl_restore_warn_of_replaced_lockers(struct sl *sl, const struct sl_restore *job,
-                                         const struct sl_journal *j)
+/* This is done after a failure too, because the rolls that were not found may be in them. */
+bool sl_restore_warn_of_locked_lockers(struct sl *sl, const struct sl_restore *job,
+                                       const struct sl_journal *j)
 {
     const char *const *args = job->words != NULL ? job->words : &job->what;
     const size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;
+    bool may_lack_rolls = j != NULL && count == 0 && sl_later_lockers_warn_locked(sl, j, "*");
 
-    if (j == NULL)
-        return;
-    for (size_t i = 0; i < count; i++)
-        sl_later_lockers_warn_replaced(sl, j, args[i], job->used_in_count > 0);
-    for (size_t i = 0; count == 0 && i < j->vault->locker_count; i++)
-        if (j->vault->locker_identities[i] != NULL)
-            sl_later_lockers_warn_replaced(sl, j, j->vault->lockers[i].alias, true);
+    for (size_t i = 0; j != NULL && i < count; i++)
+        may_lack_rolls |= sl_later_lockers_warn_locked(sl, j, args[i]);
+    /* A cut reports the clips that it misses. */
+    return may_lack_rolls && job->used_in_count == 0;
 }

@@ -15,6 +15,6 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                                        const struct sl_restored *r,
                                        const uint64_t unrepairable[SL_KEEPERS_MAX],
                                        uint32_t unplugged);
-/* Name the lockers that replace those of the job's arguments. `j` may be NULL. */
-void sl_restore_warn_of_replaced_lockers(struct sl *sl, const struct sl_restore *job,
-                                         const struct sl_journal *j);
+/* Calls sl_later_lockers_warn_locked() for the job's arguments. `j` may be NULL. */
+bool sl_restore_warn_of_locked_lockers(struct sl *sl, const struct sl_restore *job,
+                                       const struct sl_journal *j);

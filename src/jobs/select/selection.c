@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/later_lockers.h"
 #include "home/later_lockers.h"
 #include "journal/missing_parts.h"
 #include "journal/roll_name.h"
@@ -91,15 +92,6 @@ static sl_rc select_versions(struct resolver *resolver, const struct sl_roll_ver
     return SL_OK;
 }
 
-/* With --used-in, a locker such as `camera` includes the lockers that replace it. */
-static bool is_roll_in_locker(const struct resolver *resolver, const struct sl_roll *roll,
-                              int locker)
-{
-    return roll->locker == locker ||
-           (resolver->job->used_in_count > 0 &&
-            sl_later_locker_replaces(resolver->prod->vault, roll->locker, locker));
-}
-
 static sl_rc select_all_rolls_of_locker(struct resolver *resolver, int locker, struct sl_err *err)
 {
     const struct sl_journal *j = resolver->journal;
@@ -108,7 +100,7 @@ static sl_rc select_all_rolls_of_locker(struct resolver *resolver, int locker, s
     resolver->left_out.met = false;
     for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (roll.locker >= 0 && is_roll_in_locker(resolver, &roll, locker))
+        if (roll.locker == locker || sl_later_locker_replaces(j->vault, roll.locker, locker))
             SL_TRY(select_roll_if_allowed(resolver, &roll, &any, err));
     }
     resolver->selection->in_folders = true;
@@ -263,7 +255,9 @@ static sl_rc resolve_argument(struct resolver *resolver, const char *arg, struct
                 resolver->sl, resolver->prod, resolver->selection->journal, NULL, arg, &cause, err);
         return any ? SL_OK : add_search_term(resolver, sl_view_of(arg), NULL, &cause, err);
     }
-    SL_TRY(sl_production_require_unlocked(resolver->prod, path.locker, err));
+    if (path.roll != NULL ||
+        !sl_later_lockers_has_unlocked_replacement(resolver->prod->vault, path.locker))
+        SL_TRY(sl_production_require_unlocked(resolver->prod, path.locker, err));
     if (path.roll == NULL)
         return select_all_rolls_of_locker(resolver, path.locker, err);
     if (path.roll->revoked && !resolver->job->revoked)

@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "format/newer_entry.h"
+#include "home/later_lockers.h"
 #include "journal/internal.h"
 #include "journal/roles.h"
 
@@ -68,7 +69,8 @@ bool sl_newer_entries_may_hide_parts(const struct sl_journal *j, int locker)
     for (size_t i = 0; j->newer > 0 && i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         if (counts_as_newer(&e) && e.kind == SL_ENTRY_PART && e.locker >= 0 &&
-            (locker < 0 || e.locker == locker))
+            (locker < 0 || e.locker == locker ||
+             sl_later_locker_replaces(j->vault, e.locker, locker)))
             return true;
     }
     return j->tables->newer.count > 0;

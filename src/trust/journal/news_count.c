@@ -70,6 +70,17 @@ struct sl_news_count sl_news_count_majority_of_disks(const struct sl_journal *j,
                       SL_NEWS_MAJORITY);
 }
 
+uint32_t sl_news_count_refusing_servers(const struct sl_journal *j)
+{
+    uint32_t refusing = 0;
+
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if (j->keepers[i].unreachable &&
+            sl_meaning_has_kind(&j->keepers[i].first_error.meaning, "server-refuses"))
+            refusing |= 1u << i;
+    return refusing & sl_news_count_servers(j->vault);
+}
+
 uint32_t sl_news_count_emptied_keepers(const struct sl_journal *j)
 {
     uint32_t holders = 0;

@@ -25,6 +25,9 @@ struct sl_news_count {
 uint32_t sl_news_count_all_servers(const struct sl_vault *v);
 /* Returns those of them that are counted. */
 uint32_t sl_news_count_servers(const struct sl_vault *v);
+/* Returns the counted servers that refuse this key folder's credentials. Those are changed after a
+ * seizure, and the revocation may be only there. */
+uint32_t sl_news_count_refusing_servers(const struct sl_journal *j);
 
 /* Counts `keepers` among the servers or, without a server, in each set in use. If `j` is NULL, the
  * key folder's notes say which set that is. */
