@@ -118,6 +118,28 @@ def new_disk(page, world, name):
     page.choose_folders(world.top / name)
 
 
+def make_kits_with_old_passphrases(page, world):
+    """A generated one counts by its form; a self-chosen one must open a kit on the stick."""
+    page.click("new-kit")
+    page.answer("kit-name", name="crew")
+    page.click("stick")
+    page.choose_folders(world.top / "out")
+    for own in ("Maryam1370", "1111 1111 1111 1111 1111 1111"):
+        page.answer("kit-passphrase", first=own, twice=own)
+        page.reads("or that of the old kit", ".wrong")
+    page.look("kit-passphrase-refused")
+    page.answer("kit-passphrase", first=KIT_PASSPHRASE, twice=KIT_PASSPHRASE)
+    page.click("continue")
+    page.click("new-kit")
+    page.answer("kit-name", name="second")
+    page.click("stick")
+    page.choose_folders(world.top / "old-stick")
+    page.answer("kit-passphrase", first="Maryam1370", twice="Maryam1370")
+    page.has(".wrong")
+    page.answer("kit-passphrase", first="green apples", twice="green apples")
+    page.click("continue")
+
+
 def the_film_continues_on_new_disks(top):
     """SHOOT-8, with one old disk, a break after the first new one, and a later closing."""
     world = film_with_c_behind(top / "full")
@@ -148,24 +170,7 @@ def the_film_continues_on_new_disks(top):
         page.click("later")
         page.at("set-kit")
         page.look("set-kit")
-        page.click("new-kit")
-        page.answer("kit-name", name="crew")
-        page.click("stick")
-        page.choose_folders(world.top / "out")
-        for own in ("Maryam1370", "1111 1111 1111 1111 1111 1111"):
-            page.answer("kit-passphrase", first=own, twice=own)
-            page.reads("or that of the old kit", ".wrong")
-        page.look("kit-passphrase-refused")
-        page.answer("kit-passphrase", first=KIT_PASSPHRASE, twice=KIT_PASSPHRASE)
-        page.click("continue")
-        page.click("new-kit")
-        page.answer("kit-name", name="second")
-        page.click("stick")
-        page.choose_folders(world.top / "old-stick")
-        page.answer("kit-passphrase", first="Maryam1370", twice="Maryam1370")
-        page.has(".wrong")
-        page.answer("kit-passphrase", first="green apples", twice="green apples")
-        page.click("continue")
+        make_kits_with_old_passphrases(page, world)
         page.click("no-more-kits")
         page.reads("Keep the old kit", "#at-set-added")
         page.look("set-added")
