@@ -356,7 +356,8 @@ static inline void desk_found(void)
     for (unsigned i = 0; i < DISKS; i++)
         (void)machine_disk(&desk.m, PATHS[i], PATHS[i]);
     desk.w = (struct world){ .keepers = KEEPERS, .need = NEED };
-    CHECK_EQ(world_found(&desk.w, &desk.m.os), SL_OK);
+    CHECK_EQ(world_found_only_key(&desk.w, &desk.m.os), SL_OK);
+    CHECK_EQ(world_home(&desk.w, &desk.m.os, SL_HOME_ABROAD, "abroad/spare-key"), SL_OK);
     struct sl *sl = world_start(&desk.w, &desk.m.os);
     const struct sl_kit_make job = { .at = world_at(&desk.w, "abroad"),
                                      .lockers = lockers,

@@ -579,7 +579,7 @@ static void found(struct hunt *h, struct shape *s)
     if (s->trustees)
         hunt_found_with_trustees(&h->w, &h->m.os);
     else
-        CHECK_EQ(world_found(&h->w, &h->m.os), SL_OK);
+        CHECK_EQ(world_found_only_key(&h->w, &h->m.os), SL_OK);
     if (h->w.rc != SL_OK)
         printf("# %s\n", h->w.err.text);
     if (!s->trustees) {

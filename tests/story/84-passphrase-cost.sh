@@ -58,6 +58,7 @@ that "low_memory__keeps_a_small_home_small" writes 15 bo at bo trustee accept bo
 that "passphrase_change__raises_every_file" writes 18 bo at bo passphrase change $new
 that "passphrase_change__lowers_none" writes 18 bo at bo passphrase change $new --low-memory
 that "init__without_trustees" writes 18 solo init solo film
+that "its_key__is_copied" copy_key at solo
 that "a_home_on_set__costs_18" writes 18 on-set at solo home on-set --out=on-set $new
 that "low_memory__creates_a_kit_at_15" writes 15 a.kit at solo kit camera --out=a.kit $new \
     --low-memory
@@ -117,9 +118,9 @@ that "person_restore__offers_them" offers --home=p6 person restore --name=p2 --o
 that "  and_costs_18" cost 18 p6
 that "setup_start__offers_them" offers --home=p7 setup start film --situation=alone
 that "  and_costs_18_too" cost 18 p7
+that "home_abroad__offers_them" offers --home=p1 $old home abroad --out=p4
 that "kit__offers_them" offers --home=p1 $old kit camera --out=p.kit
 tail -n 1 offered | xargs >phrase-kit
-that "home_abroad__offers_them" offers --home=p1 $old home abroad --out=p4
 that "home_on_set__offers_them" offers --home=p1 $old home on-set --out=p5
 that "passphrase_change__offers_them" offers --home=p1 $old passphrase change
 that "  for_a_kit_too" offers --home=set --passphrase-file=phrase-kit passphrase change --kit=p.kit

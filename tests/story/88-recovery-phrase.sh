@@ -16,6 +16,8 @@ on_paper director >paper
 that "person_words__shows_24" is "$(as director person words | grep -c '^ *[0-9]*\. [a-z]* ')" 6
 that "person_words__are_not_asked_for_in_arguments" leaves 2 as director person words fly fox
 small_card card
+test_paper() { as director person words --test --words-fd 3 3<paper; }
+that "the_phrase__is_tested" test_paper
 that "offload__goes_on_as_ever" as director offload card --to camera --roll A001
 cp -a keepers/2 copy && rm -r homes/director keepers
 that "restore__of_words_alone_wants_a_place" leaves 2 as new person restore
