@@ -80,6 +80,7 @@ static void location_search__ignores_chance_prose_and_empty_tags(void)
         SAMPLE("\xa9xyz\0\x12\x15\xc7+00.0000+000.0000/"),
         SAMPLE("loci\0\0\0\0\x15\xc7\0\0\0\0\0\0\0\0\0\0"),
         SAMPLE("+12.3456+065.4321/"), /* dark pixels of uncompressed video */
+        SAMPLE("1,On location,12000,15000"),
         SAMPLE("a secret location.\n\n120\n00:10:02,500 --> 00:10:04,000"),
         SAMPLE("at this latitude\n\n10:02.500 --> 10:04.000"),
         SAMPLE("Exposure latitude: 14.5 stops"),

@@ -31,21 +31,22 @@ static bool take_one_of(struct sl_cur *c, const char *choices)
 
 struct number {
     unsigned digits;
-    bool has_sign, is_zero;
+    bool has_sign, has_fraction, is_zero;
 };
 
 static struct number take_number(struct sl_cur *c, const char *separators)
 {
     struct number n = { .has_sign = take_one_of(c, "+-"), .is_zero = true };
 
-    do {
+    for (;; n.has_fraction = true) {
         for (; c->left > 0 && c->at[0] >= '0' && c->at[0] <= '9'; n.digits++)
             n.is_zero &= sl_cur_u8(c) == '0';
-    } while (n.digits > 0 && take_one_of(c, separators));
-    return n;
+        if (n.digits == 0 || !take_one_of(c, separators))
+            return n;
+    }
 }
 
-/* Accepts ISO 6709, "+12.3456+065.4321", and "12.3456, 65.4321". */
+/* Accepts ISO 6709, "+12.3456+065.4321", and "12.3456, 65.4321", but not "12000,15000". */
 static bool is_position(struct sl_cur c)
 {
     const struct number first = take_number(&c, ".");
@@ -56,7 +57,8 @@ static bool is_position(struct sl_cur c)
     const struct number second = take_number(&c, ".");
     if (first.is_zero && second.is_zero)
         return false;
-    return has_comma ? first.digits >= 5 && second.digits >= 5
+    return has_comma ? first.has_fraction && second.has_fraction && first.digits >= 5 &&
+                           second.digits >= 5
                      : first.has_sign && second.has_sign && first.digits >= 2 && second.digits >= 2;
 }
 
