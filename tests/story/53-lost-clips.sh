@@ -31,8 +31,8 @@ that "sony__has_an_empty_and_a_missing_clip" names sony C0002M01.XML C0003.MP4
 write p2/CONTENTS CLIP/0001AB.XML VIDEO/0001AB.MXF CLIP/0002CD.XML AUDIO/0002CD00.MXF \
     CLIP/0003EF.XML PROXY/0003ef.MP4
 that "p2__needs_a_video_or_proxy" names p2 0002CD.XML
-write any notes.txt && touch any/a.wav any/b.MKV any/c.txt
-that "any_camera__can_have_empty_clips" names any a.wav b.MKV
+write any notes.txt && touch any/a.wav any/b.MKV any/c.txt any/d.OSV
+that "any_camera__can_have_empty_clips" names any a.wav b.MKV d.OSV
 write healthy/XDROOT Clip/C0001M01.XML Other/c0001.mxf Edit/E0001M01.XML Take/T0001M01.XML \
     Clip/._C0002M01.XML && write healthy .Trashes/501/CLIP/C0009M01.XML &&
     touch healthy/._C0001.MXF healthy/.Trashes/501/C0008.MP4

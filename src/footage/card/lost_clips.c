@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/extensions.h"
 #include "card/camera_patterns.h"
 #include "card/clip_kind.h"
 #include "card/internal.h"
@@ -15,6 +16,10 @@
 #include "card/proxy_pairs.h"
 
 #define SONY_SUFFIX_BYTES 3u /* "M01" of a description file, or "S03" of a proxy clip */
+/* Recordings that are not counted as clips elsewhere, and cameras' files for an unfinished take. */
+#define OTHER_RECORDINGS                                                                           \
+    "3ga|asf|braw2|ds2|dsf|dss|flv|h264|h265|hevc|krw|m2v|"                                        \
+    "mdt|mlv|mod|osv|rmf|rsv|tod|ts|vob|zraw"
 
 static bool matches(const char *pattern, const struct sl_card_item *item)
 {
@@ -40,10 +45,13 @@ static bool is_live_file(const struct sl_card_item *item)
 
 static bool is_empty_clip(const struct sl_card_item *item)
 {
+    const char *dot = strrchr(item->path, '.');
+
     if (item->stamp.size > 0 || !is_live_file(item))
         return false;
     return sl_proxy_pairs_is_recording(item->path) ||
-           sl_clip_kind_of(item->path) == SL_CLIP_KIND_FRAME || matches("*.BRAW2", item);
+           sl_clip_kind_of(item->path) == SL_CLIP_KIND_FRAME ||
+           (dot != NULL && sl_extensions_include(OTHER_RECORDINGS, dot + 1));
 }
 
 static bool is_p2_description(const struct sl_card_item *item)
