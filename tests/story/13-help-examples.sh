@@ -6,17 +6,17 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 cheap_scrypt
 
-mkdir -p bin media/a media/b media/c media/card/DCIM/100CANON
+mkdir -p bin media/a media/b media/c media/stick media/card/DCIM/100CANON
 ln -s "$SAFELIGHT" bin/safelight
 head -c 100000 /dev/urandom >media/card/DCIM/100CANON/MVI_0001.MP4
 echo "stone river lamp cloud" >passphrase
 export SAFELIGHT_PASSPHRASE_FILE="$work/passphrase"
 
-# Without a terminal, nobody can type the passphrase of the new kit.
+# Without a terminal, nobody can type the passphrase of a new kit or key.
 run_examples() { # COMMAND
     "$SAFELIGHT" help "$1" | sed -n '/^example: /,/^$/p' |
         sed -E "s/^example: //; s#=/media/([abc])#&,device=\1#g; s#/media#$work/media#g
-            s/^safelight kit .*/& --new-no-passphrase/" >examples
+            s/^ *safelight (kit|home) .*/& --new-no-passphrase/" >examples
     grep "^safelight $1" examples && PATH=$work/bin:$PATH sh -e examples
 }
 

@@ -20,6 +20,7 @@ const char *sl_cmd_init_help(void)
              "\n"
              "example: safelight init night --need 1 --locker camera --keeper a=/media/a \\\n"
              "                   --keeper b=/media/b --keeper c=/media/c\n"
+             "         safelight home abroad --out /media/stick/safelight\n"
              "\n"
              "usage: safelight init\n"
              "       safelight init ALIAS --keeper NAME=URL... --need K --locker NAME...\n"
