@@ -76,6 +76,7 @@ static struct shape shapes[] = { { .keepers = 2, .need = 1 },
 struct hunt {
     struct machine m;
     struct world w;
+    struct sl_rotation rotation;
     struct sl_verdict v;
     const struct shape *shape;
     uint64_t seed, chance; /* `chance`: how far the seed has been drawn from */
@@ -367,6 +368,10 @@ static bool has_proved(const struct hunt *h, unsigned keeper)
 {
     char name[8];
 
+    /* A disk that is elsewhere is left out, and gets no remark (SHOOT-4). */
+    if (!h->asked && h->v.keepers < h->shape->keepers &&
+        h->rotation.disks[keeper].place == SL_DISK_ELSEWHERE && h->rotation.disks[keeper].lacks > 0)
+        return false;
     (void)snprintf(name, sizeof name, "'k%u'", keeper + 1);
     for (unsigned i = 0; i < h->v.remark_count; i++)
         if (strstr(h->v.remarks[i], name) != NULL)
@@ -527,6 +532,7 @@ static bool live(struct hunt *h)
 {
     h->m.trouble = trouble;
     h->m.reads = reads;
+    h->w.rotation = &h->rotation;
     sl_rc rc = h->asked                   ? ask_abroad(h)
                : hunt_has_second(h->seed) ? hunt_offload_both(&h->w, &h->m.os, h->seed, &h->v)
                : hunt_clear.clears        ? hunt_clear_offload(&h->w, &h->m.os, &h->v)

@@ -19,6 +19,7 @@
 #pragma once
 
 #include <malloc.h>
+#include <safelight/rotation.h>
 #include <sys/wait.h>
 
 #include "check.h"
@@ -41,10 +42,11 @@ struct world {
     const char *card;                      /* folder in the world that is offloaded; NULL: "card" */
     const char *home;                      /* home that offloads and sends; NULL: "on-set" */
     const char *kit;                       /* file with which it does; NULL: it needs none */
-    const char *reader; /* home that restores, lists, tells the status; NULL: "abroad" */
-    const char *locker; /* that is offloaded to; NULL: "camera" */
-    bool revoked;       /* restore what was written with a revoked key, too */
-    struct sl *running; /* of the journey that is under way, for sl_stop() */
+    const char *reader;           /* home that restores, lists, tells the status; NULL: "abroad" */
+    const char *locker;           /* that is offloaded to; NULL: "camera" */
+    bool revoked;                 /* restore what was written with a revoked key, too */
+    struct sl_rotation *rotation; /* filled by an offload; may be NULL */
+    struct sl *running;           /* of the journey that is under way, for sl_stop() */
 };
 
 /* ---- places ---- */
@@ -469,6 +471,7 @@ static inline struct sl_offload world_offload_job(const struct world *w, const c
                                 .card = world_path(w, w->card != NULL ? w->card : "card"),
                                 .locker = w->locker != NULL ? w->locker : "camera",
                                 .roll = roll,
+                                .rotation = w->rotation,
                                 .one_thread = !w->threads };
 }
 

@@ -198,6 +198,7 @@ def a_substituted_contact_file__restarts_with_new_keys():
 def a_restart_after_the_first_card__keeps_that_card():
     planned("alone", [], ["eddie"])
     setup("create")
+    run("director", "home abroad --out spare-key --new-no-passphrase")
     kit()
     offload()
     run("eddie", f"person accept {send('eddie')} --yes")
@@ -206,6 +207,8 @@ def a_restart_after_the_first_card__keeps_that_card():
     assert setup("restart")["previous"] == "night"
     assert setup("create")["production"] == "night-2"
     kit("second", "setup-hold", "--production night")
+    kit("second", "key-not-copied", "--production night-2")
+    run("director", "home abroad --production night-2 --out spare-2 --new-no-passphrase")
     kit("second", None, "--production night-2")
     restores("director", "--production night")
     run("director", "home abroad --production night --out copy --new-no-passphrase")
