@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/private_path.h"
 #include "context/production.h"
 #include "home/lost_keepers.h"
 #include "home/state.h"
@@ -293,6 +294,7 @@ sl_rc sl_send_to_disk(struct sl *sl, const struct sl_send_disk *job, struct sl_d
     *ret = (struct sl_disk_loaded){ 0 };
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     SL_TRY(sl_production_find_keeper(prod.vault, job->keeper, &keeper_index, err));
+    SL_TRY(sl_private_path_check_new_keeper(sl, job->disk, job->at.home, err));
     SL_TRY(sl_spool_open(prod.home, prod.vault, &spool, err));
     const sl_rc rc = sl_spool_export_to_disk(
         spool, &prod.reporter, &prod.vault->keepers[keeper_index], job->disk, ret, err);

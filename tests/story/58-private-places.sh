@@ -66,6 +66,24 @@ no_keeper_in() { # FOLDER FILE
 mkdir stick && cp -R spare-key stick
 that "a_disk_with_a_key__becomes_no_keeper" no_keeper_in stick spare-key/
 that "a_disk_with_clips__becomes_no_keeper" no_keeper_in back MVI_0001.MP4
+cp -R keepers/2/* stick
+that "a_keeper__moves_to_no_disk_with_a_key" \
+    refused keeper-beside-private abroad keeper move k2 "$work/stick"
+
+carried_spool() {
+    mkdir carried && mv keepers/2 away && clip next/DCIM/100CANON/MVI_0002.MP4 1 &&
+        leaves 7 offload next A002 && mv away keepers/2 &&
+        refused keeper-beside-private on_set send --disk "k2=$work/stick" &&
+        on_set send --disk "k2=$work/carried" &&
+        refused place-has-keeper abroad restore camera/A001 carried/A001
+}
+that "a_disk_that_carries_the_spool__has_no_key_or_clip" carried_spool
+
+downloaded() {
+    mkdir "$HOME/Downloads" && cp courier/*.bin "$HOME/Downloads" &&
+        abroad restore camera/A001 "$HOME/Downloads/A001"
+}
+that "downloaded_parcels__may_be_beside_footage" downloaded
 
 courier_with_clips() {
     mkdir spare && abroad restore camera/A001 spare/A001 &&

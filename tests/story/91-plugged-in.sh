@@ -73,6 +73,29 @@ holds_no_key() { # FOLDER: it is somewhere else on the same disk
         --new-no-passphrase && rm -r other/empty/* && "$SAFELIGHT" cards --private /media/ana/other
 }
 that "a_disk_with_a_keeper_in_a_folder__gets_no_key" holds_no_key keepers/1
+private() { # CODE FILE...: of a plugged-in disk with these files
+    expected=$1
+    shift
+    mkdir -p edit && rm -rf edit/* && (cd edit && mkdir -p "$(dirname "$1")" && touch "$@") &&
+        leaves "$expected" "$SAFELIGHT" cards --private /media/ana/edit
+}
+plug edit
+that "a_recorder_s_disk__gets_no_footage" private 5 DJI_0001.MP4
+that "an_editing_disk__may_have_one_cut" private 0 roughcut.mp4
+that "an_editing_disk__may_have_a_loose_clip" private 0 project/notes.txt DJI_0001.MP4
+own() { "$SAFELIGHT" --home own "$@"; }
+clip_by_clip() {
+    rm -rf edit/* && mkdir own-a own-b && clip pair/DCIM/100CANON/MVI_0001.MP4 1 &&
+        clip pair/DCIM/100CANON/MVI_0002.MP4 1 &&
+        own init clips --need 1 --locker camera --no-passphrase \
+            --keeper "a=$work/own-a,device=a" --keeper "b=$work/own-b,device=b" &&
+        leaves 7 own offload pair --to camera --roll TWO || return 1
+    for n in 1 2; do
+        own restore "camera/TWO/DCIM/100CANON/MVI_000$n.MP4" /media/ana/edit || return 1
+    done
+}
+that "an_editing_disk__is_no_card_after_one_restored_clip" clip_by_clip
+unplug edit
 abroad send --parcels parcels --courier >/dev/null 2>&1
 that "a_disk_with_a_courier_s_folder__gets_no_key" holds_no_key parcels
 touch other/letter.odt other/memo.m4a

@@ -44,8 +44,9 @@ export const SYSTEM_SENTENCES: Sentences = {
     "place-has-keeper": () =>
         [_("That disk holds a keeper, and must hold only encrypted data. Choose another disk.")],
     "place-has-parcels": () =>
-        [_("That disk holds parcels, which other people carry or upload. Choose another disk.")],
-    "place-is-card": () => [_("That seems to be a camera card. Choose another disk.")],
+        [_("That disk holds parcels, which other people carry or upload. Choose another disk, or delete the parcels if you have received them.")],
+    "place-is-card": () =>
+        [_("That seems to be a camera card. Choose another disk. If it is no card, move the camera's files and folders into a new folder.")],
     "keeper-beside-private": () =>
         [_("That disk holds %s. No key or unencrypted clip may travel with a keeper. Choose an empty disk."), "file"],
     "folder-not-empty": () =>

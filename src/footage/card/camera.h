@@ -60,8 +60,8 @@ bool sl_camera_is_format_folder(struct sl_view name);
  * Has a camera or recorder used this folder as the root of its card? A verdict uses the more
  * cautious sl_card_folder_might_be_on_card(), for which an empty DCIM is enough. */
 int sl_camera_is_card_root(const struct sl_os *os, int folder, bool is_whole_disk);
-/* The same, but loose clips do not count. */
-int sl_camera_has_card_folders(const struct sl_os *os, int folder);
+/* The same, but loose clips count only with a camera's names, on a whole disk without folders. */
+int sl_camera_is_surely_card(const struct sl_os *os, int folder, bool is_whole_disk);
 /* Is this subfolder of `parent` one that cameras create in the root of a card? */
 int sl_camera_is_top_folder(const struct sl_os *os, int parent, const struct stat *folder);
 

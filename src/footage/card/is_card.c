@@ -327,12 +327,13 @@ int sl_camera_is_card_root(const struct sl_os *os, int folder, bool is_whole_dis
     return errnum != 0 ? -1 : 0;
 }
 
-int sl_camera_has_card_folders(const struct sl_os *os, int folder)
+int sl_camera_is_surely_card(const struct sl_os *os, int folder, bool is_whole_disk)
 {
     struct root_counts counts = { 0 };
     int errnum = 0;
 
-    if (folder_shows_use((struct use_search){ os, folder, ".", 0, false, &errnum, &counts }))
+    if (folder_shows_use((struct use_search){ os, folder, ".", 0, false, &errnum, &counts }) ||
+        (is_whole_disk && counts.known_names > 0 && counts.folders == 0))
         return 1;
     errno = errnum;
     return errnum != 0 ? -1 : 0;

@@ -65,11 +65,16 @@ static sl_rc note_if_mount_point(void *ctx, const char *mount, struct sl_err *)
     return SL_OK;
 }
 
-static bool contains_user_folder(const struct sl_os *os, const struct stat *folder)
+static int open_user_folder(const struct sl_os *os)
 {
     const char *user = getenv("HOME");
-    SL_AUTO_FD at = { os,
-                      user != NULL ? os->open(os->self, SL_OS_CWD, user, PATH_FLAGS, 0, 0) : -1 };
+
+    return user != NULL ? os->open(os->self, SL_OS_CWD, user, PATH_FLAGS, 0, 0) : -1;
+}
+
+static bool contains_user_folder(const struct sl_os *os, const struct stat *folder)
+{
+    SL_AUTO_FD at = { os, open_user_folder(os) };
     struct stat st, below = { 0 };
 
     while (at.fd >= 0 && os->fstat(os->self, at.fd, &st) == 0 &&
@@ -82,6 +87,15 @@ static bool contains_user_folder(const struct sl_os *os, const struct stat *fold
         below = st;
     }
     return false;
+}
+
+static bool is_downloads_folder(const struct sl_os *os, const struct stat *folder)
+{
+    SL_AUTO_FD at = { os, open_user_folder(os) };
+    struct stat st;
+
+    return at.fd >= 0 && os->fstatat(os->self, at.fd, "Downloads", &st) == 0 &&
+           sl_ancestors_is_same_file(&st, folder);
 }
 
 static sl_rc fail_to_examine(const char *path, struct sl_err *err)
@@ -108,6 +122,7 @@ static sl_rc climb(struct walk *walk, const char *path, sl_ancestors_visit_fn *v
         SL_TRY(sl_mounts_each_removable(&walk->mounts, note_if_mount_point, walk, err));
         at->has_user = at->has_user || contains_user_folder(os, &at->st);
         at->is_portable = at->is_portable && !at->has_user;
+        at->is_downloads = is_downloads_folder(os, &at->st);
         SL_TRY(visit(ctx, at, err));
         if (walk->is_mount_point)
             break;

@@ -17,6 +17,7 @@ struct sl_ancestor {
     unsigned depth;    /* 0: the path itself; 1: the nearest folder above it */
     bool is_portable;  /* it is the top of a disk that can be unplugged and carried away */
     bool has_user;     /* it is the user's home folder, or contains it */
+    bool is_downloads; /* it is the folder Downloads in the user's home folder */
 };
 
 typedef sl_rc sl_ancestors_visit_fn(void *ctx, const struct sl_ancestor *at, struct sl_err *err);

@@ -29,6 +29,7 @@
 #define SUBFOLDER_LEVELS 2u /* as in the app's search for keepers */
 /* A search of a disk ends after so many names, because a disk may have millions. */
 #define SEARCH_NAMES_MAX 20000u
+#define RESTORED_MARK    ".safelight-restored"
 #define PLACE_CODE       "place-not-private"
 
 /* ---- Where keys and unencrypted files may go ---- */
@@ -75,6 +76,14 @@ static bool is_cloud_mark(const char *name)
            strstr(name, ".db") != NULL;
 }
 
+/* `send --disk` names its folder after the keeper's. */
+static bool is_carried_spool(const char *name)
+{
+    const size_t digits = strspn(name, "0123456789abcdef");
+
+    return digits == SL_ID_TEXT - 1 && strcmp(name + digits, ".copy") == 0;
+}
+
 static sl_rc stat_below(const struct place *place, int dir, const char *name, const char *below,
                         struct stat *ret, struct sl_err *err)
 {
@@ -105,24 +114,26 @@ static sl_rc refuse_keeper(const struct place *place, int dir, const char *name,
                       sl_printable(place->path).text);
 }
 
-/* `level` is 0 for an entry of the ancestor itself. An upload takes only its parcels' folder. */
+/* `level` is 0 for an entry of the ancestor itself. An upload takes only its parcels' folder,
+ * and parcels that were downloaded travel no further. */
 static sl_rc refuse_entry(struct place *place, int dir, const char *name, unsigned level,
                           struct sl_err *err)
 {
     struct sl_parcel_series series;
     uint32_t number = 0;
 
-    if (sl_card_is_keeper_name(name))
+    if (sl_card_is_keeper_name(name) || is_carried_spool(name))
         return refuse_keeper(place, dir, name, err);
-    if (!place->at->has_user && sl_parcel_name_parse(sl_view_of(name), &series, &number) &&
-        strstr(name, ".bin") != NULL && (level == 0 || number > SL_PARCEL_COURIER_BASE))
+    if (!place->at->has_user && !place->at->is_downloads &&
+        sl_parcel_name_parse(sl_view_of(name), &series, &number) && strstr(name, ".bin") != NULL &&
+        (level == 0 || number > SL_PARCEL_COURIER_BASE))
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("place-has-parcels", .code = PLACE_CODE),
                           _("'%s' would travel with parcels, which other people carry or upload\n"
                             "  choose another disk, or delete the parcels if they have arrived"),
                           sl_printable(place->path).text);
     if (level > 0)
         return SL_OK;
-    place->is_restored |= strcmp(name, "ascmhl") == 0 || starts_with(name, ".safelight-restore-");
+    place->is_restored |= strcmp(name, "ascmhl") == 0 || starts_with(name, ".safelight-restore");
     /* In the user's home folder, such a name holds a client's settings. */
     if (!place->at->has_user && is_cloud_mark(name))
         return sl_windows_fail_cloud_synced(place->path, err);
@@ -156,23 +167,28 @@ static sl_rc refuse_content(struct place *place, int parent, const char *name, u
                                                                         : fail_to_list(place, err);
 }
 
+/* A browser does not show whether a chosen folder is a whole disk. */
+static bool is_whole_disk(const struct sl_os *os, const struct sl_ancestor *at)
+{
+    struct sl_os_space space = { 0 };
+
+    return at->is_portable && os->space(os->self, at->fd, &space) == 0 && !space.in_browser;
+}
+
 /* A restore continues in a folder that looks like a card by then, and a copied DCIM must not rule
  * out everything near it. So an ordinary folder counts only directly above the path, or if the path
- * is in its camera's folder. A browser does not show whether a chosen folder is a whole disk. */
+ * is in its camera's folder. */
 static sl_rc refuse_card(const struct place *place, struct sl_err *err)
 {
     const struct sl_os *os = place->os;
     const struct sl_ancestor *at = place->at;
-    struct sl_os_space space = { 0 };
     int is_card = 0;
 
     if (at->has_user || place->is_restored)
         return SL_OK;
-    if (at->is_portable && os->space(os->self, at->fd, &space) == 0 && !space.in_browser)
-        is_card = sl_camera_is_card_root(os, at->fd, true);
-    else if (at->is_portable || at->depth == 1 ||
-             (at->depth > 1 && sl_camera_is_top_folder(os, at->fd, &at->child) > 0))
-        is_card = sl_camera_has_card_folders(os, at->fd);
+    if (at->is_portable || at->depth == 1 ||
+        (at->depth > 1 && sl_camera_is_top_folder(os, at->fd, &at->child) > 0))
+        is_card = sl_camera_is_surely_card(os, at->fd, is_whole_disk(os, at));
     if (is_card <= 0)
         return is_card == 0 || errno == EACCES ? SL_OK : fail_to_list(place, err);
     return sl_fail_as(err, SL_E_REFUSED, SL_TAG("place-is-card", .code = PLACE_CODE),
@@ -209,6 +225,29 @@ sl_rc sl_private_path_check(const struct sl *sl, const char *path, struct sl_err
                 why.text);
     }
     return SL_OK;
+}
+
+static sl_rc mark_if_like_card(void *ctx, const struct sl_ancestor *at, struct sl_err *err)
+{
+    const struct sl_os *os = ((const struct place *)ctx)->os;
+    struct stat st;
+
+    (void)err;
+    if (at->depth > 0 || !is_whole_disk(os, at) ||
+        os->fstatat(os->self, at->fd, "ascmhl", &st) == 0 ||
+        sl_camera_is_surely_card(os, at->fd, true) <= 0)
+        return SL_OK;
+    SL_AUTO_FD mark = { os,
+                        os->open(os->self, at->fd, RESTORED_MARK, O_WRONLY | O_CREAT, 0600, 0) };
+    return SL_OK;
+}
+
+void sl_private_path_mark_restored(const struct sl *sl, const char *folder)
+{
+    struct place place = { .os = sl_context_os(sl) };
+
+    /* Without the mark, the next restore is refused, and says what to do. */
+    (void)sl_ancestors_each(place.os, folder, mark_if_like_card, &place, NULL);
 }
 
 /* ---- Where a new keeper may go ---- */

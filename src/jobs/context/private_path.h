@@ -11,6 +11,10 @@
  * service uploads. Warns of a possible cloud drive. `path` may be NULL or "-". */
 sl_rc sl_private_path_check(const struct sl *sl, const char *path, struct sl_err *err);
 
+/* Call it after restoring into `folder`. Single clips make the top of a disk look like their card,
+ * so such a disk gets an empty file that says otherwise. */
+void sl_private_path_mark_restored(const struct sl *sl, const char *folder);
+
 /* The same rule in the other order. Returns SL_E_REFUSED if a new keeper in `folder` would travel
  * with a key or an unencrypted clip, or with the key folder `home`, which may be NULL or not exist
  * yet. A folder that cannot be opened passes, because creating the keeper reports that. */

@@ -15,6 +15,7 @@
 #include "context/entry_writer.h"
 #include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
+#include "context/private_path.h"
 #include "format/control_bodies.h"
 #include "home/lost_keepers.h"
 #include "keeper/keeper.h"
@@ -239,10 +240,11 @@ static sl_rc move_keeper(struct sl *sl, const struct sl_keeper_move *job,
     SL_TRY(check_keeper_at_new_address(sl, prod->vault, keeper_index, err));
     /* Check only a changed address, so that two keepers that already share a location can still get
      * new credentials or a new host key. */
-    if (address_changes)
+    if (address_changes) {
         SL_TRY(sl_moved_keeper_reject_shared_folder(sl, prod->vault, keeper_index, err));
-    if (address_changes)
+        SL_TRY(sl_private_path_check_keeper_info(sl, k, job->at.home, err));
         sl_credentials_warn_file_system(sl, k);
+    }
     if (has_credentials) {
         SL_TRY(sl_keepers_credentials_test(sl, prod->vault, keeper_index, err));
         SL_TRY(sl_keepers_credentials_save(sl, prod, keeper_index, affected, err));

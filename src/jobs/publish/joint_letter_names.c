@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "context/files.h"
+#include "context/private_path.h"
 #include "publish/joint_letter_answers.h"
 #include "publish/joint_letter_trustee.h"
 #include "publish/letter_files.h"
@@ -257,6 +258,7 @@ sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
     if (job->out == NULL)
         return SL_OK;
     SL_TRY(require_all_decided(ret, err));
+    SL_TRY(sl_private_path_check(sl, job->out, err));
     SL_TRY(write_name_list(sl, &signers, promised, job->out, err));
     ret->written = true;
     return SL_OK;
