@@ -127,6 +127,9 @@ def table(life, name):
     due = {roll for roll, item in model.rolls().items() if item.safe and (
         item.home == name if home.is_kit else roll in view.all("item") - home.given_up)}
     life.expect(due <= cards.keys(), "no-table", f"{name} omits {sorted(due - cards.keys())}")
+    # A key may have read of a replacement, or not yet (AWAY-5).
+    gone |= {keeper for keeper in model.replaced & keepers.keys()
+             if keepers[keeper]["place"] == "gone"}
     check_places(life, name, keepers, gone)
     for roll, card in cards.items():
         check_copies(life, name, roll, {keeper: (keepers[keeper]["place"], state)

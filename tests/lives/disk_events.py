@@ -105,6 +105,7 @@ def add(life, home, disk, replaced=""):
     if disk not in result.got_entries:
         return never_added(life, disk)
     if replaced:  # AWAY-5
+        model.replaced.add(replaced)
         model.homes[home].marked_lost.add(replaced)
         model.homes[home].unnoticed_rot.discard(replaced)
     if model.is_mixed and disk not in model.servers:

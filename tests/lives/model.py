@@ -133,6 +133,7 @@ class Model:
     first_lockers: dict = empty(dict)  # by name
     disks: dict = empty(dict)  # without the dead ones
     dead: set = empty(set)
+    replaced: set = empty(set)  # keepers that `keeper add --replaces` has named
     plugged: dict = empty(dict)  # disk: address
     homes: dict = empty(dict)
     items: dict = empty(dict)

@@ -63,6 +63,7 @@ def rebuild(life, name, disks, replaced):
             if disk not in result.got_entries:
                 return never_added(life, disk)
             model.sets[disk] = model.sets[old]
+            model.replaced.add(old)
             model.homes[name].marked_lost.add(old)
             model.write(name, ("added", disk), result.got_entries, topic="keeper")
             model.learn(name)

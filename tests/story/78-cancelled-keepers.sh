@@ -35,7 +35,7 @@ joins() {
 prepare() {
     small_production && opens ed camera ana bo &&
         as maker keeper add "attic=$(place attic)" && as maker keeper add "barn=$(place barn)" &&
-        as maker keeper add "shed=$(place shed)" && offloads ed A1 &&
+        as maker keeper add "shed=$(place shed)" --replaces k1 && offloads ed A1 &&
         mv keepers/2 keepers/lair && as maker keeper move k2 "$work/keepers/lair" &&
         as maker keeper add --new-set "s1=$(place s1)" "s2=$(place s2)" --in-advance &&
         appoint ed ana bo && mv keepers/barn away && as ed check-in && mv away keepers/barn &&
@@ -43,6 +43,8 @@ prepare() {
         knows ana lair && cp -a keepers/lair keepers/2
 }
 that production__is_prepared prepare
+k1_is() { yields 0 "[k.place for k in j.copies.keepers if k.name == 'k1'] == ['$1']" as ed status; }
+that replacement__is_followed k1_is gone
 that question__shows_the_address grep -q "keeper 'k2' to [^\"]*/lair" items
 
 # --- Cancelling
@@ -59,6 +61,7 @@ that settle__tells_to_replace_kits fails 0 "still write to it" as ed motion sett
 before=$(snapshot $suspects)
 rm -r away/*/s/* && mv away keepers/barn && barn=$(snapshot keepers/barn)
 that trustee__learns_of_it is "$(cancelled ana)" "attic barn s1 s2 shed"
+that cancelled_replacement__has_no_effect k1_is here
 that cancelled_move__is_undone knows ana keepers/2
 that kit__is_made as ed kit camera --out new.kit --name new --new-no-passphrase
 that kit__offloads offloads cap B1 --kit new.kit

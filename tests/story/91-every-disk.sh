@@ -58,12 +58,37 @@ that "  also_after_a_replacement" replaced
 met() { only bci && as reader keeper fill c && only ci && saves 0 "A1 A2" "" reader --all; }
 that "  until_that_disk_is_read" met
 afresh one-set bci
-stops_counting() {
-    as reader keeper add "$(disk i)" --replaces a &&
-        yields 0 "[k.name for k in j.keepers if k.lost] == ['a']" as reader status
+clone early spare
+gone() { # DISKS WHO [OPTION...]
+    test="[k.name for k in j.copies.keepers if k.place == 'gone'] == list('$1')" who=$2 && shift 2
+    yields 0 "$test" as "$who" status "$@"
 }
-that a_replaced_disk__stops_counting stops_counting
+kit_has_gone() { # DISKS
+    as spare kit camera --out "new-$1.kit" --new-no-passphrase &&
+        gone "$1" "crew-$1" --kit "new-$1.kit"
+}
+that a_replacement__raises_no_false_alarm \
+    yields 0 "not said('news-lost')" as reader keeper add "$(disk i)" --replaces a
+that a_replaced_disk__stops_counting \
+    yields 0 "[k.name for k in j.keepers if k.lost] == ['a']" as reader status
+that "  also_in_another_key_folder" gone a spare
+that "  where_it_still_counts_for_news" \
+    yields 0 "not any(k.lost for k in j.keepers)" as spare status
+that "  and_in_a_kit_from_there" kit_has_gone a
+found_elsewhere() {
+    mv keepers/i i.moved && as spare keeper choose i "$work/i.moved" && gone a spare
+}
+that "  and_with_the_new_disk_at_another_path" found_elsewhere
+mv i.moved keepers/i && as spare keeper choose i "$work/keepers/i" >/dev/null 2>&1
+refilled() { only abci && as "$1" keeper fill a && only bci && gone "" "$1"; }
+that "  until_it_is_filled" refilled reader
+that "  in_each_key_folder" refilled spare
+that "  and_for_later_kits" kit_has_gone ""
 that "  but_none_replaces_itself" leaves 2 as reader keeper add "$(disk i)" --replaces i
+afresh one-set ci
+that two_silent_disks__may_hide_news \
+    yields 0 "said('news-lost', keepers=str(['a', 'b'])[1:-1])" \
+    as reader keeper add "$(disk i)" --replaces a
 afresh one-set c
 all_lost() { loses a b && saves 0 A1 "" reader --all; }
 that lost_disks__hide_nothing all_lost

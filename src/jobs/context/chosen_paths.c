@@ -12,6 +12,7 @@
 #include "context/keeper_claims.h"
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
+#include "home/replaced_keepers.h"
 #include "keeper/sets.h"
 
 struct recorded_addresses {
@@ -129,4 +130,10 @@ void sl_chosen_paths_reset_from_journal_for_kit(struct sl *sl, const struct sl_p
             prod->vault->keepers[sl_keepers_index_of(prod->vault, &kit->keepers[i].id)];
     sl_chosen_paths_reset_from_journal(sl, prod, j, kit->keepers, kit->keeper_count);
     sl_keeper_anonymise_labels(kit->keepers, kit->keeper_count);
+    /* A kit cannot undo a replacement, so it learns only of those that hold in this key folder. */
+    const uint32_t replaced =
+        sl_replaced_keepers_load(prod->home, prod->vault) & ~prod->vault->lost;
+    for (size_t i = 0; i < kit->keeper_count; i++)
+        if ((sl_replaced_keepers_named_by(prod->vault, &kit->keepers[i]) & replaced) == 0)
+            sl_moved_keeper_remove_label(kit->keepers[i].labels, "replaces");
 }

@@ -4,24 +4,12 @@
  */
 #include "context/keeper_notes.h"
 
-#include <string.h>
-
+#include "home/keeper_ids.h"
 #include "home/secret_files.h"
 
 uint32_t sl_keeper_notes_load(const struct sl_production *prod, const char *name)
 {
-    SL_AUTO_FREE(secret) *record = NULL;
-    uint32_t keepers = 0;
-
-    if (sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, &record, NULL) !=
-        SL_OK)
-        return 0;
-    const struct sl_view ids = sl_secret_expose(record);
-    for (size_t at = 0; at + SL_ID_BYTES <= ids.len; at += SL_ID_BYTES)
-        for (size_t i = 0; i < prod->vault->keeper_count; i++)
-            if (memcmp(ids.at + at, prod->vault->keepers[i].id.bytes, SL_ID_BYTES) == 0)
-                keepers |= 1u << i;
-    return keepers;
+    return sl_keeper_ids_load(prod->home, prod->vault, name);
 }
 
 sl_rc sl_keeper_notes_save(const struct sl_production *prod, const char *name, uint32_t keepers,

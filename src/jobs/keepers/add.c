@@ -19,6 +19,7 @@
 #include "context/production_state.h"
 #include "context/received.h"
 #include "home/lost_keepers.h"
+#include "home/replaced_keepers.h"
 #include "journal/answered.h"
 #include "journal/disk_sets.h"
 #include "journal/news_count.h"
@@ -29,10 +30,25 @@
 #include "keepers/new_keeper.h"
 #include "members/person_list.h"
 
-/* *ret has the bit of the keeper that the job replaces, or is 0. */
-static sl_rc find_replaced_keeper(const struct sl_keeper_add *job, const struct sl_vault *v,
-                                  const struct sl_keeper_info *spec, uint32_t *ret,
+/* Other key folders learn of the replacement from this label (AWAY-5). */
+static sl_rc label_as_replacement(struct sl_keeper_info *spec, const struct sl_id *old,
                                   struct sl_err *err)
+{
+    char id[SL_ID_TEXT], labels[sizeof spec->labels] = "";
+
+    sl_id_text(old, id);
+    const int len = snprintf(labels, sizeof labels, "replaces=%s%s%s", id,
+                             spec->labels[0] != '\0' ? "," : "", spec->labels);
+    if (len < 0 || (size_t)len >= sizeof labels)
+        return sl_fail(err, SL_E_USAGE, _("a keeper can have at most %u bytes of labels"),
+                       SL_KEEPER_LABELS_MAX - (unsigned)sizeof "replaces=" - SL_ID_TEXT + 1);
+    memcpy(spec->labels, labels, sizeof labels);
+    return SL_OK;
+}
+
+/* *ret has the bit of the keeper that the job replaces, or is 0. *spec gets its label. */
+static sl_rc find_replaced_keeper(const struct sl_keeper_add *job, const struct sl_vault *v,
+                                  struct sl_keeper_info *spec, uint32_t *ret, struct sl_err *err)
 {
     size_t old = 0;
 
@@ -45,7 +61,7 @@ static sl_rc find_replaced_keeper(const struct sl_keeper_add *job, const struct 
                          "the label set="));
     SL_TRY(sl_production_find_keeper(v, job->replaces, &old, err));
     *ret = 1u << old;
-    return SL_OK;
+    return label_as_replacement(spec, &v->keepers[old].id, err);
 }
 
 /* Unreachable keepers are normal after a raid, so they cause only a warning and do not stop the
@@ -223,7 +239,7 @@ static void warn_of_unseen_rolls(struct sl *sl, const struct sl_journal *j, size
 /* A dead disk looks like one that is elsewhere, and would count as a copy in a safe place. A lost
  * keeper that still answers remains a source for the fill. */
 static sl_rc mark_replaced_keeper_lost(struct sl *sl, struct sl_production *prod, const char *alias,
-                                       struct sl_err *err)
+                                       const struct sl_keeper_info *successor, struct sl_err *err)
 {
     size_t old = 0;
 
@@ -236,6 +252,29 @@ static sl_rc mark_replaced_keeper_lost(struct sl *sl, struct sl_production *prod
            _("keeper '%s' is marked as lost, and no longer counts as a copy\n"
              "  to undo this: safelight keeper fill %s"),
            alias, sl_shell_quoted(alias).text);
+    /* The entry of a keeper that was added earlier has no label. */
+    if (sl_replaced_keepers_named_by(prod->vault, successor) != 1u << old)
+        sl_log(sl, SL_SAY_INFO,
+               _("other key folders still count it; run in each: safelight keeper lost %s"),
+               sl_shell_quoted(alias).text);
+    if (sl_keeper_is_server_url(prod->vault->keepers[old].url))
+        sl_log(sl, SL_SAY_INFO, "%s",
+               _("existing kits still count it: replace each one (safelight kit)"));
+    else
+        sl_log(sl, SL_SAY_INFO,
+               _("existing kits still count it: replace each one (safelight kit)\n"
+                 "  until then, the crew runs: safelight keeper lost %s --kit FILE"),
+               sl_shell_quoted(alias).text);
+    return SL_OK;
+}
+
+/* The journal is read again, because before the fill the new keeper looks like an emptied one. */
+static sl_rc warn_of_lost_news(struct sl *sl, struct sl_production *prod, struct sl_err *err)
+{
+    SL_AUTO_FREE(journal) *j = NULL;
+
+    SL_TRY(sl_production_sync_journal(sl, prod, false, &j, err));
+    sl_lost_news_warn(sl, prod, j);
     return SL_OK;
 }
 
@@ -268,7 +307,8 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
     const uint32_t lost_before = prod->vault->lost;
 
     if (job->replaces != NULL)
-        SL_TRY(mark_replaced_keeper_lost(sl, prod, job->replaces, err));
+        SL_TRY(mark_replaced_keeper_lost(sl, prod, job->replaces,
+                                         &prod->vault->keepers[keeper_index], err));
     const bool has_marked = prod->vault->lost != lost_before;
     SL_TRY(sl_production_sync_journal(sl, prod, false, &j, err));
     if (!sl_new_keeper_is_in_journal(j, &prod->vault->keepers[keeper_index])) {
@@ -283,10 +323,12 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
         SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
     const sl_rc rc = sl_keepers_fill(sl, prod, j, keeper_index, false, ret, err);
     warn_of_unseen_rolls(sl, j, keeper_index, absent);
-    if (has_marked && !sl_journal_has_received_copy(j))
-        sl_lost_news_warn(sl, prod, j);
     warn_if_server_is_unannounced(sl, j, keeper_index);
-    return rc;
+    if (!has_marked || rc == SL_E_CANCELLED || sl_journal_has_received_copy(j))
+        return rc;
+    sl_journal_free(SL_TAKE(j));
+    const sl_rc news_rc = warn_of_lost_news(sl, prod, rc == SL_OK ? err : NULL);
+    return rc == SL_OK ? news_rc : rc;
 }
 
 /* A cancelled folder that is added again keeps its footage, but not the labels that a thief may

@@ -14,6 +14,7 @@
 #include "context/cancelled_keepers.h"
 #include "context/follow_keepers.h"
 #include "context/received.h"
+#include "context/replacements.h"
 #include "home/lost_keepers.h"
 #include "journal/newer_entries.h"
 #include "keeper/sets.h"
@@ -21,6 +22,15 @@
 struct fill_options {
     bool dry_run, quick;
 };
+
+static sl_rc count_keeper_again(struct sl_production *prod, struct sl_journal *j,
+                                size_t keeper_index, struct sl_err *err)
+{
+    SL_TRY(sl_replacements_undo(prod, j, keeper_index, err));
+    if (!sl_vault_keeper_is_lost(prod->vault, keeper_index))
+        return SL_OK;
+    return sl_lost_keepers_mark(prod->home, prod->vault, keeper_index, false, err);
+}
 
 static sl_rc copy_missing_data_to_keeper(struct sl *sl, struct sl_production *prod,
                                          struct sl_journal *j, size_t keeper_index,
@@ -48,10 +58,9 @@ static sl_rc copy_missing_data_to_keeper(struct sl *sl, struct sl_production *pr
     if (!options.dry_run)
         (void)sl_access_copies_update(prod->home, j);
     bool reached = rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN;
-    if (options.dry_run || !reached || !sl_vault_keeper_is_lost(prod->vault, keeper_index))
+    if (options.dry_run || !reached)
         return rc;
-    sl_rc mark_rc = sl_lost_keepers_mark(prod->home, prod->vault, keeper_index, false,
-                                         rc == SL_OK ? err : NULL);
+    sl_rc mark_rc = count_keeper_again(prod, j, keeper_index, rc == SL_OK ? err : NULL);
     return rc == SL_OK ? mark_rc : rc;
 }
 

@@ -146,7 +146,8 @@ static void explain_too_few_disks(const struct sl_offload_args *args, uint32_t c
 static uint32_t find_disks_to_fetch(const struct sl_offload_args *args, uint32_t keepers,
                                     uint32_t connected)
 {
-    const struct sl_whereabouts found = sl_whereabouts_find(args->os, args->vault, connected);
+    const struct sl_whereabouts found =
+        sl_whereabouts_find(args->os, args->home, args->vault, connected);
 
     return keepers & ~(connected | found.gone | found.servers);
 }

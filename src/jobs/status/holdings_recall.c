@@ -134,7 +134,7 @@ void sl_holdings_locate_disks(const struct sl_status *status, struct sl_survey *
                                     ~survey->unreachable,
                                 find_keepers_sharing_a_disk(survey), now);
     const struct sl_whereabouts keepers = h->table.copies.keepers =
-        sl_whereabouts_find(j->os, j->vault, ~survey->unreachable);
+        sl_whereabouts_find(j->os, survey->home, j->vault, ~survey->unreachable);
     h->disks.unplugged = survey->unplugged = keepers.away & ~keepers.servers;
     /* A blank volume is only a guess, so the health still asks for the disk itself. */
     survey->lost = keepers.gone & ~keepers.blank;

@@ -179,7 +179,7 @@ static bool survives_raid_here(const struct sl_vault *v, size_t keeper)
            (!sl_net_url_is_loopback(&url) || v->net.proxy[0] != '\0');
 }
 
-static void describe_keepers(const struct sl_open_disks *disks, uint32_t servers,
+static void describe_keepers(struct sl_home *h, const struct sl_open_disks *disks, uint32_t servers,
                              struct sl_copy_table *table)
 {
     for (size_t i = 0; i < table->keeper_count; i++) {
@@ -188,7 +188,7 @@ static void describe_keepers(const struct sl_open_disks *disks, uint32_t servers
             disks->at[i] != NULL ? sl_room_for_footage(disks->os, disks->at[i]) : SL_ROOM_UNKNOWN;
     }
     table->copies.keepers =
-        sl_whereabouts_find(disks->os, disks->vault, disks->connected | servers);
+        sl_whereabouts_find(disks->os, h, disks->vault, disks->connected | servers);
 }
 
 sl_rc sl_update_fill_table(struct sl_home *h, const struct sl_vault *v, uint32_t servers,
@@ -211,7 +211,7 @@ sl_rc sl_update_fill_table(struct sl_home *h, const struct sl_vault *v, uint32_t
         sl_keeper_warn_if_unreadable(reporter, v->keepers[i].alias, &read_errors[i]);
     if (is_readable) /* A read-only key folder finds the same again next time. */
         (void)sl_roll_index_save(&index, NULL);
-    describe_keepers(&disks, servers, ret);
+    describe_keepers(h, &disks, servers, ret);
     ret->incomplete = !is_readable || index.top_damaged > 0;
     ret->copies.rows = calloc(index.count + 1, sizeof *ret->copies.rows);
     if (ret->copies.rows == NULL)

@@ -11,6 +11,7 @@
 
 #include "base/mounts.h"
 #include "card/camera.h"
+#include "home/replaced_keepers.h"
 #include "keeper/keeper.h"
 #include "transfer/samples.h"
 
@@ -133,10 +134,11 @@ bool sl_whereabouts_is_unplugged(const struct sl_os *os, const struct sl_vault *
     return rc == SL_E_RETRY || rc == SL_E_MISSING;
 }
 
-struct sl_whereabouts sl_whereabouts_find(const struct sl_os *os, const struct sl_vault *v,
-                                          uint32_t answering)
+struct sl_whereabouts sl_whereabouts_find(const struct sl_os *os, struct sl_home *h,
+                                          const struct sl_vault *v, uint32_t answering)
 {
-    struct sl_whereabouts ret = { .gone = v->lost | sl_samples_counterfeit_disks(v) };
+    struct sl_whereabouts ret = { .gone = v->lost | sl_replaced_keepers_load(h, v) |
+                                          sl_samples_counterfeit_disks(v) };
 
     for (size_t i = 0; i < v->keeper_count; i++) {
         const uint32_t keeper = 1u << i;

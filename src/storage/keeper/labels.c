@@ -13,11 +13,11 @@
 #include "keeper/sets.h"
 
 /* The first IDENTIFYING_LABELS labels name a keeper's operator and country. The others describe its
- * set, its device and its connection. */
+ * set, the keeper that it replaces, its device and its connection. */
 #define IDENTIFYING_LABELS 2u
-static const char *const LABELS[] = { "operator",  "country",      "set",     "device", "tls",
-                                      "pin",       "key-pin",      "region",  "style",  "host-key",
-                                      "lock-days", "primarycache", "prepared" };
+static const char *const LABELS[] = { "operator", "country",   "set",          "replaces", "device",
+                                      "tls",      "pin",       "key-pin",      "region",   "style",
+                                      "host-key", "lock-days", "primarycache", "prepared" };
 
 static bool starts_with_label(const char *text)
 {
