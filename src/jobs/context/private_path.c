@@ -237,8 +237,9 @@ static sl_rc mark_if_like_card(void *ctx, const struct sl_ancestor *at, struct s
         os->fstatat(os->self, at->fd, "ascmhl", &st) == 0 ||
         sl_camera_is_surely_card(os, at->fd, true) <= 0)
         return SL_OK;
-    SL_AUTO_FD mark = { os,
-                        os->open(os->self, at->fd, RESTORED_MARK, O_WRONLY | O_CREAT, 0600, 0) };
+    struct sl_fd mark = { os,
+                          os->open(os->self, at->fd, RESTORED_MARK, O_WRONLY | O_CREAT, 0600, 0) };
+    sl_fd_clear(&mark);
     return SL_OK;
 }
 
