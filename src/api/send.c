@@ -17,7 +17,7 @@
 #include "status/rotation_report.h"
 #include "transfer/samples.h"
 #include "transfer/upload.h"
-#include "update/update.h"
+#include "update/spooled_rolls.h"
 
 /* Lists how many objects wait in the spool for each keeper, such as "'lab' 3, 'attic' 12". */
 static sl_rc format_spool_counts(const struct sl_production *prod, char *ret, size_t capacity,
@@ -181,20 +181,44 @@ static uint32_t find_servers(const struct sl_vault *v)
     return servers;
 }
 
+static struct sl_uploader_args describe_upload(struct sl *sl, const struct sl_send *job,
+                                               struct sl_production *prod)
+{
+    return (struct sl_uploader_args){ .os = sl_context_os(sl),
+                                      .reporter = &prod->reporter,
+                                      .home = prod->home,
+                                      .vault = prod->vault,
+                                      .one_thread = job->at.one_thread,
+                                      .low_memory = job->at.low_memory };
+}
+
+/* SHOOT-15: once the connected disks have their data, nothing may need to wait for the others. */
+static sl_rc serve_connected_disks_first(struct sl *sl, const struct sl_send *job,
+                                         struct sl_production *prod, struct sl_sent *ret,
+                                         struct sl_err *err)
+{
+    const uint32_t away = job->dry_run ? 0 : sl_spooled_rolls_find_disks(prod->home, prod->vault);
+    struct sl_uploader_args args = describe_upload(sl, job, prod);
+
+    args.skipped = away | find_servers(prod->vault) | prod->vault->lost;
+    if (away == 0 || (size_t)__builtin_popcount(args.skipped) >= prod->vault->keeper_count)
+        return SL_OK;
+    return sl_upload_spooled_objects(&args, ret, err);
+}
+
+/* Adds to the objects and bytes in *ret. */
 static sl_rc upload_spool(struct sl *sl, const struct sl_send *job, struct sl_production *prod,
                           struct sl_sent *ret, struct sl_err *err)
 {
-    const struct sl_uploader_args args = { .os = sl_context_os(sl),
-                                           .reporter = &prod->reporter,
-                                           .home = prod->home,
-                                           .vault = prod->vault,
-                                           .one_thread = job->at.one_thread,
-                                           .low_memory = job->at.low_memory,
-                                           .skipped =
-                                               job->disks_only ? find_servers(prod->vault) : 0,
-                                           .wait_for_all = job->stay };
+    struct sl_uploader_args args = describe_upload(sl, job, prod);
+    const struct sl_sent earlier = *ret;
 
-    SL_TRY(sl_upload_spooled_objects(&args, ret, err));
+    args.skipped = job->disks_only ? find_servers(prod->vault) : 0;
+    args.wait_for_all = job->stay;
+    const sl_rc rc = sl_upload_spooled_objects(&args, ret, err);
+    ret->objects += earlier.objects;
+    ret->bytes += earlier.bytes;
+    SL_TRY(rc);
     if (job->disks_only) { /* The upload has not counted what waits for the servers. */
         ret->waiting = 0;
         SL_TRY(count_spool(prod, ret, err));
@@ -249,6 +273,7 @@ static sl_rc update_and_upload(struct sl *sl, const struct sl_send *job, struct 
         sl_warn(sl, SL_CAUSE(&unread), "%s", unread.text);
     sl_journal_free(SL_TAKE(j));
     sl_production_wipe_reading_keys(prod, -1);
+    SL_TRY(serve_connected_disks_first(sl, job, prod, ret, err));
     sl_rc updated = update_disks(sl, job, prod, &failure);
     if (updated == SL_E_CANCELLED)
         return sl_fail_from(err, updated, &failure);

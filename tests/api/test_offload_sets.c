@@ -223,6 +223,85 @@ static void absent_disk__gets_no_copy_on_the_laptop(void)
     CHECK(restores_from("3", "camera/A001"));
 }
 
+static size_t spooled_shards(void)
+{
+    return world_count(&w, "on-set", "f");
+}
+
+static void check_third_disk_is_updated(void)
+{
+    CHECK(spooled_shards() == 0 && world_send(&w, NULL, NULL) == SL_OK);
+    connect_only("23");
+    CHECK(world_send(&w, NULL, NULL) == SL_OK && restores_from("3", "camera/A001"));
+}
+
+/* SHOOT-15 */
+static void spool_of_absent_disk__goes_once_two_disks_have_the_card(void)
+{
+    for (unsigned run = 0; run < 4; run++) {
+        begin("1", "");
+        w.home = run < 2 ? NULL : "abroad";
+        CHECK(offload("A001") == SL_E_UNSAFE && offload("A001") == SL_E_UNSAFE);
+        connect_only("12");
+        CHECK_EQ(run % 2 == 0 ? world_send(&w, NULL, NULL) : offload("A001"), SL_OK);
+        CHECK_EQ(world_count(&w, run < 2 ? "on-set" : "abroad", "f"), 0);
+        check_third_disk_is_updated();
+    }
+}
+
+static void pull_third_disk_after_one_shard(struct world_os *, int, const char *, int)
+{
+    if (os.full[0] != NULL || shards_at(3) == 0)
+        return;
+    connect_only("12");
+    os.full[0] = "/keepers/away-3";
+}
+
+static void spool_of_pulled_disk__goes_before_the_verdict(void)
+{
+    begin("123", "");
+    world_file(&w, "card/CLIP/b.bin", 2, 9000000);
+    os.opening = pull_third_disk_after_one_shard;
+    CHECK(offload("A001") == SL_OK && verdict.proved == 2 &&
+          strstr(w.heard, "in the spool") == NULL);
+    CHECK_EQ(world_count_at(world_path(&w, "keepers/away-3"), "f", false), 1);
+    check_third_disk_is_updated();
+    CHECK(unlink(world_path(&w, "card/CLIP/b.bin")) == 0);
+}
+
+static void send_until_killed(void *)
+{
+    (void)world_send(&w, &os.fault.os, NULL);
+}
+
+static void spool_of_absent_disk__goes_after_a_kill_too(void)
+{
+    int how = WORLD_KILLED;
+
+    world_file(&w, "card/CLIP/b.bin", 2, 5000000);
+    for (uint64_t at = 1; how == WORLD_KILLED; at++) {
+        begin("1", "");
+        CHECK_EQ(offload("A001"), SL_E_UNSAFE);
+        connect_only("12");
+        os.chosen = FAULT_BIT(CALL_RENAMEAT) | FAULT_BIT(CALL_UNLINKAT);
+        os.dies_at = at;
+        how = world_apart(send_until_killed, NULL);
+        /* The third disk returns either before or after the next run. */
+        connect_only(at % 2 == 0 ? "12" : "123");
+        CHECK_EQ(world_send(&w, NULL, NULL), SL_OK);
+        check_third_disk_is_updated();
+    }
+    CHECK_EQ(how, 0);
+    CHECK(unlink(world_path(&w, "card/CLIP/b.bin")) == 0);
+}
+
+static void spool_of_absent_disk__stays_while_one_disk_has_the_card(void)
+{
+    begin("1", "");
+    CHECK_EQ(offload("A001"), SL_E_UNSAFE);
+    CHECK(world_send(&w, NULL, NULL) == SL_E_RETRY && spooled_shards() == 2);
+}
+
 /* The card's share is less than 5 MB, and the spool's reserve is a tenth of the disk. */
 static void second_absent_disk__is_left_out_if_it_would_take_the_spools_reserve(void)
 {
@@ -275,6 +354,10 @@ int main(void)
         CASE(reserve__takes_entries_but_no_shard_from_the_spool),
         CASE(reserve__lends_half_to_an_update),
         CASE(absent_disk__gets_no_copy_on_the_laptop),
+        CASE(spool_of_absent_disk__goes_once_two_disks_have_the_card),
+        CASE(spool_of_pulled_disk__goes_before_the_verdict),
+        LONG_CASE(spool_of_absent_disk__goes_after_a_kill_too),
+        CASE(spool_of_absent_disk__stays_while_one_disk_has_the_card),
         CASE(second_absent_disk__is_left_out_if_it_would_take_the_spools_reserve),
         CASE(absent_disk__stays_left_out_when_the_roll_resumes),
         CASE(absent_disk_that_the_card_needs__is_spooled_only_if_it_fits),

@@ -20,8 +20,10 @@ with_kit() { "$SAFELIGHT" --home "$work/crew" "$@" --kit old.kit; }
 that "offload__goes_on_without_it" leaves 0 with_kit offload card --to camera --roll A002
 that "keeper_move__says_so" leaves 0 abroad keeper move k3 "$work/moved/3"
 that "kit__that_is_made_after_that" abroad kit camera --out new.kit --new-no-passphrase
+mv keepers/2 unplugged # With two disks, nothing would wait for the third.
 that "send__says_what_to_do_where_one_has_moved" leaves 6 on_set send --verbose
 that "send__names_the_option" heard "--new-kit FILE"
+mv unplugged keepers/2
 that "send__goes_where_the_new_kit_says" with_json 0 on_set send --new-kit new.kit
 that "send__leaves_nothing" grep '"waiting":0,' .json
 that "send__of_a_kit_goes_there_too" with_json 0 with_kit send --new-kit new.kit

@@ -268,6 +268,8 @@ struct offload {
     uint64_t parts_before; /* parts written by the earlier runs that this run continues */
     /* bit per keeper index: it accepted spooled data without verification */
     uint32_t spooled_unverified;
+    /* bit per keeper index: this run took data out of its spool (SHOOT-15) */
+    uint32_t awaits_update;
     /* bit per keeper index: its copy of the packs that earlier runs reused is not verified again */
     uint32_t not_reverified;
     uint32_t unsampled; /* bit per keeper index: its samples could not be read again (SAFE-34) */

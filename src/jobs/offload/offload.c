@@ -31,6 +31,7 @@
 #include "offload/internal.h"
 #include "offload/proxies.h"
 #include "offload/updated_disks.h"
+#include "update/spooled_rolls.h"
 
 static const struct sl_pipeline_stage STAGES[] = {
     /* Each row has the stage's function, its number of threads, and the length of its input
@@ -98,6 +99,8 @@ static enum sl_copy_state worst_copy_state_at_keeper(const struct offload *o, si
                                    ? sl_copy_worse_state(queue->worst_result, SL_COPY_ACCEPTED)
                                    : queue->worst_result;
 
+    if ((o->awaits_update & keeper_bit) != 0)
+        return SL_COPY_SPOOLED;
     if ((o->state.read_from_cache & keeper_bit) != 0)
         state = sl_copy_worse_state(state, SL_COPY_CACHED);
     if (((o->state.accepted_unverified | o->spooled_unverified) & keeper_bit) != 0)
@@ -354,6 +357,29 @@ static void record_verified_keepers(const struct offload *o)
     sl_ledger_save_roll_keeper_states(o->args->home, v, o->state.last_part, &roll, false);
 }
 
+/* SHOOT-15. A disk that was pulled still does not count, but the verdict must not say that its data
+ * is in the spool. */
+static void drop_spool_of_absent_disks(struct offload *o)
+{
+    const uint32_t shrunk =
+        sl_spooled_rolls_drop(&(struct sl_update_args){ .os = o->os,
+                                                        .reporter = o->args->reporter,
+                                                        .home = o->args->home,
+                                                        .vault = o->args->vault });
+
+    for (struct keeper_slot *slot = o->slots; slot < o->slots + o->slot_count; slot++) {
+        uint64_t waiting = 0;
+        if ((shrunk >> slot->queue.keeper_index & 1) == 0 ||
+            sl_spool_count_waiting(o->spool, &slot->info->id, &waiting, NULL) != SL_OK)
+            continue;
+        slot->queue.waiting = waiting;
+        if (sl_copy_is_lost(slot->copy_state))
+            continue;
+        slot->copy_state = SL_COPY_SPOOLED;
+        o->awaits_update |= 1u << slot->queue.keeper_index;
+    }
+}
+
 /* A failure is only a warning: a leftover state just makes the next run check this card again. */
 static void delete_resume_state(struct offload *o)
 {
@@ -517,6 +543,7 @@ sl_rc sl_offload_conclude(struct offload *o, struct sl_verdict *v, struct sl_err
         return SL_OK;
     }
     record_verified_keepers(o);
+    drop_spool_of_absent_disks(o);
     fill_verdict_totals(o, v);
     const struct sl_unplugged unplugged = sl_offload_make_verdict(o, v);
     if (o->args->unplugged != NULL)

@@ -140,8 +140,7 @@ static sl_rc store_entry_names(const struct offload *o, bool has_ended, struct s
         sl_secret_free(key.bytes);
         SL_TRY(rc);
     }
-    if (!o->verdict_only)
-        SL_TRY(sl_entry_names_add_session(&names, &session->name_key, session->next_number, err));
+    SL_TRY(sl_entry_names_add_session(&names, &session->name_key, session->next_number, err));
     /* PLIST-1: the files of testimony always get a qualification, and a card may get none. */
     if (has_ended && !o->verdict_only &&
         !sl_offload_get_verdict_caveats(o, &(struct sl_qualification){ 0 }))
@@ -150,7 +149,7 @@ static sl_rc store_entry_names(const struct offload *o, bool has_ended, struct s
     names.has_sessions |= o->args->proxy_run == NULL || o->args->proxy_run->chain->next_part == 0;
     names.is_complete = has_ended;
     SL_TRY(sl_entry_names_store(o->packing.lists, &names, err));
-    if (!has_ended || o->args->proxy_run != NULL)
+    if (!has_ended || o->args->proxy_run != NULL || o->args->vault->journal_identity != NULL)
         return SL_OK;
     /* PLIST-10: so testimony is not the only cause of urgent names, or of that file's date. */
     return sl_entry_names_record_urgent(o->args->home, o->args->vault, &session->name_key,
@@ -161,7 +160,7 @@ void sl_offload_record_entry_names(struct offload *o, bool has_ended)
 {
     struct sl_err cause = { 0 };
 
-    if (o->packing.lists == NULL || o->args->vault->journal_identity != NULL)
+    if (o->packing.lists == NULL)
         return;
     /* The second call makes up for a failure of the first. Entries without a recorded name are
      * still sent, but later. */

@@ -155,10 +155,14 @@ sl_rc sl_update_copy_shard(const struct update *u, struct update_worker *w, size
     }
     if (presence != SL_PRESENCE_MISSING)
         SL_TRY(move_damaged_file(u, w, &name, err));
-    if (u->heads != NULL && !u->is_read_back && rebuild_shard(u, w, pack))
+    const bool has_head =
+        u->heads != NULL &&
+        !sl_view_is_all_zero((struct sl_view){ u->heads + pack * SL_PACKING_LIST_HEAD_BYTES,
+                                               SL_PACKING_LIST_HEAD_BYTES });
+    if (has_head && !u->is_read_back && rebuild_shard(u, w, pack))
         return store_verified_copy(u, w, &name, w->buffer, err);
     w->result.has_gaps = true;
-    w->result.needs_member |= u->heads == NULL;
+    w->result.needs_member |= !has_head;
     return SL_OK;
 }
 
@@ -190,5 +194,8 @@ sl_rc sl_update_copy_entry(const struct update *u, struct update_worker *w,
     }
     if (presence != SL_PRESENCE_MISSING)
         SL_TRY(move_damaged_file(u, w, &name, err));
-    return store_verified_copy(u, w, &name, supplement->entry, err);
+    if (!sl_view_is_all_zero((struct sl_view){ supplement->entry, SL_STORED_ENTRY_BYTES }))
+        return store_verified_copy(u, w, &name, supplement->entry, err);
+    w->result.has_gaps = w->result.needs_member = true;
+    return SL_OK;
 }

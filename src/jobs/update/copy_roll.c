@@ -155,7 +155,9 @@ static sl_rc copy_kept_entries(struct update *u, const struct sl_roll_parts *par
         SL_TRY(sl_update_copy_entry(u, &u->workers[0], &kept, err));
         read_parts += kept.is_part ? 1 : 0;
     }
-    total->unread_entries -= read_parts;
+    /* SHOOT-15: a part may have a supplement too, and was then not counted as unread. */
+    total->unread_entries -=
+        read_parts < total->unread_entries ? read_parts : total->unread_entries;
     return SL_OK;
 }
 

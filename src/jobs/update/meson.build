@@ -8,6 +8,7 @@ sources = files(
   'roll_index.c',
   'roll_index_format.c',
   'roll_parts.c',
+  'spooled_rolls.c',
   'spot_check.c',
   'update.c',
   'whereabouts.c',

@@ -13,6 +13,7 @@
 #include "update/internal.h"
 #include "update/kept_entries.h"
 #include "update/listed_samples.h"
+#include "update/spooled_rolls.h"
 
 static const char *get_alias(const struct update *u, size_t keeper)
 {
@@ -368,7 +369,9 @@ sl_rc sl_update_disks(const struct sl_update_args *args, struct sl_updated *ret,
     __attribute__((cleanup(update_clear))) struct update u = { .args = args,
                                                                .progress.task = "update" };
 
-    SL_TRY(run_update(&u, ~args->without, ret, err));
+    const sl_rc rc = run_update(&u, ~args->without, ret, err);
+    (void)sl_spooled_rolls_drop(args);
+    SL_TRY(rc);
     return args->dry_run ? SL_OK
                          : sl_samples_refuse_counterfeit(args->vault, u.disks.connected, err);
 }

@@ -10,6 +10,7 @@
  *   report.c       records an offload's result, and fills this key's table of copies
  *   whereabouts.c  decides whether each keeper is here, away or gone
  *   kept_entries.c lets a roll be verified after its guided offload was forgotten
+ *   spooled_rolls.c replaces the spool of a disk that is away by supplements
  *   update.c       chooses the rolls and disks to update or to read back
  *   copy_roll.c    brings one roll to one disk, part by part
  *   copy_object.c  rebuilds, stores and verifies one shard or entry
@@ -88,7 +89,7 @@ struct sl_update_args {
 
 /* Updates each connected disk that is behind, with the rolls that k connected disks hold. A failure
  * does not stop the other rolls and disks, and the results are added to *ret even then. Progress
- * has the task "update". */
+ * has the task "update". It ends with sl_spooled_rolls_drop(). */
 sl_rc sl_update_disks(const struct sl_update_args *args, struct sl_updated *ret,
                       struct sl_err *err);
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The names of the entries that a write-only key wrote (PLIST-9, PLIST-10). Such a key cannot read
- * an entry, so it needs them to decide which entries go into parcels first.
+ * The names of the entries that this key wrote (PLIST-9, PLIST-10). A write-only key cannot read an
+ * entry, so it needs them to decide which entries go into parcels first. Every key needs them to
+ * find a roll's entries in the spool (SHOOT-15).
  *
  * A roll's file takes 0.2 kB for each keeper, and the file of urgent entries always 8 kB for each
  * keeper. packing_list.h has the rules, the file names and the encryption.

@@ -482,6 +482,22 @@ sl_rc sl_packing_lists_store_supplement(struct sl_packing_lists *lists,
     return sl_fail_from(err, cause.rc, &cause);
 }
 
+sl_rc sl_packing_lists_mark_absent(struct sl_packing_lists *lists, const struct sl_id *id,
+                                   const struct sl_packing_list *list, size_t column,
+                                   const struct sl_supplement *supplement, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) supplement_body = { 0 }, list_body = { 0 };
+    struct sl_packing_list marked = *list;
+
+    marked.absent |= 1u << column;
+    SL_TRY(encode_supplement(supplement, &supplement_body, err));
+    SL_TRY(encode_list(&marked, &list_body, err));
+    SL_TRY(check_may_store(lists, supplement_body.len + list_body.len, err));
+    SL_TRY(store_file(lists, name_supplement(lists, id, &list->keepers[column]), &supplement_body,
+                      err));
+    return store_file(lists, name_file(lists->folder, id, COMMITTED_SUFFIX), &list_body, err);
+}
+
 sl_rc sl_packing_lists_remove_supplement(struct sl_packing_lists *lists, const struct sl_id *id,
                                          const struct sl_id *keeper, struct sl_err *err)
 {

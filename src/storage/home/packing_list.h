@@ -59,6 +59,8 @@
  *   r x 1056  only for a part: the used bytes of the head (docs/format/shard.md) of each of the
  *             disk's shards. Unused rows are zero
  *
+ * The entry or a head is all zeros if the disk got that object before it left (SHOOT-15).
+ *
  * An offload has a part's list and supplements in memory until the part ends (PART-23).
  *
  * A "kept entry" is a supplement without packs, for a disk that took part (PLIST-15). Its file is
@@ -102,7 +104,7 @@
  *   `damaged/` in the keeper's folder, to free its name.
  * - **PLIST-8** A missing or damaged index MUST be rebuilt from the lists; its proxy clips then
  *   count as cards. A report MUST say that it is incomplete if damaged lists may hide a roll.
- * - **PLIST-9** A write-only key MUST record the names of a roll's entries, after each session's
+ * - **PLIST-9** An offload MUST record the names of a roll's entries, after each session's
  *   opening and after its end. A sender opens the lists for them only if that file is missing,
  *   damaged or incomplete, and saves the result for a finished roll. Entries without a recorded
  *   name are still sent.
@@ -208,6 +210,11 @@ sl_rc sl_packing_lists_store_supplement(struct sl_packing_lists *lists,
                                         const uint8_t entry_hash[SL_SHA256_BYTES],
                                         const struct sl_id *keeper,
                                         const struct sl_supplement *supplement, struct sl_err *err);
+/* Durably stores a supplement for a keeper of the committed list `id`, and then marks that keeper
+ * as absent in the list. */
+sl_rc sl_packing_lists_mark_absent(struct sl_packing_lists *lists, const struct sl_id *id,
+                                   const struct sl_packing_list *list, size_t column,
+                                   const struct sl_supplement *supplement, struct sl_err *err);
 /* Durably stores the list of the part whose entry has this hash. Readers do not see it yet. */
 sl_rc sl_packing_lists_store_uncommitted(struct sl_packing_lists *lists,
                                          const uint8_t entry_hash[SL_SHA256_BYTES],
