@@ -153,6 +153,23 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *listing, struct sl_j
     return SL_OK;
 }
 
+static void warn_of_replacement(struct sl *sl, const struct sl_journal *j, const char *old,
+                                int replacement)
+{
+    const char *name = j->vault->lockers[replacement].alias;
+    size_t rolls = 0;
+
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++)
+        rolls += sl_journal_roll_at(j, i).locker == replacement ? 1 : 0;
+    sl_warn(sl, SL_TAG("locker-replaced", .locker = old, .name = name),
+            N_("locker '%s' was replaced by '%s', which has %zu roll\n"
+               "  to include it, use the name '%s*'",
+               "locker '%s' was replaced by '%s', which has %zu rolls\n"
+               "  to include them, use the name '%s*'",
+               rolls),
+            old, name, rolls, old);
+}
+
 static sl_rc list_rolls_of_locker(struct sl *sl, struct listing_state *listing,
                                   struct sl_journal *j, int locker, bool is_overview,
                                   struct sl_err *err)
@@ -168,11 +185,13 @@ static sl_rc list_rolls_of_locker(struct sl *sl, struct listing_state *listing,
         SL_TRY(listing->callback(listing->ctx, &line, err));
     for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        /* In the overview, each replacement has its own heading. */
-        if (roll.locker == locker ||
-            (!is_overview && sl_later_locker_replaces(v, roll.locker, locker)))
+        if (roll.locker == locker)
             SL_TRY(list_roll(sl, listing, j, &roll, err));
     }
+    /* In the overview, each replacement has its own heading. */
+    for (int i = 0; !is_overview && i < (int)v->locker_count; i++)
+        if (sl_later_locker_replaces(v, i, locker) && v->locker_identities[i] != NULL)
+            warn_of_replacement(sl, j, line.path, i);
     return SL_OK;
 }
 
