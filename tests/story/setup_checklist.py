@@ -240,7 +240,7 @@ def only_confirmed_and_unrevoked_editors__are_forwarded():
     run("director", "person revoke farid")
     assert run("anahita", "identify " + send("anahita")) == run("anahita", "identify eddie.request")
     assert File("anahita.txt").stat().st_size == File("eddie.request").stat().st_size  # encrypted
-    assert re.fullmatch(r"request-\d{6}\.txt", setup("show")["people"][0]["file_name"])
+    assert re.fullmatch(r"request-\d{6}\.txt", setup("show")["people"][0]["numbered_file_name"])
     setup("take farid.request", "rejected-key")
     run("anahita", "approve --in anahita.txt --yes --out answer")
     setup("take answer", "whose-file")

@@ -22,7 +22,7 @@ export interface SetupPerson {
     request_words: string;
     request_words_numbers: string;
     send: "" | "trustee-page" | "app" | "invitation" | "request" | "answers" | "kit";
-    file_name: string;
+    numbered_file_name: string;
 }
 
 export interface SetupKeeper {

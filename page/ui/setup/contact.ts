@@ -23,7 +23,7 @@ import { restartSetup } from "./steps";
 
 /** A person, or a friend who is asked to be a keeper. */
 type Addressee = Pick<SetupPerson, "name" | "language"> &
-    Partial<Pick<SetupPerson, "send" | "file_name">>;
+    Partial<Pick<SetupPerson, "send" | "numbered_file_name">>;
 
 async function writeMessage(setup: Setup, { name, send }: Addressee):
     Promise<AnswerOf<"setup-message"> & { blob?: Blob }> {
@@ -38,7 +38,8 @@ async function writeMessage(setup: Setup, { name, send }: Addressee):
 }
 
 async function messageCard(setup: Setup, to: Addressee): Promise<StepCard> {
-    const made = await writeMessage(setup, to), { blob } = made, file = to.file_name ?? "";
+    const made = await writeMessage(setup, to), { blob } = made;
+    const file = to.numbered_file_name ?? "";
     if (made.exit !== 0)
         return (done) => [problemOf(made),
             button("next", _("Try again"), () => done(reloadSetup), "main")];

@@ -51,7 +51,7 @@ struct sl_checklist_person_row {
     char contact_name[65], contact_code[SL_WORDS_TEXT], invitation_code[SL_WORDS_TEXT];
     char request_code[SL_WORDS_TEXT], request_locker[SL_ALIAS_MAX + 1];
     unsigned answers;
-    char file_name[SL_ALIAS_MAX + 32];
+    char file_name[SL_ALIAS_MAX + 32], numbered_file_name[32];
 };
 
 struct sl_checklist_keeper_row {

@@ -13,31 +13,35 @@
 
 static const struct {
     const char *kind;
-    const char *file; /* NULL: the file is named after its kind and a number */
+    bool is_personal; /* the file's name then has a number for the person, or their name */
+    const char *file;
 } OUTGOING_FILES[] = {
-    [SL_OUTGOING_NONE] = { "", "" },
-    [SL_OUTGOING_TRUSTEE_PAGE] = { "trustee-page", "safelight.html" },
-    [SL_OUTGOING_APP] = { "app", "app.html" },
-    [SL_OUTGOING_INVITATION] = { "invitation", NULL },
-    [SL_OUTGOING_REQUEST] = { "request", NULL },
-    [SL_OUTGOING_ANSWERS] = { "answers", NULL },
-    [SL_OUTGOING_KIT] = { "kit", NULL },
+    [SL_OUTGOING_NONE] = { "", false, "" },
+    [SL_OUTGOING_TRUSTEE_PAGE] = { "trustee-page", false, "safelight.html" },
+    [SL_OUTGOING_APP] = { "app", false, "app.html" },
+    [SL_OUTGOING_INVITATION] = { "invitation", true, "-invitation.txt" },
+    [SL_OUTGOING_REQUEST] = { "request", true, "-request.txt" },
+    [SL_OUTGOING_ANSWERS] = { "answers", true, "-answers.txt" },
+    [SL_OUTGOING_KIT] = { "kit", true, ".kit" },
 };
 
-/* Mail providers and the list of downloads see a file's name, so it has a number for the person.
+/* Mail providers and the list of downloads see a file's name, so the screens use the numbered one.
  * The number is not the row's, which changes when another row is removed. */
 static void name_outgoing_file(const struct sl_checklist_person *person,
                                enum sl_outgoing_file outgoing, struct sl_checklist_person_row *row)
 {
     const uint8_t *id = person->file_id.bytes;
     const unsigned number = 100000u + (unsigned)(id[0] << 16 | id[1] << 8 | id[2]) % 900000u;
+    const bool is_personal = OUTGOING_FILES[outgoing].is_personal;
+    const char *file = OUTGOING_FILES[outgoing].file;
 
-    if (OUTGOING_FILES[outgoing].file != NULL)
-        (void)snprintf(row->file_name, sizeof row->file_name, "%s", OUTGOING_FILES[outgoing].file);
+    (void)snprintf(row->file_name, sizeof row->file_name, "%s%s", is_personal ? person->name : "",
+                   file);
+    if (is_personal)
+        (void)snprintf(row->numbered_file_name, sizeof row->numbered_file_name, "%s-%u%s",
+                       OUTGOING_FILES[outgoing].kind, number, strrchr(file, '.'));
     else
-        (void)snprintf(row->file_name, sizeof row->file_name, "%s-%u.%s",
-                       OUTGOING_FILES[outgoing].kind, number,
-                       outgoing == SL_OUTGOING_KIT ? "kit" : "txt");
+        (void)snprintf(row->numbered_file_name, sizeof row->numbered_file_name, "%s", file);
 }
 
 static void describe_request(const struct sl_checklist_cmd *cmd,

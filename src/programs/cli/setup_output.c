@@ -152,6 +152,7 @@ static void write_person_json(struct sl_json_writer *writer,
     sl_json_put_u64(writer, "answers", person->answers);
     sl_json_put_string(writer, "send", person->file_to_send);
     sl_json_put_string(writer, "file_name", person->file_name);
+    sl_json_put_string(writer, "numbered_file_name", person->numbered_file_name);
     sl_json_end(writer);
 }
 
