@@ -10,7 +10,7 @@
 
 #define SAMPLE(text)                                                                               \
     {                                                                                              \
-        (const uint8_t *)text, sizeof(text) - 1                                                    \
+        (const uint8_t *)(text), sizeof(text) - 1                                                  \
     }
 #define ANGLE       "\0\0\0\x0c\0\0\0\1\0\0\0\x14\0\0\0\1\0\0\0\x2c\0\0\0\1"
 #define NO_ANGLE    "\0\0\0\0\0\0\0\1\0\0\0\0\0\0\0\1\0\0\0\0\0\0\0\1"
