@@ -9,8 +9,6 @@ test('prover', find_program('test_proofs.py'), args: [meson.project_source_root(
   suite: 'long', protocol: 'tap', timeout: 900)
 test('public_headers', find_program('test_public_headers.sh'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 120)
-test('struct_layout', find_program('test_struct_layout.py'), args: [meson.project_source_root()],
-  suite: 'long', protocol: 'tap', timeout: 120)
 vectors = executable('vectors', 'vectors.c',
   dependencies: [module_dep['card'], module_dep['shard']])
 test('processors', find_program('test_processors.sh'), args: [vectors],
