@@ -290,9 +290,14 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
     const char *alias = k->keeper.info->alias;
 
     switch (k->state) {
-    case SL_COPY_VERIFIED:
-    /* explain_spooled_objects() reports the objects that wait in the spool. */
-    case SL_COPY_SPOOLED: break;
+    case SL_COPY_VERIFIED: break;
+    case SL_COPY_SPOOLED:
+        if (k->spooled == 0) /* SHOOT-15. explain_spooled_objects() reports objects that wait. */
+            sl_verdict_add_message(
+                v, code, SL_TAG("keeper-unreachable", .keeper = alias),
+                _("keeper '%s' was unplugged, and lacks this card: update it with safelight send"),
+                alias);
+        break;
     case SL_COPY_CACHED:
         /* Only a user who may read a container file can empty its cache, so the message suggests a
          * command for root. */
