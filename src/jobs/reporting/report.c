@@ -120,16 +120,19 @@ sl_rc sl_report_check_destination(struct sl *sl, const struct sl_offload_args *a
               "  the report stored at the keepers always includes its pictures"));
     if (args->report.dir == NULL)
         return SL_OK;
-    SL_TRY(check_output_folder(sl, args->report.dir, err));
+    struct sl_err cause = { 0 };
     bool is_within = false;
-    SL_TRY(sl_file_is_within_folder(os, args->report.dir, card, &is_within, err));
+    const sl_rc rc = check_output_folder(sl, args->report.dir, &cause);
+    /* A folder on this very card is refused there too, but has a clearer message here. */
+    if (rc == SL_OK || rc == SL_E_REFUSED)
+        SL_TRY(sl_file_is_within_folder(os, args->report.dir, card, &is_within, err));
     if (is_within)
         return sl_fail(
             err, SL_E_USAGE,
             _("cannot write the report to '%s': it is on the card, which must not be changed\n"
               "  choose a folder on another disk"),
             sl_printable(args->report.dir).text);
-    return SL_OK;
+    return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
 /* Builds "A001.html" or "A001 (2).html". Roll names contain no spaces, so the second form cannot
