@@ -207,7 +207,7 @@ def a_restart_after_the_first_card__keeps_that_card():
     assert setup("restart")["previous"] == "night"
     assert setup("create")["production"] == "night-2"
     kit("second", "setup-hold", "--production night")
-    kit("second", "key-not-copied", "--production night-2")
+    kit("second", "only-key", "--production night-2")
     run("director", "home abroad --production night-2 --out spare-2 --new-no-passphrase")
     kit("second", None, "--production night-2")
     restores("director", "--production night")

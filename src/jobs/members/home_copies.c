@@ -152,7 +152,7 @@ sl_rc sl_copies_refuse_only_key(struct sl_home *h, const struct sl_vault *v, str
 {
     if (!sl_copies_is_only_key(h, v))
         return SL_OK;
-    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-not-copied"),
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-not-copied", .code = "only-key"),
                       _("this key folder is the film's only key: every card would be lost with it\n"
                         "  first copy it to another disk: safelight home abroad --out DIR"));
 }
