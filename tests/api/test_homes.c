@@ -33,7 +33,7 @@ static void home__that_is_there_is_believed_whenever_its_making_died(void)
     unsigned there = 0;
 
     world_bare(&w, 2, 1);
-    CHECK_EQ(world_found_only_key(&w, NULL), SL_OK);
+    CHECK_EQ(world_found(&w, NULL), SL_OK);
     world_folder(&w, "on-set");
     world_file(&w, "card/a.bin", 1, 1000);
     here = &w;

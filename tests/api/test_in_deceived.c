@@ -362,7 +362,7 @@ static void check__forgets_what_is_settled(void)
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
     CHECK(world_count(&w, "abroad", "state") > 0);
     world_hide(&w, 3, false);
-    CHECK_EQ(world_send(&w, NULL, NULL), SL_E_RETRY); /* the fourth is raided, for ever */
+    CHECK_EQ(world_send(&w, NULL, NULL), SL_OK); /* the fourth is raided, for ever */
     CHECK_EQ(again_check(&w, "A001", false, &c), SL_OK);
     CHECK_EQ(world_count(&w, "abroad", "state"), 0);
     world_end(&w);
@@ -406,7 +406,7 @@ static void check__asks_for_entries_that_wait(void)
         world_hide(&w, i, false);
     CHECK_EQ(again_check(&w, "A001", false, &c), SL_E_UNSAFE);
     CHECK(reason_is(&c.verdict, 0, "offered-again", "safelight send"));
-    CHECK_EQ(world_send(&w, NULL, NULL), SL_E_RETRY); /* one stays away */
+    CHECK_EQ(world_send(&w, NULL, NULL), SL_OK); /* one stays away */
     CHECK_EQ(again_check(&w, "A001", false, &c), SL_OK);
     world_end(&w);
 }

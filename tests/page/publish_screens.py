@@ -43,6 +43,7 @@ class Director(Steps):
             laptop.say("director", "invite", "ed.card")
             self.say("person", "accept", "ed.invite")
         super().__init__(AppUser() if in_app else Window(laptop), self.top / "downloads")
+        self.passphrase = passphrase
 
     def __enter__(self) -> Director:
         return self

@@ -75,11 +75,10 @@ that "verbose__lists_the_rolls" says "camera/A002-proxies: complete" admin statu
 that "parcels__are_packed" says "upload them" crew send --parcels out
 that "  in_four_lines" lines_at_most 4
 
-# --- a forgotten swap, and data that waits for the disk that is away
+# --- a forgotten swap
 that "offload__counts_the_older_card_too" says "A raid here would destroy 2." shoot A003
-that "send__takes_two_lines" prints 6 "Tonight: take 'red' away, and bring 'blue'
-safelight: data waits until a disk is plugged in again (away: 'blue')" crew send
-that "json__keeps_the_whole_error" yields 6 "'--new-kit' in j.error" crew send
+that "send__takes_two_lines" prints 0 "'red', 'green' are up to date for this key. 'blue' is away.
+Tonight: take 'red' away, and bring 'blue'" crew send
 pull red && plug blue && crew send >/dev/null 2>&1
 that "status__says_what_the_good_news_rests_on" \
     says "3 cards from this key. A raid here would destroy" crew status
@@ -89,6 +88,8 @@ pull green
 that "status__doubts_a_second_disk_that_is_away" says "If one is dead" crew status
 that "offload__gives_the_reason" says "reason: the copies are verified on only 1 disk" shoot A004
 that "  and_the_verdict" has "do not format: A004"
+that "send__blames_the_absent_disks" says "data waits until a disk is plugged in again" crew send
+that "json__keeps_the_whole_error" yields 6 "'--new-kit' in j.error" crew send
 that "status__warns_of_the_unfinished_card" says "Do not format their cards" crew status
 that "a_members_status__names_it" says "camera/A004: " admin status
 

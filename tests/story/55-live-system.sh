@@ -45,6 +45,7 @@ that "that_folder__withholds_the_verdict" withheld image
 if overlay container disk 2>/dev/null; then
     mv container/cow container/hidden
     that "init__works_in_a_container" set_up container
+    that "its_key__gets_a_copy" copy_key "$SAFELIGHT" --home "$work/container/root/home"
     that "a_hidden_disk__withholds_nothing" shoot container
     that "a_new_card_on_a_hidden_disk__is_read_past_the_cache" shoot_new_card container
     that "a_card_on_a_hidden_tmpfs__is_not_safe" leaves 7 shoot_new_card live

@@ -83,6 +83,7 @@ that "maker__has_the_proxy" grep -q '^proxy socks5h://me:CANARYproxy@127.0.0.1:9
 that "limits__are_taken_by_every_verb" maker status --limit-up 500K --limit-down 2M --connections 3
 
 # --- a kit
+that "the_key__has_a_copy" copy_key maker
 that "kit__is_made" maker kit camera --out cam.kit --new-no-passphrase
 words_of cam.kit >.kit
 that "kit__has_the_words_that_write" grep -qx 'write=CANARYwrite1' .kit
@@ -128,6 +129,7 @@ rm -rf maker k1 k2 k3 && mkdir k1 k2 k3
 echo 'password=CANARYall' >words/all
 that "init__with_one_account_for_all" found --access k1=words/all
 that "  warns" has "uses the same credentials" .out
+that "  and_its_key_has_a_copy" copy_key maker
 that "kit__of_it" maker kit camera --out all.kit --new-no-passphrase
 that "  warns_too" has "uses the same credentials" .out
 

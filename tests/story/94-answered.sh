@@ -35,6 +35,7 @@ that "status__has_nothing_kept" status enough 'k["m"]["answered"] == 0'
 that "the_entries__are_with_the_keeper_all_the_same" \
     test -n "$(find "$memory/enough" -type f -path '*/s/*')"
 # --- a keeper that is away: its entries wait, and are sent later
+copy_key "$SAFELIGHT" --home "$work/enough"
 mv keepers/2 keepers/gone
 small_card card
 "$SAFELIGHT" --home "$work/enough" home on-set --out "$work/on-set" --new-no-passphrase \
