@@ -9,6 +9,14 @@
 #include <safelight/copies.h>
 #include <safelight/rotation.h>
 
+/* What the disks have told a kit or an on-set key folder (NOTICE-3). */
+enum sl_kit_state {
+    SL_KIT_STATE_CURRENT,
+    SL_KIT_STATE_STOLEN, /* the key of one of its lockers may be stolen */
+    SL_KIT_STATE_REVOKED,
+    SL_KIT_STATE_FULL, /* all of its sets of disks are full */
+};
+
 struct sl_status_disks {
     struct sl_rotation rotation;
     uint32_t unplugged;  /* disks that are not here, as opposed to those that fail */
@@ -27,6 +35,7 @@ struct sl_status_disks {
     unsigned left_answering[SL_RAIDS_MAX];
     /* For each of them: enough keepers would be left only if unverified copies are counted. */
     bool is_uncertain[SL_RAIDS_MAX];
+    enum sl_kit_state kit_state;
 };
 
 enum sl_raid_outcome { SL_RAID_DESTROYS, SL_RAID_UNKNOWN, SL_RAID_SURVIVED };

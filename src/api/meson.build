@@ -7,6 +7,7 @@ sources = files(
   'keep_serve.c',
   'offload.c',
   'offload_evening.c',
+  'offload_late_news.c',
   'offload_forget.c',
   'passphrase_advice.c',
   'prepare_disk.c',

@@ -21,6 +21,10 @@ struct sl_offload_cleanup {
 
 /* ---- offload.c ---- */
 
+/* Fails if the disks in `late`, which the journal was read without, change what is known about the
+ * key, the locker or the set. */
+sl_rc sl_offload_refuse_late_news(const struct sl_offload_args *args, uint32_t late,
+                                  struct sl_err *err);
 /* Sets the members of *ret that describe the locker. `locker_problem` points into `prod`. */
 sl_rc sl_offload_choose_locker(struct sl *sl, struct sl_production *prod, const char *name,
                                struct sl_offload_args *ret, struct sl_err *err);

@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "context/private_path.h"
 #include "context/production.h"
+#include "home/kit_notices.h"
 #include "home/lost_keepers.h"
 #include "home/state.h"
 #include "keeper/login_guard.h"
@@ -306,6 +307,14 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     const sl_rc rc = update_and_upload(sl, job, &prod, ret, err);
     ret->card_lacks_verdict = has_card_without_verdict(&prod);
+    /* A card that was copied without the disks could not meet their notices. */
+    if (ret->card_lacks_verdict &&
+        sl_kit_notices_sum_up(prod.vault,
+                              sl_kit_notices_read(prod.home, prod.vault, &prod.reporter)) !=
+            SL_KIT_STATE_CURRENT)
+        sl_warn(sl, SL_TAG("kit-out-of-date"),
+                _("this kit is out of date: keep its unfinished cards, and call the administrator "
+                  "for a new kit"));
     return rc;
 }
 

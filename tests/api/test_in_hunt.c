@@ -370,7 +370,10 @@ static bool has_proved(const struct hunt *h, unsigned keeper)
 
     /* A disk that is elsewhere is left out, and gets no remark (SHOOT-4). */
     if (!h->asked && h->v.keepers < h->shape->keepers &&
-        h->rotation.disks[keeper].place == SL_DISK_ELSEWHERE && h->rotation.disks[keeper].lacks > 0)
+        (h->rotation.disk_count == 0 || h->rotation.incomplete
+             ? h->m.disks[keeper].away
+             : h->rotation.disks[keeper].place == SL_DISK_ELSEWHERE &&
+                   h->rotation.disks[keeper].lacks > 0))
         return false;
     (void)snprintf(name, sizeof name, "'k%u'", keeper + 1);
     for (unsigned i = 0; i < h->v.remark_count; i++)
@@ -721,7 +724,9 @@ static void safe__is_never_said_wrongly(void)
         bool said = lives_until_safe(&h);
         tried += i < runs ? 1 : 0;
         lives += h.life + 1;
-        hoped += is_in_vain(&h) || hunt_card_is_spoilt(h.seed) ? 0 : h.life + 1;
+        /* A revoked key that meets its notice calls no card safe (NOTICE-4). */
+        hoped +=
+            is_in_vain(&h) || hunt_card_is_spoilt(h.seed) || h.revoked_at < LIVES ? 0 : h.life + 1;
         safe += said ? 1 : 0;
         abroad += said && h.asked ? 1 : 0;
         on_card += h.on_card != 0 ? 1 : 0;

@@ -605,11 +605,11 @@ static void revoked_kit__cannot_make_a_roll_safe_by_its_declarations(void)
     CHECK_EQ(desk_offload("A001"), SL_E_UNSAFE);
     CHECK_EQ(world_revoke(&desk.w, &desk.m.os), SL_OK);
     desk.user.refuses = 0;
-    CHECK_EQ(desk_offload("A001"), SL_OK); /* a kit cannot read the journal, so it cannot know */
+    CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("revoked"));
     for (unsigned recall = 0; recall < 2; recall++)
         CHECK(desk_check("A001", false, recall) == SL_E_UNSAFE && desk_has_reason("reading"));
     desk_card(2, 70000);
-    CHECK_EQ(desk_offload("B001"), SL_OK);
+    CHECK_EQ(desk_offload("B001"), SL_E_UNSAFE);
     CHECK(desk_check("B001", false, false) != SL_OK && !desk.v.safe);
 }
 

@@ -93,7 +93,7 @@ static void resumed_roll__is_one_roll_in_the_cards_order_even_if_revoked_halfway
         CHECK(start.roll.packs == 1 && !start.roll.is_finished && !start.roll.has_gaps);
         if (revoked)
             CHECK_EQ(world_revoke(&w, NULL), SL_OK);
-        CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
+        CHECK_EQ(world_offload(&w, NULL, "A001", NULL), revoked ? SL_E_UNSAFE : SL_OK);
         const struct found listed = read_first_roll("on-set", false);
         for (unsigned locked = 0; locked < 2; locked++) {
             const struct found whole = read_first_roll("abroad", locked);

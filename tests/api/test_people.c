@@ -241,6 +241,8 @@ static void member__taken_back_is_told_that_its_card_is_not_safe(void)
         CHECK(v.safe);
     }
     CHECK_EQ(take_back(&c, TEAM_EDITOR, false, &r), SL_OK);
+    CHECK_EQ(world_offload(&c.w, NULL, "A002", &v), SL_E_REFUSED);
+    c.w.anyway = true;
     for (size_t i = 0; i < 2; i++) {
         c.w.locker = lockers[i];
         CHECK_EQ(world_offload(&c.w, NULL, "A002", &v), SL_E_UNSAFE);

@@ -28,7 +28,7 @@ static void send_and_lose_keepers(void)
 {
     SL_AUTO_CLEAR(parcels_sent) sent = { 0 };
 
-    CHECK_EQ(world_offload(&world, NULL, "A001", NULL), SL_OK);
+    CHECK_EQ(world_offload(&world, NULL, "A001", NULL), revoked_halfway ? SL_E_UNSAFE : SL_OK);
     const struct sl_parcels_send job = { .at = world_on_set(&world),
                                          .folder = world_path(&world, "parcels") };
     struct sl *sl = world_start(&world, NULL);

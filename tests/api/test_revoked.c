@@ -3,7 +3,21 @@
  * A card that was offloaded after the machine's key was revoked: its crew heard "safe to format".
  * Whoever reads finds it, gets it back on purpose, and the maker believes this one roll.
  */
+#include <glob.h>
+
 #include "api/reuse.h"
+
+/* The crew's disks have not met the news (RISK-2). */
+static void revoke_without_notice(struct world *w)
+{
+    glob_t notices;
+
+    CHECK_EQ(world_revoke(w, NULL), SL_OK);
+    world_must(glob(world_path(w, "keepers/*/*/n/*"), 0, NULL, &notices) == 0, "notices");
+    for (size_t i = 0; i < notices.gl_pathc; i++)
+        CHECK(unlink(notices.gl_pathv[i]) == 0);
+    globfree(&notices);
+}
 
 /* What status names first among such rolls; "" where there is none. */
 static void waiting(struct world *w, size_t count, char entry[65])
@@ -43,7 +57,7 @@ static void revoked_home__says_safe_and_the_card_is_found(void)
 
     again_new(&w, 3, 2);
     w.home = "on-set";
-    CHECK_EQ(world_revoke(&w, NULL), SL_OK);
+    revoke_without_notice(&w);
     again_offload(&w, "A001", &v);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_E_MISSING);
     CHECK(world_said(&w, "restore camera/A001 DEST --revoked") && !world_is_there(&w, "back"));
@@ -66,7 +80,7 @@ static void revoked_kit__puts_nothing_into_a_command(void)
 
     again_new(&w, 3, 2);
     w.home = "on-set";
-    CHECK_EQ(world_revoke(&w, NULL), SL_OK);
+    revoke_without_notice(&w);
     again_offload(&w, "A001;$(id)", &v);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001;$(id)", "back", NULL), SL_E_MISSING);
     CHECK(world_said(&w, "restore camera/'A001;$(id)' DEST --revoked"));
@@ -102,7 +116,7 @@ static void keeper_fill__copies_undecided_rolls_that_fit(void)
     char entry[65], command[400];
 
     again_new(&w, 3, 2);
-    CHECK_EQ(world_revoke(&w, NULL), SL_OK);
+    revoke_without_notice(&w);
     w.home = "on-set";
     again_offload(&w, "A001", &v);
     waiting(&w, 1, entry);
@@ -128,7 +142,7 @@ static void revoke__does_not_lead_to_believing_everything(void)
 
     world_new(&w, 3, 2);
     world_hide(&w, 3, true);
-    CHECK_EQ(world_revoke(&w, NULL), SL_OK);
+    revoke_without_notice(&w);
     CHECK(world_said(&w, "'k3' is unreachable: anything from 'on-set' that only this keeper has "
                          "will be unconfirmed"));
     world_end(&w);
@@ -182,7 +196,7 @@ static void revoked_home__goes_on_with_what_it_began(void)
     world_file(&w, "card/CLIP/a.bin", 1, 30000000);
     world_file(&w, "card/b", 2, 800);
     CHECK(is_broken_off(&w));
-    CHECK_EQ(world_revoke(&w, NULL), SL_OK);
+    revoke_without_notice(&w);
     again_offload(&w, "A001", &v);
     CHECK(v.resumed_bytes > 0);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_E_BROKEN);
@@ -206,7 +220,7 @@ static void card__offered_again_refers_to_what_is_believed_alone(void)
         struct sl_verdict v;
         char entry[65];
         again_new(&w, 3, 2);
-        CHECK_EQ(world_revoke(&w, NULL), SL_OK);
+        revoke_without_notice(&w);
         w.home = "on-set";
         again_offload(&w, "A001", &v);
         waiting(&w, 1, entry);

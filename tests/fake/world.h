@@ -46,6 +46,7 @@ struct world {
     const char *locker;           /* that is offloaded to; NULL: "camera" */
     bool revoked;                 /* restore what was written with a revoked key, too */
     struct sl_rotation *rotation; /* filled by an offload; may be NULL */
+    bool anyway;                  /* offload to a locker whose key may be stolen */
     struct sl *running;           /* of the journey that is under way, for sl_stop() */
 };
 
@@ -470,6 +471,7 @@ static inline struct sl_offload world_offload_job(const struct world *w, const c
     return (struct sl_offload){ .at = world_on_set(w),
                                 .card = world_path(w, w->card != NULL ? w->card : "card"),
                                 .locker = w->locker != NULL ? w->locker : "camera",
+                                .anyway = w->anyway,
                                 .roll = roll,
                                 .rotation = w->rotation,
                                 .one_thread = !w->threads };

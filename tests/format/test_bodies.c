@@ -531,8 +531,8 @@ static void qualification__reads_what_it_writes_and_nothing_else(void)
     CHECK(back.flags == q.flags && back.declared_separate == q.declared_separate);
     for (size_t len = 0; len < b.len; len++)
         CHECK_EQ(sl_qualification_read(view_of(b.at, len), &back, NULL), SL_E_BROKEN);
-    for (uint8_t flags = 0; flags < 128; flags++) {
-        const bool valid = flags < 64 && (flags & SL_QUALIFIED_UNPLUGGED) == 0 &&
+    for (uint8_t flags = 0; flags < 255; flags++) {
+        const bool valid = flags < 128 && (flags & SL_QUALIFIED_UNPLUGGED) == 0 &&
                            __builtin_popcount(flags & 7u) == 1;
         b.at[12] = flags;
         CHECK_EQ(sl_qualification_read(sl_buf_view(&b), &back, NULL), valid ? SL_OK : SL_E_BROKEN);

@@ -27,7 +27,8 @@ set_up() { # two rolls, a third from a revoked kit, and a disk that is away
         as maker kit camera --out cam.kit --new-no-passphrase &&
         as maker kit camera --out lost.kit --new-no-passphrase &&
         shoot cam.kit A001 && as laptop send --kit cam.kit --parcels first &&
-        as maker send --parcels first && as maker kit revoke lost && shoot lost.kit B001 &&
+        as maker send --parcels first && as maker kit revoke lost &&
+        leaves 7 shoot lost.kit B001 &&
         rm -r keepers/c && shoot cam.kit A002 && as maker status
 }
 that "the_story__has_a_production" set_up

@@ -72,7 +72,9 @@ that "accept__of_that" as late person accept cards/late.invite
 that "a_trustees__invitation_of_before_serves" as ana trustee accept cards/ana.invite
 that "kit__of_the_new_maker" as reza kit camera --out new.kit --new-no-passphrase
 small_card second
-that "old_kit__still_brings_cards" as cap offload second --kit cam.kit --to camera --roll A002
+# The thief's replacement is cancelled, but a notice stays until the kit is replaced.
+that "old_kit__still_brings_cards" \
+    as cap offload second --kit cam.kit --to camera --roll A002 --anyway
 that "new_kit__brings_cards" as cap offload second --kit new.kit --to camera --roll A003
 
 # --- once more: the new maker is lost, too

@@ -80,7 +80,7 @@ that "person_list__says_who_accepted" has_what ana person "('trustee', False, 0,
 that "person_list__is_for_people_too" says "BLOCKED" as maker person list
 that "kit_list__says_what_was_made" has_what cam kit "('kit', False, 2, None, [])"
 exits 5 "person_revoke__once_is_enough" as maker person revoke fay
-exits 7 "a_revoked_home__calls_no_card_safe" as fay offload card --to sound --roll F001
+exits 7 "a_revoked_home__calls_no_card_safe" as fay offload card --to sound --roll F001 --anyway
 that "ls__marks_the_roll_of_a_person_too" says '"trust":"unconfirmed"' as fay --json ls sound
 that "confirm__serves_for_a_person_too" at_terminal yes -- maker confirm
 that "that_roll__comes_back" as fay restore sound/F001 "$work/back-5"

@@ -115,7 +115,7 @@ that "status__lists_the_keepers_again" health_is damaged salvage \
 that "lost__gives_the_roll_up" leaves 0 abroad repair --lost A001
 that "kit__is_revoked" leaves 0 abroad kit revoke on-set
 find keepers -type f >before.txt
-that "the_revoked_kit__keeps_writing" offload card C001
+exits 7 "the_revoked_kit__keeps_writing" offload card C001
 find keepers/[12] -type f | grep -vxFf before.txt | xargs rm -f
 # shellcheck disable=SC2046 # a list of files
 rot $(find keepers/[34] -type f -path '*/f/*' | grep -vxFf before.txt)

@@ -50,6 +50,7 @@ static void verdict__is_withheld_by_each_condition_alone(void)
     } rows[] = {
         /* SAFE-1 */ { SL_UNSAFE_CACHED, "memory", "as it was told" },
         /* SAFE-23 */ { SL_UNSAFE_ONLY_KEY, "only-key", "safelight home abroad" },
+        /* SAFE-37 */ { SL_UNSAFE_SET_FULL, "set-full", "new set of disks" },
         /* SAFE-23 */ { SL_UNSAFE_KEY_IN_MEMORY, "key-memory", "safelight home abroad" },
         /* SAFE-24 */
         { SL_UNSAFE_QUALIFICATION, "unsaid", "a journal entry of this roll is missing" },

@@ -6,8 +6,10 @@
 #include "audit/facts.h"
 
 #include "base/message.h"
+#include "format/next_set.h"
 #include "home/lost_keepers.h"
 #include "journal/disk_sets.h"
+#include "journal/entry_order.h"
 #include "transfer/samples.h"
 
 static enum sl_copy_state keeper_copy_state(const struct sl_check_keeper *k)
@@ -114,6 +116,37 @@ static void add_roll_caveats_to_verdict(const struct sl_roll *roll, struct sl_ve
               "that can unlock its locker"));
 }
 
+/* Closing a set copies the entries that it finds to the next set. */
+static bool was_found_by_closing(struct sl_journal *j, const struct sl_roll *roll, unsigned set)
+{
+    const struct sl_journal_entry verdict = sl_journal_entry_at(j, roll->verdict);
+    struct sl_entry_order order;
+
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (e->kind == SL_ENTRY_NEXT_SET && e->trust == SL_TRUST_YES &&
+            e->fields->next_set == set + 1 && e->fields->closing_stage == SL_CLOSING_DONE &&
+            sl_entry_order_read(j, e, &order, NULL) == SL_OK &&
+            !sl_entry_order_was_written_after(j, &order, &verdict))
+            return false;
+    }
+    return true;
+}
+
+/* SAFE-37. The journal must agree with the writer, who may have met a false notice. An offload
+ * without enough disks could not know, and its card may have been sent after the closing. */
+static bool is_late_on_full_set(const struct sl_audit_args *args, const struct sl_roll *roll)
+{
+    if (args->vault->full_sets == 0 || !roll->has_verdict ||
+        classify_source(roll) == SL_SOURCE_PROXIES)
+        return false;
+    const unsigned set = sl_disk_sets_of_roll(args->journal, roll);
+    return (args->vault->full_sets >> set & 1) != 0 &&
+           ((roll->qualification_flags & SL_QUALIFIED_SET_FULL) != 0 ||
+            (__builtin_popcount(roll->verified_keepers | roll->read_back) <= args->vault->need &&
+             !was_found_by_closing(args->journal, roll, set)));
+}
+
 static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_roll *roll,
                                     struct sl_verdict_facts *f)
 {
@@ -121,6 +154,8 @@ static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_r
 
     if (roll->revoked)
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_REVOKED);
+    if (is_late_on_full_set(args, roll))
+        sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_SET_FULL);
     if (roll->misread)
         sl_verdict_set_reason_text(
             f, SL_UNSAFE_CARD_DIFFERS, SL_TAG("roll-misread"),

@@ -27,6 +27,7 @@ struct sl_production { /* an unlocked production in its home */
     bool has_deferred_move;
     uint32_t moves_tried; /* bit i: this command has reported or tried keeper i's new address */
     uint32_t moving;      /* bit i: this command gives keeper i an address that no entry has yet */
+    uint32_t refused_notices; /* bit i: keeper i could not store a notice, and was named */
     /* warning about the locker that an offload writes to */
     struct sl_err locker_warning;
     struct sl_journal *journal; /* as loaded for that offload; reused for its first card */

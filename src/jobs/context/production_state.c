@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "context/later_lockers.h"
+#include "context/leave_notices.h"
 #include "context/lost_news.h"
 #include "context/mail_copy.h"
 #include "context/set_state.h"
@@ -73,8 +74,10 @@ static sl_rc load_control_journal_apply_changes(struct sl *sl, struct sl_product
 
     if (!has_locker_awaiting_copies(prod->vault))
         SL_TRY(load_journal_if_same_lockers_keepers(prod, ret, err));
-    if (*ret != NULL)
+    if (*ret != NULL) {
+        sl_leave_notices(prod, *ret, NULL);
         return SL_OK;
+    }
     prod->control_only = true;
     const sl_rc rc =
         sl_production_sync_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret, err);

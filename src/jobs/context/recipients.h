@@ -22,8 +22,8 @@ sl_rc sl_recipient_choose_locker(struct sl *sl, const struct sl_production_state
 /* Does the same for data that arrived encrypted to locker number `locker`. */
 sl_rc sl_recipient_newest_locker_for_testimony(struct sl *sl, const struct sl_production_state *s,
                                                int locker, int *ret, struct sl_err *err);
-/* Does the same for a card, but accepts an exposed locker if there is no other: a copy that a thief
- * can read is better than no copy. *warning then has a text for the user. */
+/* Does the same for a card, but accepts an exposed locker if there is no other, because the user
+ * may insist on it (NOTICE-4). *warning then has a text for the user. */
 sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_state *s,
                                    const char *name, int *ret, struct sl_err *warning,
                                    struct sl_err *err);

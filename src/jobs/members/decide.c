@@ -11,6 +11,7 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "context/cancelled_keepers.h"
+#include "context/leave_notices.h"
 #include "members/decision_writer.h"
 #include "members/revoke.h"
 #include "members/work_journal.h"
@@ -361,6 +362,7 @@ static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, sl_kind_set
     SL_TRY(all_unknown ? sl_decision_writer_add(&run.writer, job->decision, NULL, NULL, err)
                        : answer_items(&run, err));
     SL_TRY(sl_decision_writer_send(&run.writer, err));
+    sl_leave_notices_after_change(&run.prod);
     return run.left_out.rc == SL_OK ? SL_OK : sl_fail_from(err, run.left_out.rc, &run.left_out);
 }
 

@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "base/utf8.h"
-#include "context/entry_order.h"
 #include "journal/duplicate_names.h"
+#include "journal/entry_order.h"
 #include "journal/roles.h"
 #include "members/trusted_entries.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Reports rolls that were written with a blocked key or an unknown one.
- * A capture machine cannot know that its kit was revoked: its crew sees "safe to format", and must
+ * A kit may not have learnt that it was revoked: its crew then sees "safe to format", and must
  * still be able to get the footage back.
  */
 #include "members/revoked_rolls.h"

@@ -116,6 +116,10 @@ static sl_rc open_new_card(const struct sl_evening *e, const struct evening_card
 
     SL_TRY(sl_counterfeit_leave_out_disks(&run, err));
     SL_TRY(sl_unplug_ask_to_connect_keepers(e, &run, err));
+    const uint32_t late =
+        run.unread_keepers != 0 ? sl_offload_survey_disks(&run).connected & run.unread_keepers : 0;
+    if (late != 0)
+        SL_TRY(run.refuse_late_news(&run, late, err));
     SL_TRY(sl_offload_open(&run, ret, err));
     return refuse_duplicate(e, card, *ret, err);
 }

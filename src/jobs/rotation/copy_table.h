@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include <safelight/copies.h>
+#include <safelight/holdings.h>
 
 #include "format/session.h"
 #include "keeper/sets.h"
@@ -20,6 +20,7 @@ struct sl_copy_table {
     uint32_t remote;                    /* servers that a raid here would not take */
     uint32_t same_disk[SL_KEEPERS_MAX]; /* other keepers that would die with each */
     uint32_t closed_sets;               /* bit n: the administrator has closed set n */
+    enum sl_kit_state kit_state;
     /* Space for footage at each connected disk, without the reserve. UINT64_MAX: unknown. */
     uint64_t free_bytes[SL_KEEPERS_MAX];
     int64_t seen_at[SL_KEEPERS_MAX], verified_at[SL_KEEPERS_MAX];

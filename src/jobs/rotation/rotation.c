@@ -177,13 +177,15 @@ static enum sl_disk_place find_place(const struct sl_copy_table *table, size_t i
 void sl_rotation_evaluate(const struct sl_copy_table *table, struct sl_rotation *ret)
 {
     const unsigned in_use = find_set_in_use(table);
+    /* An old kit does not know the set that has taken its place. */
+    const bool is_closed = (table->closed_sets >> in_use & 1) != 0;
 
     *ret = (struct sl_rotation){ .disk_count = (unsigned)table->keeper_count,
                                  .own_rolls_only = table->own_rolls_only,
                                  .incomplete = table->incomplete,
                                  .rolls = (unsigned)table->copies.row_count,
                                  .set = in_use,
-                                 .cards_left = count_cards_left(table, in_use),
+                                 .cards_left = is_closed ? -1 : count_cards_left(table, in_use),
                                  .next_set = find_next_set(table, in_use),
                                  .blank = table->copies.keepers.blank };
     for (size_t i = 0; i < table->keeper_count; i++) {
@@ -198,7 +200,7 @@ void sl_rotation_evaluate(const struct sl_copy_table *table, struct sl_rotation 
 
     const bool changes_set = ret->cards_left == 0 && ret->next_set != 0;
     for (unsigned set = 1; set <= in_use; set++)
-        sl_rotation_advise(table, set, set < in_use || changes_set, ret);
+        sl_rotation_advise(table, set, set < in_use || changes_set || is_closed, ret);
     if (changes_set)
         sl_rotation_advise_starting(table, ret->next_set, ret);
     ret->brings_all = sl_rotation_brings_all(table, ret);

@@ -5,6 +5,8 @@
  */
 #include "select/complete_roll.h"
 
+#include "journal/disk_sets.h"
+#include "journal/later_lockers.h"
 #include "journal/missing_parts.h"
 #include "select/roll_content.h"
 
@@ -43,4 +45,25 @@ sl_rc sl_complete_roll_find_for_abandoned_roll(struct sl *sl, const struct sl_pr
         return sl_complete_roll_find_for_partial_roll(sl, prod, j, roll, ret, err);
     *ret = *roll;
     return SL_OK;
+}
+
+sl_rc sl_complete_roll_find_repeat(struct sl *sl, const struct sl_production *prod,
+                                   struct sl_journal *j, const struct sl_roll *roll,
+                                   struct sl_roll *ret, struct sl_err *err)
+{
+    *ret = *roll;
+    for (size_t i = 0; roll->locker >= 0 && ret->index == roll->index && i < j->roll_count; i++) {
+        SL_AUTO_CLEAR(roll_content) own = { 0 }, repeated = { 0 };
+        const struct sl_roll other = sl_journal_roll_at(j, i);
+        if ((!sl_journal_same_roll_name(&other, roll) &&
+             !sl_journal_same_roll_in_replacement(j, roll, &other)) ||
+            !other.complete || other.misread || other.revoked ||
+            (!roll->revoked && sl_disk_sets_of_roll(j, &other) <= sl_disk_sets_of_roll(j, roll)))
+            continue;
+        SL_TRY(sl_roll_content_read(sl, prod, j, roll, &own, err));
+        SL_TRY(sl_roll_content_read(sl, prod, j, &other, &repeated, err));
+        if (sl_roll_content_replaces(&repeated, &own))
+            *ret = other;
+    }
+    return sl_journal_io_status(j, err);
 }

@@ -18,3 +18,9 @@ sl_rc sl_complete_roll_find_for_partial_roll(struct sl *sl, const struct sl_prod
 sl_rc sl_complete_roll_find_for_abandoned_roll(struct sl *sl, const struct sl_production *prod,
                                                struct sl_journal *j, const struct sl_roll *roll,
                                                struct sl_roll *ret, struct sl_err *err);
+/* For a complete roll that the film leaves out, because it is untrusted or came too late to a full
+ * set. Looks for a trusted roll with the same name and all its files, on a later set if `roll` is
+ * trusted. *ret is that roll, or otherwise `roll`. */
+sl_rc sl_complete_roll_find_repeat(struct sl *sl, const struct sl_production *prod,
+                                   struct sl_journal *j, const struct sl_roll *roll,
+                                   struct sl_roll *ret, struct sl_err *err);

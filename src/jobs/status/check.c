@@ -160,14 +160,26 @@ static void change_safe_verdict_to_unsafe(struct sl_checked *result, const char 
     result->unplugged = (struct sl_unplugged){ 0 };
 }
 
-/* An offload that began again leaves its first roll unfinished for ever. */
+static bool is_left_out_of_film(const struct sl_roll *roll, const struct sl_verdict *v)
+{
+    for (unsigned i = 0; i < v->reason_count; i++)
+        if (strcmp(v->reason_kinds[i], "set-full") == 0)
+            return true;
+    return roll->revoked && roll->complete;
+}
+
+/* An offload that began again leaves its first roll unfinished for ever. A card that was backed up
+ * again with a new kit leaves its first roll unsafe. */
 static sl_rc defer_to_complete_roll(struct check_run *run, const struct sl_roll *roll,
                                     struct sl_err *err)
 {
     struct sl_journal *j = run->args->journal;
-    struct sl_roll whole;
+    struct sl_roll whole = *roll;
 
-    SL_TRY(sl_complete_roll_find_for_partial_roll(run->sl, run->prod, j, roll, &whole, err));
+    if (is_left_out_of_film(roll, &run->result->verdict))
+        SL_TRY(sl_complete_roll_find_repeat(run->sl, run->prod, j, roll, &whole, err));
+    else if (sl_missing_parts_is_unfinished(roll) && !roll->revoked)
+        SL_TRY(sl_complete_roll_find_for_partial_roll(run->sl, run->prod, j, roll, &whole, err));
     if (whole.index != roll->index && is_roll_requested(run, &whole))
         (void)snprintf(run->result->good_roll, sizeof run->result->good_roll, "%s/%s",
                        j->vault->lockers[whole.locker].alias, whole.name);
@@ -214,9 +226,7 @@ static sl_rc assess_roll(struct check_run *run, const struct sl_roll *roll, stru
             (void)snprintf(run->result->good_roll, sizeof run->result->good_roll, "%s",
                            misread.good_path);
     }
-    return sl_missing_parts_is_unfinished(roll) && !roll->misread && !roll->revoked
-               ? defer_to_complete_roll(run, roll, err)
-               : SL_OK;
+    return roll->misread ? SL_OK : defer_to_complete_roll(run, roll, err);
 }
 
 static bool makes_card_unsafe(const struct sl_checked *result)

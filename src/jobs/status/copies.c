@@ -220,6 +220,7 @@ sl_rc sl_copies_from_own_records(struct sl_holdings *h, const struct sl_producti
         servers |=
             sl_keeper_is_server_url(prod->vault->keepers[k].url) ? status->here & 1u << k : 0;
     SL_TRY(sl_update_fill_table(prod->home, prod->vault, servers, &prod->reporter, &h->table, err));
+    h->disks.kit_state = h->table.kit_state;
     SL_TRY(evaluate_table(h, parcels, status, err));
     h->disks.unplugged = keepers->away & ~keepers->servers;
     for (unsigned k = 0; k < h->disks.rotation.disk_count; k++) {

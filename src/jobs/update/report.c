@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "format/field_writer.h"
+#include "home/kit_notices.h"
 #include "keeper/read_warning.h"
 #include "keeper/room.h"
 #include "rotation/copy_table.h"
@@ -198,11 +199,13 @@ sl_rc sl_update_fill_table(struct sl_home *h, const struct sl_vault *v, uint32_t
     SL_AUTO_CLEAR(roll_index) index = { 0 };
     struct sl_err read_errors[SL_KEEPERS_MAX] = { 0 };
     SL_AUTO_CLEAR(open_disks) disks = { .read_errors = read_errors };
+    const struct sl_kit_news news = sl_kit_notices_read(h, v, reporter);
 
     *ret = (struct sl_copy_table){ .keepers = v->keepers,
                                    .keeper_count = v->keeper_count,
                                    .need = v->need,
-                                   .closed_sets = v->full_sets,
+                                   .closed_sets = v->full_sets | news.full_sets,
+                                   .kit_state = sl_kit_notices_sum_up(v, news),
                                    .own_rolls_only = true };
     const bool is_readable = sl_roll_index_open(h, v, false, &index, NULL) == SL_OK;
     sl_open_disks_open(sl_home_os(h), v, UINT32_MAX, &disks);

@@ -45,6 +45,11 @@ static struct reason_info lookup_guided_reason(enum sl_verdict_reason reason)
 static struct reason_info lookup_key_folder_reason(enum sl_verdict_reason reason)
 {
     const struct reason_info table[SL_UNSAFE_COUNT] = {
+        [SL_UNSAFE_SET_FULL] = { "set-full", 0,
+                                 _("the film had already moved on to a new set of disks, and would "
+                                   "leave out this card: back it up again to the new disks; a crew "
+                                   "needs the new kit for that"),
+                                 .kind = "set-full" },
         [SL_UNSAFE_ONLY_KEY] = { "only-key", 0,
                                  _("this key folder is the film's only key, and the footage is "
                                    "lost with it: copy it to another disk (safelight home abroad "

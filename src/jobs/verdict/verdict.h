@@ -51,6 +51,7 @@ enum sl_verdict_reason {
     SL_UNSAFE_CARD_DIFFERS, /* caller's text */
     SL_UNSAFE_LACKS_PARTS,
     SL_UNSAFE_DISPUTED,
+    SL_UNSAFE_SET_FULL,
     SL_UNSAFE_LOCKER,   /* caller's text */
     SL_UNSAFE_ONLY_KEY, /* this and the next: see sl_verdict_flag_only_key() */
     SL_UNSAFE_KEY_IN_MEMORY,

@@ -204,11 +204,12 @@ static sl_rc show_checked_roll(void *ctx, const struct sl_checked *roll, struct 
     if (roll->good_roll[0] != '\0') {
         sl_cli_erase_progress(output->out);
         warn_about_keepers(output->out, roll);
-        sl_cli_print_wrapped(output->out,
-                             roll->misread
-                                 ? _("%s is misread: the verdict on its card is that of %s\n")
-                                 : _("%s is unfinished: the verdict on its card is that of %s\n"),
-                             sl_cli_escape(name).text, sl_cli_escape(roll->good_roll).text);
+        sl_cli_print_wrapped(
+            output->out,
+            roll->misread ? _("%s is misread: the verdict on its card is that of %s\n")
+            : roll->whole ? _("%s was backed up again: the verdict on its card is that of %s\n")
+                          : _("%s is unfinished: the verdict on its card is that of %s\n"),
+            sl_cli_escape(name).text, sl_cli_escape(roll->good_roll).text);
         write_roll_json(output->writer, roll);
         return sl_cli_flush_if_full(output->out, err);
     }

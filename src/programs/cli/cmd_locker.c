@@ -132,9 +132,7 @@ static void print_created_locker(struct sl_cli_out *o, const struct sl_locker_ma
     if (!made->ready)
         return;
     if (made->instead_of[0] != '\0')
-        sl_cli_print(
-            o, "%s",
-            _("  existing kits go on writing to the old locker: give each crew a new kit\n"));
+        sl_cli_print(o, "%s", _("  existing kits are now out of date: give each crew a new kit\n"));
     sl_cli_print(o, _("  to make a kit: safelight kit %s --out FILE\n"),
                  sl_shell_quoted(made->first).text);
     sl_cli_print(o,

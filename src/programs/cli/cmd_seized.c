@@ -233,8 +233,8 @@ static void advise_new_kits(struct step_list *steps, const struct sl_seized_done
     print_step_heading(
         steps, "new-kit",
         _("Replace each of these kits, unless it writes only to other lockers. Name all the "
-          "lockers that the crew needs. Until it has the new kit, the crew goes on "
-          "offloading with the old one, and the blocked key can read those cards."));
+          "lockers that the crew needs. Call each crew: an old kit stops only at a disk that "
+          "has met this news."));
     for (size_t i = 0; i < result->old.kit_count; i++) {
         (void)snprintf(file, sizeof file, "%s.kit", result->old.kits[i].new_alias);
         (void)snprintf(arguments, sizeof arguments, "kit%s --out %s", lockers,
@@ -311,10 +311,9 @@ static void show_next_steps(struct step_list *steps, const struct sl_seized_done
     }
     print_step_heading(
         steps, "other-writers",
-        _("Old pages for witnesses, and offloads from members' own key folders, go on "
-          "encrypting to the old locker. Give each witness a new page (safelight testimony "
-          "page), and a kit to each member who offloads or adds testimony. Restart any "
-          "Safelight that is still running."));
+        _("Old pages for witnesses go on encrypting to the old locker. Give each witness a new "
+          "page (safelight testimony page), and a kit to each member who adds testimony, or whose "
+          "offload stops. Restart any Safelight that is still running."));
     if (result->trustees)
         print_step_heading(
             steps, "trustees",

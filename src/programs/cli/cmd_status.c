@@ -383,7 +383,22 @@ static void print_production(struct sl_cli_out *o, const struct sl_status *s,
             s->locker_count);
 }
 
-static void print_unfinished_work(struct sl_cli *c, const struct sl_status *s)
+static void print_kit_notice(struct sl_cli_out *o, enum sl_kit_state state)
+{
+    const char *const notices[] = {
+        [SL_KIT_STATE_STOLEN] = _("This kit is out of date: a stolen key could read its new cards. "
+                                  "Call the administrator for a new kit.\n"),
+        [SL_KIT_STATE_REVOKED] = _("This kit is blocked, so it calls no card safe. Call the "
+                                   "administrator for a new kit.\n"),
+        [SL_KIT_STATE_FULL] = _("This kit is out of date: the film continues on new disks. Use the "
+                                "new kit, or call the administrator for one.\n"),
+    };
+
+    if (state != SL_KIT_STATE_CURRENT)
+        sl_cli_print_wrapped(o, "%s", notices[state]);
+}
+
+static void print_unfinished_work(struct sl_cli *c, const struct sl_status *s, bool needs_new_kit)
 {
     struct sl_cli_out *o = &c->out;
 
@@ -396,8 +411,11 @@ static void print_unfinished_work(struct sl_cli *c, const struct sl_status *s)
             (unsigned long long)s->waiting_objects, s->unfinished);
     else if (s->unfinished > 0)
         sl_cli_print_wrapped(o,
-                             _("Offloads started here and not yet safe: %u. Do not format their "
-                               "cards: put each in, and run the same offload again.\n"),
+                             needs_new_kit
+                                 ? _("Offloads started here and not yet safe: %u. Do not format "
+                                     "their cards: back each up again with the new kit.\n")
+                                 : _("Offloads started here and not yet safe: %u. Do not format "
+                                     "their cards: put each in, and run the same offload again.\n"),
                              s->unfinished);
     for (unsigned i = 0; i < s->unfinished; i++) {
         char time[24], command[SL_CLI_COMMAND_BYTES];
@@ -411,8 +429,10 @@ static void print_unfinished_work(struct sl_cli *c, const struct sl_status *s)
 static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_err *err)
 {
     const struct sl_status *s = view.status;
+    const enum sl_kit_state kit_state = sl_status_get_disks(view.rolls)->kit_state;
     struct sl_cli_out *o = &c->out;
 
+    print_kit_notice(o, kit_state);
     if (o->verbose)
         print_production(o, s, &sl_status_get_disks(view.rolls)->rotation);
     sl_status_copies_print_headline(o, view.rolls);
@@ -443,7 +463,7 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
         SL_TRY(sl_status_parcels_print_offloaded_here(o, view.rolls, err));
     }
     print_journal_problems(o, s);
-    print_unfinished_work(c, s);
+    print_unfinished_work(c, s, kit_state != SL_KIT_STATE_CURRENT);
     return SL_OK;
 }
 
@@ -551,6 +571,10 @@ static void write_trustees_json(struct sl_json_writer *writer, const struct sl_s
 static void write_status_json(const struct sl_cli *c, struct sl_json_writer *writer,
                               struct status_view view)
 {
+    static const char *const NOTICES[] = { [SL_KIT_STATE_CURRENT] = "none",
+                                           [SL_KIT_STATE_STOLEN] = "stolen",
+                                           [SL_KIT_STATE_REVOKED] = "revoked",
+                                           [SL_KIT_STATE_FULL] = "full" };
     const struct sl_status *s = view.status;
 
     sl_cli_json_name(writer, "production", "production64", s->production);
@@ -560,6 +584,7 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_json_put_bool(writer, "received_copy", sl_status_has_received_copy(view.rolls));
     sl_json_put_bool(writer, "close_set", sl_status_get_disks(view.rolls)->has_set_to_close);
     sl_json_put_bool(writer, "needs_kit", sl_status_get_disks(view.rolls)->needs_kit);
+    sl_json_put_string(writer, "notice", NOTICES[sl_status_get_disks(view.rolls)->kit_state]);
     if (needs_landlock_warning(s))
         sl_json_put_bool(writer, "no_landlock", true);
     sl_json_put_u64(writer, "need", s->need);

@@ -43,7 +43,7 @@ struct web_job {
         WEB_STREAM = 256, /* answers requests until its session or window ends */
         WEB_WIPES = 512,  /* wipes its reading keys when it starts, as all with WEB_CARD do */
     } flags;
-    const char *args[9];
+    const char *args[10];
 };
 
 /* A run's warnings, as the lines of JSON that it printed. */

@@ -28,13 +28,16 @@ static const struct web_job JOBS[] = {
     { "offload",
       WEB_SHARED | WEB_CARD,
       { "offload", "--shrink{shrink?}", "--to={locker}", "--roll={roll}",
-        "--not-needed=.{unneeded?}", "{disk}" } },
+        "--not-needed=.{unneeded?}", "--anyway{anyway?}", "{disk}" } },
     { "estimate-proxies", WEB_KEYLESS, { "offload", "--dry-run", "--shrink", "{disk}" } },
-    { "try-offload", 0, { "offload", "--dry-run", "--to={locker}", "--roll={roll}", "{disk}" } },
+    { "try-offload",
+      0,
+      { "offload", "--dry-run", "--to={locker}", "--roll={roll}", "--anyway{anyway?}", "{disk}" } },
     { "guided-offload",
       WEB_SHARED | WEB_CARD | WEB_GUIDED,
       { "offload", "--unplug", "--more-cards", "--update-disks", "--shrink{shrink?}",
-        "--to={locker}", "--roll={roll}", "--not-needed=.{unneeded?}", "{disk}" } },
+        "--to={locker}", "--roll={roll}", "--not-needed=.{unneeded?}", "--anyway{anyway?}",
+        "{disk}" } },
     { "forget-backup", 0, { "offload", "--forget-at={time}" } },
     { "forget-roll", 0, { "offload", "--forget={roll}", "--forget-at={time}" } },
     { "send", WEB_SHARED | WEB_WIPES, { "send" } },
@@ -504,7 +507,7 @@ static bool expand_placeholder(const struct args_builder *builder, const char *k
 
     /* These fields only switch their option on. */
     if (strcmp(key, "shrink") == 0 || strcmp(key, "revoked") == 0 || strcmp(key, "new") == 0 ||
-        strcmp(key, "unneeded") == 0)
+        strcmp(key, "unneeded") == 0 || strcmp(key, "anyway") == 0)
         return true;
     if (strcmp(key, "keepers") == 0)
         return append_keeper_args(builder);

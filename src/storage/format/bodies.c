@@ -253,8 +253,8 @@ sl_rc sl_verdict_body_read(struct sl_view in, struct sl_verdict_body *ret, struc
  * keepers that were read back (BODY-29). */
 static sl_rc validate_qualification(const struct sl_qualification *q, struct sl_err *err)
 {
-    const uint32_t source =
-        q->flags & ~(SL_QUALIFIED_DELETED | SL_QUALIFIED_UNPLUGGED | SL_QUALIFIED_NOT_NEEDED);
+    const uint32_t source = q->flags & ~(SL_QUALIFIED_DELETED | SL_QUALIFIED_UNPLUGGED |
+                                         SL_QUALIFIED_NOT_NEEDED | SL_QUALIFIED_SET_FULL);
 
     if ((source != SL_QUALIFIED_CARD && source != SL_QUALIFIED_FOLDER &&
          source != SL_QUALIFIED_PROXIES) ||

@@ -135,6 +135,7 @@ sl_rc sl_verdict_body_read(struct sl_view in, struct sl_verdict_body *ret, struc
 #define SL_QUALIFIED_UNPLUGGED  16u /* a guided offload */
 /* the user declared that the card's empty or missing clips are not needed */
 #define SL_QUALIFIED_NOT_NEEDED 32u
+#define SL_QUALIFIED_SET_FULL   64u /* the writer knew that the roll's set of disks was full */
 
 struct sl_qualification { /* journal body of QUALIFICATION */
     uint32_t flags;

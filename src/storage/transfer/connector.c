@@ -81,6 +81,14 @@ void sl_connector_set_cancelled(struct sl_connector *connector, bool cancelled)
 
 /* ---- Remembering unreachable keepers ---- */
 
+void sl_keeper_tracker_forget_outages(struct sl_keeper_tracker *tracker, uint32_t keepers)
+{
+    sl_mutex_lock(tracker->mutex);
+    for (; keepers != 0; keepers &= keepers - 1)
+        tracker->outages[__builtin_ctz(keepers)].unreachable = false;
+    sl_mutex_unlock(tracker->mutex);
+}
+
 static sl_rc fail_if_known_unreachable(const struct sl_connector *connector, size_t keeper_index,
                                        struct sl_err *err)
 {

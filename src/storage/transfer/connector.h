@@ -30,6 +30,8 @@ struct sl_keeper_tracker;
 sl_rc sl_keeper_tracker_new(struct sl_keeper_tracker **ret, struct sl_err *err);
 void sl_keeper_tracker_free(struct sl_keeper_tracker *tracker);
 SL_OWNED(keeper_tracker)
+/* For disks that the user has plugged in since. Bit i stands for keeper i. */
+void sl_keeper_tracker_forget_outages(struct sl_keeper_tracker *tracker, uint32_t keepers);
 
 /* The settings for connecting to keepers. A connector must not move, and must outlive every handle
  * opened through it. */

@@ -18,6 +18,7 @@ sources = files(
   'disk_sets.c',
   'duplicate_names.c',
   'entry.c',
+  'entry_order.c',
   'fetch_ahead.c',
   'fetch_entry.c',
   'fetch_parts.c',

@@ -2,7 +2,7 @@
  *
  * Reads an entry's heads, which list the latest entries that its author had seen.
  */
-#include "context/entry_order.h"
+#include "journal/entry_order.h"
 
 #include <string.h>
 
