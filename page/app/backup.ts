@@ -20,10 +20,14 @@ import {
 import { sessionState } from "../ui/core/session";
 import { named, say } from "../ui/core/text";
 import { type Run } from "../ui/core/world";
-import { diskReportRun, guidedRun, isFolder, notesOf, offloads, stepOf } from "../ui/shoot/cards";
+import {
+    diskReportRun, guidedRun, hasReason, isCurrent, isFolder, notesOf, offloads, rollOf, stepOf,
+} from "../ui/shoot/cards";
 import { wholeRun } from "../ui/shoot/evening";
 import { type BackupHost } from "../ui/shoot/host";
-import { cardListing, forgetCard, keepLocalFolder, mountReturnedCard } from "./backup_card";
+import {
+    cardListing, forgetCard, holdCard, keepLocalFolder, mountReturnedCard,
+} from "./backup_card";
 import { cardForm } from "./card_form";
 import { converterProblem } from "./converter_workers";
 import { diskSizeForm } from "./disk_size_form";
@@ -51,6 +55,8 @@ function newChoosers() {
 const choosing = sessionState(() => ({
     /** The name and locker of the last card, until the user goes on to another. */
     proposed: {} as Partial<RollChoice>,
+    /** Starts the last backup again, with the same card and answers. */
+    restart: undefined as { roll: string, start: (key: Key) => Promise<void> } | undefined,
     choosers: newChoosers(),
 }));
 
@@ -81,17 +87,27 @@ function nextCard() {
         : nextCardReader(chooser(_("Choose the card")));
 }
 
-async function startCard(card: Folder, key: Key) {
+/** Only a card that was stopped before its copy is kept, for “Back up anyway”. */
+function releaseCard() {
+    forgetCard();
+    poll().then(() => {
+        if (!offloads().some((one) => isCurrent(one) && hasReason(one, "locker-stolen")))
+            choosing().restart = undefined;
+    });
+}
+
+async function startCard(card: Folder, key: Key, answered?: RollChoice) {
     onLeave(forgetCard);
-    const to = await askRoll(card, key);
+    const to = answered ?? await askRoll(card, key), mountAgain = holdCard(card);
     const stick = [diskOfKey(key) ?? []].flat();
     if (to !== BACK && await allowWriting() !== BACK && await requireWritable(...stick) !== BACK) {
-        choosing().proposed = to;
+        const start = (open: Key) => within(mountAgain()).then(() => startCard(card, open, to));
+        Object.assign(choosing(), { proposed: to, restart: { roll: to.roll, start } });
         moment();
         await within(mountKitState(key).then(watchUnplugging));
         offloads().forEach(supersede);
         hostRun(await within(beginOffload("guided-offload", card.path, to, key)))?.done
-            ?.then(forgetCard);
+            ?.then(releaseCard);
         await within(poll());
     }
     goTo("backup");
@@ -143,14 +159,17 @@ function supersede(one: Run) {
 }
 
 function close(one: Run) {
-    choosing().proposed = {};
+    Object.assign(choosing(), { proposed: {}, restart: undefined });
     supersede(one);
 }
 
 function retry(one: Run) {
-    choosing().proposed.roll = one.name;
+    const { proposed, restart } = choosing();
+    proposed.roll = one.name;
     supersede(one);
     showCard();
+    if (restart?.roll === rollOf(one) && hasReason(one, "locker-stolen"))
+        goTo("backup", restart.start);
 }
 
 function newCards(_key: Key, alone: boolean) {

@@ -16,7 +16,7 @@ import { sessionState } from "../ui/core/session";
 import { amount, named, say } from "../ui/core/text";
 import { hasClipName, isSystemFile, pathOnCard } from "./card_files";
 import { type Found, handleTree } from "./folder_scan";
-import { dropFolder, type Folder, folders } from "./folders";
+import { dropFolder, type Folder, folders, rescan } from "./folders";
 import { isWorking } from "./jobs";
 import { setFolder } from "./runner";
 
@@ -67,6 +67,15 @@ export function forgetCard() {
         return;
     seenCards.length = 0;
     chosenCards().forEach(dropFolder);
+}
+
+/** Returns a function that undoes forgetCard() for this card. */
+export function holdCard(card: Folder) {
+    const seen = seenCards.slice(-1);
+    return async () => {
+        seenCards.push(...seen);
+        mountCard(await rescan(card));
+    };
 }
 
 /** Only a system file's name is worth asking for its size. Such a file may have gone meanwhile. */

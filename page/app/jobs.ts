@@ -100,7 +100,7 @@ function repeatedArgument(argument: string, fields: Fields) {
 function argumentsOf(job: Job, fields: Fields) {
     const own: Record<string, string> =
         { text: RUN_FILE, file: RUN_FILE, home: OWN_HOME, shrink: "", revoked: "", new: "",
-            unneeded: "" };
+            unneeded: "", anyway: "" };
     const fill = (word: string) => word.replace(/\{(\w+)\??\}/g, (all, name) =>
         /^upload\d*$/.test(name) ? RUN_FILE + "." + Number(name.slice(6))
             : own[name] ?? fieldText(fields[name]));

@@ -110,6 +110,23 @@ def an_empty_clip_is_red_until_it_is_not_needed(laptop: Laptop) -> None:
     window.reads("clips are not needed", ".verdict.safe")
 
 
+def an_old_kit_stops_until_the_crew_insists(laptop: Laptop) -> None:
+    """NOTICE-4"""
+    laptop.found()
+    laptop.kit()
+    laptop.say("maker", "locker", "new", "--instead-of", "camera")
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    window = Window(laptop)
+    window.has("#banner[data-notice=stolen]")
+    window.click(GO)
+    window.reads("Nothing was copied", ".verdict.red")
+    window.look("old-kit-stopped")
+    window.click("anyway")
+    window.reads("A001", ".verdict.safe h2")
+    window.reads("may be stolen", "#remarks")
+
+
 def a_counterfeit_disk_is_named(laptop: Laptop) -> None:
     """SAFE-34. The earlier card is no longer safe."""
     laptop.found(need=4)
@@ -691,6 +708,7 @@ if __name__ == "__main__":
         a_window_that_is_opened_again_asks_what_is_on_the_next_card,
         names_from_a_card_are_text, of_two_kits_and_two_lockers_one_is_chosen,
         a_counterfeit_disk_is_named, an_empty_clip_is_red_until_it_is_not_needed,
+        an_old_kit_stops_until_the_crew_insists,
         a_revoked_key_is_told, every_screen_fits_and_speaks_every_language,
         axe_finds_nothing_on_any_screen
     ], short=[

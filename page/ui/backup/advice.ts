@@ -46,10 +46,15 @@ function tooFewDisksAdvice(answer: Verdict): Advice | false {
 function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][] {
     const onStick = world.choosesDisks || session.key?.disk !== undefined && !session.key.kit;
     const makeSpace = _("Plug in the disk, or free space there. Delete nothing from the card.");
+    const newKit = _("Call the film's administrator for a new kit.");
     return [
         [["counterfeit"], [_("A disk is counterfeit or broken. It overwrites older footage."),
             _("Keep the earlier cards too."),
             _("Replace that disk, then back up these cards again.")]],
+        [["locker-stolen"],
+            [_("Nothing was copied. A key of the film may be stolen, and the thief could read this card."),
+                session.key?.kit ? newKit : _("Call the film's administrator."),
+                _("If the card cannot wait, click “Back up anyway”. The thief could then read it, and any card that you add to this backup.")]],
         [["card-differs", "card-read"], [_("The card cannot be read."),
             _("Try another reader, then another cable."),
             _("Do not let the camera repair the card.")]],
@@ -62,6 +67,12 @@ function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][]
             _("Free some space on the disk, then try again.")]],
         [["disk-full", "home-away"],
             [_("The disk with your key or kit is unplugged or full."), makeSpace]],
+        [["revoked"], answer.reason_messages?.some((why) => hasKind(why, "kit-revoked")) === true &&
+            [_("The card was copied, but this kit is blocked. The film leaves out its cards."),
+                newKit, _("Back up the card again with the new kit.")]],
+        [["set-full"],
+            [_("The card was copied, but the film continues on new disks. It leaves out this copy."),
+                _("Back up the card again to the new disks. If you have no kit for them, call the film's administrator.")]],
         [["revoked"], [_("This laptop's key was revoked."),
             _("You need a new kit. Until then, do not format any card.")]],
         [["only-key"], [_("If the only key is lost, the film is lost."),

@@ -8,11 +8,10 @@ import { _ } from "../../common/language";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { resultOf } from "../core/jobs";
-import { type Key, keyWords, offloadLockers, writers } from "../core/keys";
+import { type Key, keyWords, offloadLockers } from "../core/keys";
 import { maskedIfLocked } from "../core/messages";
 import { goOutside, goTo } from "../core/navigation";
-import { openKey } from "../core/open_key";
-import { big, heading, pageHead, row, small, tile } from "../core/parts";
+import { big, pageHead, row, small, tile } from "../core/parts";
 import { draw, go, show, stage } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { sharedStatus } from "../core/shared_status";
@@ -25,6 +24,7 @@ import {
     redCards, rollOf, safeLine, stepOf, verdictOf,
 } from "../shoot/cards";
 import { wholeRun } from "../shoot/evening";
+import { openKitButton } from "../shoot/other_kits";
 import { taskPanel } from "../shoot/task_list";
 import { stopUpdateForBackup } from "../shoot/update";
 import { redCardsStripe } from "./card_parts";
@@ -104,12 +104,7 @@ function keepInView(one?: Run) {
 }
 
 function kitButtons(key: Key, kind: string) {
-    const openKit = async () => {
-        await openKey({ among: () => writers().filter((other) => other.id !== key.id),
-            fromPhrase: false, view: () => heading(_("Choose the USB stick with the kit")) });
-        goTo("backup");
-    };
-    return [button("open-kit", _("Open a kit"), () => go(openKit), kind),
+    return [openKitButton(key, kind),
         !key.kit && !key.memory && offloadLockers(key).length > 0 &&
             button("make-kit", _("Make a kit"), () => go(finishSetup, key))];
 }

@@ -15,7 +15,7 @@ import { useKey } from "../core/open_key";
 import { heading, pageHead, pill, stepBar } from "../core/parts";
 import { bytesOf, nameOf, pathOf } from "../core/paths";
 import { within } from "../core/screen";
-import { session } from "../core/session";
+import { session, sessionState } from "../core/session";
 import { lockerContents } from "../core/terms";
 import { alias, amount, facts, listed, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
@@ -144,6 +144,13 @@ async function needsUnplugging(fields: JobFields, key: Key) {
     return warnings.some((message) => hasKind(message, "unplugging-needed"));
 }
 
+/** The rolls that the user wants backed up although a thief could read them (NOTICE-4). */
+const insisted = sessionState(() => new Set<string>());
+
+export function insistOnBackup(roll: string) {
+    insisted().add(roll);
+}
+
 export async function beginOffload(job: "offload" | "guided-offload", disk: string, to: RollChoice,
     open: Key) {
     const key = await within(keyForNextCard(open)), known = keysInUse(open);
@@ -152,7 +159,8 @@ export async function beginOffload(job: "offload" | "guided-offload", disk: stri
         useKey(key);
     lockersOfRun = [...new Set([to.locker, ...offloadLockers(key)])];
     noteFilmFacts(known, key.id);
-    const fields = { disk, roll: bytesOf(to.roll), locker: bytesOf(to.locker) };
+    const fields = { disk, roll: bytesOf(to.roll), locker: bytesOf(to.locker),
+        anyway: insisted().delete(to.roll) ? "yes" : undefined };
     const errand = job === "offload" && await needsUnplugging(fields, key) ? "guided-offload" : job;
     const begun = await begin(errand,
         { ...fields, shrink: shouldMakeProxies(disk) ? "yes" : undefined,

@@ -18,10 +18,12 @@ import { hasReason, isGuided, rollOf } from "../shoot/cards";
 import { roomTask } from "../shoot/disk_tasks";
 import { unmountedDisks } from "../shoot/disk_trouble";
 import { FULL, isFull, keepersOfRun, refusalOf } from "../shoot/keeper_rows";
+import { hasNotice, openKitButton } from "../shoot/other_kits";
 import { step } from "../shoot/task_list";
-import { rotationAfter } from "../shoot/tasks_of_kits";
+import { keysInUse, rotationAfter } from "../shoot/tasks_of_kits";
 import { adviceFor } from "./advice";
-import { runWarnings } from "./card_parts";
+import { leaveCard } from "./backup";
+import { insistOnBackup, runWarnings } from "./card_parts";
 import { type Finished } from "./tonight";
 
 export function cures(one: Run, key: Key) {
@@ -30,6 +32,15 @@ export function cures(one: Run, key: Key) {
             await within(Promise.resolve(host.backup.retry(one, key)));
         goTo("backup");
     };
+    const backUpAnyway = () => {
+        insistOnBackup(rollOf(one));
+        return host.backup.retry(one, key);
+    };
+    if (hasReason(one, "locker-stolen"))
+        return [openKitButton(key, "main", () => leaveCard(one)),
+            !one.pulled && button("anyway", _("Back up anyway"), backUpAnyway)];
+    if (key.kit && hasReason(one, "revoked", "set-full") && keysInUse(key).every(hasNotice))
+        return openKitButton(key, "main", () => leaveCard(one));
     const copies = hasReason(one, "only-key", "key-memory") && !key.kit;
     return [copies && button("copy-key", _("Copy the key"), () => go(copyFirst), "main"),
         !one.pulled && button("again", _("Try again"), () => host.backup.retry(one, key),
@@ -74,5 +85,6 @@ export function failureFacts(card: Finished, key?: Key) {
         key && areDisksFull(one) && host.backup.diskSizes(),
         key && needsDisk &&
             actions(button("other-disk", _("Add or replace a disk"), () => goTo("keepers"))),
-        reasonsPanel(card), runWarnings(one, ...repeated ? FULL : [])];
+        !hasReason(one, "locker-stolen") && reasonsPanel(card),
+        runWarnings(one, ...repeated ? FULL : [])];
 }

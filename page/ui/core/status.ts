@@ -208,6 +208,8 @@ export interface Status extends Answer {
     close_set?: boolean;
     /** Since a loss, no valid kit writes to enough keepers. */
     needs_kit?: boolean;
+    /** Why this kit must be replaced. */
+    notice: "none" | "stolen" | "revoked" | "full";
 
     rolls: StatusRoll[];
     questions?: Question[];

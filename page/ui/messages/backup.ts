@@ -178,6 +178,17 @@ export const BACKUP_SENTENCES: Sentences = {
     "disks-full": () => [_("The disks have no room for this card.")],
     "disks-of-two-sets": () =>
         [_("These disks belong to another set: %s. Plug in more of these: %s."), "others", "wanted"],
+    "kit-revoked": () =>
+        [_("The card was copied, but this kit is blocked. The film leaves out its cards.")],
+    "set-full": () =>
+        [_("The card was copied, but the film continues on new disks. It leaves out this copy.")],
+    "locker-stolen": () =>
+        [_("Nothing was copied. A key of the film may be stolen, and the thief could read this card.")],
+    "late-news": () =>
+        [_("Nothing was copied, because these disks have news about the film. Leave the disks plugged in, and try again.")],
+    "kit-out-of-date": () => [_("Call the film's administrator for a new kit.")],
+    "notice-not-written": () =>
+        [_("The disk %s cannot warn a crew that has an old kit. If a crew still uses it, call them."), "keeper"],
     "kit-disks-absent": () =>
         [_("None of this kit's disks is plugged in. A new set of disks needs the new kit.")],
     "holdings-unknown": () =>

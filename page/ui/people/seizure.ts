@@ -96,11 +96,10 @@ function confirmSeizure(plan: Seizure, lockers: Locker[]): Promise<string[] | un
 }
 
 /** @param step as `seized` names it */
-function seizureStepText(step: string, role: string) {
+function seizureStepText(step: string) {
     const texts: Record<string, string> = {
         "credentials": _("Have the keepers' passwords changed, and enter the new ones."),
-        "new-kit": role === "kit" ? _("Give the crew a new kit. They must not use the old one.")
-            : _("Give each crew a new kit. Until it arrives, the crew goes on with the old one."),
+        "new-kit": _("Give the crew a new kit. They must not use the old one."),
         "request": _("Each editor asks the trustees for the new footage."),
         "grant": _("Give each editor access to the new footage."),
         "revoke-kit":
@@ -137,7 +136,7 @@ function stepList(answer: Seizure, { people, kits }: Holders, keepers: Keeper[],
                     Object.assign(one, { revoked: await askToRevoke(one, key) })))),
     };
     return make("ol task-steps", {}, [...new Set(answer.steps.map((one) => one.step))].map((step) =>
-        make("li", { "data-step": step }, big(seizureStepText(step, answer.role)),
+        make("li", { "data-step": step }, big(seizureStepText(step)),
             actions(buttons[step]))));
 }
 
@@ -151,7 +150,6 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
         kit = await newKitHere(footage, [...holders.people, ...holders.kits], key);
     });
     const pagesWarning = () => replaced.length > 0 && warning(
-        _("Witnesses' pages and the team's key folders still use the old key."), " ",
         _("Give each witness a new page, and each person who backs up cards a new kit."));
     for (;;) {
         const task = await question<(() => unknown) | Back>("seizure-steps", (done) => [

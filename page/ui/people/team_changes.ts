@@ -32,7 +32,7 @@ import { isAdministrator, type Team } from "./team_state";
 function confirmRevocation(holder: Holder, plan: Answer) {
     return question<boolean>("confirm-revoke", (done) => [heading(revocationTitle(holder)),
         big(_("Revoke an old kit only when its crew has the new one, and has sent everything.")),
-        big(_("Tell the crew. A blocked kit still calls cards safe, but they are not.")),
+        big(_("Tell the crew. Their kit learns of this only from a disk that is plugged in here.")),
         keptWorkNote(holder), warning(_("This cannot be undone. Nothing has been changed yet.")),
         confirmOrCancel(_("Revoke the key"), done), revocationNotes(plan)]);
 }

@@ -7,8 +7,9 @@ import { _ } from "../../common/language";
 import { button, choice } from "../core/controls";
 import { host } from "../core/host";
 import { begin, ending } from "../core/jobs";
-import { type Key, type KeyFile, offloadLockers } from "../core/keys";
+import { type Key, type KeyFile, offloadLockers, writers } from "../core/keys";
 import { goTo } from "../core/navigation";
+import { openKey } from "../core/open_key";
 import { big, heading } from "../core/parts";
 import { draw, go, moment, question } from "../core/screen";
 import { session, sessionState } from "../core/session";
@@ -69,12 +70,17 @@ function disksInUse({ status: { rotation } }: KeyStatus) {
     return rotation?.disks.filter((disk) => disk.set === rotation.set) ?? [];
 }
 
+export function hasNotice({ status }: KeyStatus) {
+    return status.notice !== "none";
+}
+
 /** A kit records no date. But one from before a disk was replaced does not see the new disk. */
 function newerFirst(a: KeyStatus, b: KeyStatus) {
     const connected = (kit: KeyStatus) =>
         disksInUse(kit).filter((disk) => disk.place === "connected").length;
     const chosen = (kit: KeyStatus) => Number(kit.key.id === kits().chosen);
-    return newestSet(b) - newestSet(a) || connected(b) - connected(a) || chosen(b) - chosen(a);
+    return newestSet(b) - newestSet(a) || Number(hasNotice(a)) - Number(hasNotice(b)) ||
+        connected(b) - connected(a) || chosen(b) - chosen(a);
 }
 
 function otherKitsOfFilm(open: KeyStatus): KeyStatus[] {
@@ -134,6 +140,17 @@ export async function keyForNextCard(key: Key) {
 /** Whether a kit beside this one may have work of its own for the disks. */
 export function hasUnreadKit(key: Key) {
     return kitsBeside(key).some(({ id }) => !kits().statuses.has(id));
+}
+
+/** @param first runs when the button is clicked */
+export function openKitButton(key: Key, kind = "", first?: () => unknown) {
+    const openKit = async () => {
+        await first?.();
+        await openKey({ among: () => writers().filter((other) => other.id !== key.id),
+            fromPhrase: false, view: () => heading(_("Choose the USB stick with the kit")) });
+        goTo("backup");
+    };
+    return button("open-kit", _("Open a kit"), () => go(openKit), kind);
 }
 
 /** It shows no name, because a kit's file is often named after the film (P1). */

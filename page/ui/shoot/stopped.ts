@@ -22,8 +22,9 @@ import { type Run } from "../core/world";
 import { dayName, shootingDaysAgo } from "./card_rows";
 import { giveUpCard, isBackingUp, isCurrent, redCards, rollOf, verdictOf } from "./cards";
 import { cardCount } from "./disk_facts";
-import { type KeyStatus } from "./other_kits";
+import { hasNotice, type KeyStatus } from "./other_kits";
 import { type Task } from "./task_list";
+import { keysInUse } from "./tasks_of_kits";
 
 /** A kit has kept no name (P1), but the date of a file tells which card it was. */
 export interface StoppedBackup {
@@ -114,7 +115,9 @@ export function stoppedTitle(all: StoppedBackup[]) {
 }
 
 export function howToFinish() {
-    return _("To finish a backup, put its card in, and back it up under the same name.");
+    const [kit] = session.key ? keysInUse(session.key) : [];
+    return kit && hasNotice(kit) ? _("Keep the card, and back it up again with the new kit.")
+        : _("To finish a backup, put its card in, and back it up under the same name.");
 }
 
 export function stoppedTask(one: StoppedBackup): Task {
