@@ -198,6 +198,8 @@ REGRESSIONS = (
     ALLOWED + "invite:admin,ed accept:ed only:ab withdraw:ed,t1 only:c seized:admin,ed all "
     "close:admin,ed export:admin",
     ALLOWED + "invite:admin,mo,bare accept:mo only:ab withdraw:mo,t1 all export:admin",
+    ALLOWED + "invite:admin,ed accept:ed kit:admin,cam only:a seized:admin,ed only:ab "
+    "offload:cam,R1 only:bc offload:cam,R2 spy:ed revoke:admin,cam offload:cam,R3",
 )
 
 

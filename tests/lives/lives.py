@@ -10,8 +10,9 @@ Disks are apart, rot and die, and people join, are seized and recover their keys
 no code with the program. It checks that safe cards and arrived parcels come back, that a thief
 reads nothing new, that withdrawn testimony is not exported, that the health is true, and that each
 step which a refusal or warning names works. Allowed testimony must come out, a quorum must still
-unlock and appoint, and --reject-all must end every pause. Run the long form after you change who
-writes, stores or trusts an entry.
+unlock and appoint, and --reject-all must end every pause. Once a disk has met the news, a crew with
+an old kit gets no safe card that a thief reads, unless it insists, or that the film leaves out. Run
+the long form after you change who writes, stores or trusts an entry.
 
 Stolen keys, and the kits and people that they add, write before and after their revocation
 (forge), with false clocks, from a copy that never learns the news. The administrator answers at a

@@ -31,6 +31,8 @@ ARRIVED = "send --arrived"
 SPOILERS = {
     "connected-disk-unread": (DISKS + "restore_all:admin", "restore", pretend(6)),
     "roll-left-out": (DISKS + "only:c restore_all:admin", "restore", pretend()),
+    "safe-on-full-set": (DISKS + "kit:admin,cam new_set:admin,def,k1 only:ab offload:cam,R2",
+                         "offload", amend(lambda report: report.update(safe=True))),
     "needless-alarm": (DISKS + "restore_all:admin", "restore", exit_with(6)),
     "no-table": (DISKS + "table:admin", "status", amend(lambda report: report.pop("copies"))),
     "place-untrue": (DISKS + "table:admin", "status", every("keepers", place="here")),

@@ -47,6 +47,8 @@ REGRESSIONS = (
     f"{NEW_TRUSTEES} {HANDOVER} old_share:cy",
     "setup:1,abc,v kit:admin,cam only:ab offload:cam,R0 steal:cam only:v forge:cam,roll "
     "table:admin",
+    DISKS + "kit:admin,cam only:ab new_set:admin,def,k1 only:bc offload:cam,R1 only:de "
+    "offload:k1,R2 restore_all:admin",
     SUCCESSOR_ABROAD,
 )
 
@@ -111,6 +113,8 @@ class MixedDice(Dice):
         if self.chance(0.4):
             self.on_set(*self.some(old, self.need + 1))
             self.add(f"close_set:{self.office()}", 0)
+        if self.chance(0.3):
+            self.add(f"only:{''.join(old)} offload:{old_kit},{self.name('R')}", 0)
 
     def withdrawal(self):
         self.add("withdraw:reza,t0", 1)

@@ -29,6 +29,7 @@ class Disk:
     address: str
     records: set = empty(set)
     shards: set = empty(set)  # the rolls of which it has a sound shard
+    notices: set = empty(set)  # (kit, record): the news that it has met (NOTICE-2)
 
 
 @dataclass
@@ -44,6 +45,7 @@ class Home:
     asked: set = empty(set)  # the lost keepers about which its user has asked the team
     given_up: set = empty(set)  # rolls
     received: set = empty(set)  # rolls
+    notices: set = empty(set)  # records that disks have shown to this kit (NOTICE-3)
     unnoticed_rot: set = empty(set)  # disks
     latest_message: int = -1  # the day of the newest whole message that it has recorded
     heard_abroad: set = empty(set)  # the rolls that it may know to be on keepers abroad
@@ -281,6 +283,27 @@ class Model:
         view, home = self.view(name, searches), self.homes[name]
         home.addresses = view.addresses
         home.records |= {record for record in view.seen if record[0] in NEVER_FORGOTTEN}
+        if not home.is_kit:
+            self.leave_notices(view)
+
+    def leave_notices(self, view):
+        """The connected disks meet the news. A full set is news only on its own disks."""
+        kits = {key for key in view.all("named") if key in self.homes and self.homes[key].is_kit}
+        news = {record for record in view.records if self.trust.in_force(record, view.seen)
+                and record[0] in ("seized", "revoked", "closed before")}
+        for disk in view.writable - self.servers:
+            self.disks[disk].notices |= {
+                (kit, record) for kit in kits for record in news
+                if record[0] != "closed before" or self.sets[disk] < record[1]}
+
+    def news_for_writer(self, name, view):
+        """What a key folder reads in the journal, or a kit learns from the disks and remembers."""
+        home = self.homes[name]
+        if not home.is_kit:
+            return {record for record in view.records if self.trust.in_force(record, view.seen)}
+        home.notices |= {record for disk in view.disks
+                         for kit, record in self.disks[disk].notices if kit == name}
+        return home.notices
 
     def write(self, name, record, disks, depends=(), topic="", is_item=True):
         if topic:

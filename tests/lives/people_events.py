@@ -265,6 +265,7 @@ def lose(life, home):
 
 def record_block(life, home, key, view, policy, result):
     record_revocation(life, home, key, view, shown_answers(life, key, view, policy, result), result)
+    life.model.leave_notices(life.model.view(home))
     check_spread(life, home, key, result)
 
 
@@ -335,6 +336,7 @@ def record_replacements(life, name, key, result, rows):
         model.learn(name)
         if key not in model.seized:
             model.write(name, ("seized", key), result.got_entries, records, "seizure", False)
+        model.leave_notices(model.view(name))
         model.seized.add(key)
         model.counts["seizures answered"] += 1
 

@@ -145,7 +145,8 @@ class Dice:
         self.shoot(kit)
         policy = self.pick(POLICIES)
         if self.chance(0.5):
-            return self.add(self.pick([f"revoke:{office},{kit},{policy}", f"lose:{kit}"]), 0.7)
+            self.add(self.pick([f"revoke:{office},{kit},{policy}", f"lose:{kit}"]), 0.7)
+            return self.shoot(kit)
         self.add(f"steal:{kit}")
         self.forge(kit, KIT_ACTS)
         self.add(f"seized:{office},{kit},{policy}", 0.7)
@@ -171,7 +172,10 @@ class Dice:
             self.give_key("reza")
             self.add("adopt:reza", 0)
         self.aftermath(victim, self.member_acts())
+        old_kit = self.kits[-1]
         self.pick([self.new_kit, self.shoot])()
+        if self.chance(0.5):  # One crew has not heard the news.
+            self.shoot(old_kit)
 
     def testimony(self):
         name, reviewer = self.name("t", self.testimonies), self.pick(self.members or self.offices)

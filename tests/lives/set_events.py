@@ -36,6 +36,7 @@ def record_closing(life, home, result):
     if result.json.get("closed"):
         number = result.json["set"]
         model.write(home, ("closed before", number), result.got_entries & model.members(number))
+        model.leave_notices(model.view(home))
         model.closed_without |= model.homes[home].asked
         model.counts["sets closed"] += 1
 

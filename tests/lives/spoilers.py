@@ -93,6 +93,10 @@ def export_text(name):
     return spoiled
 
 
+def always_insist(machine, run, arguments):
+    return run([*arguments, "--anyway"])
+
+
 def keep_quiet(machine, run, arguments):
     return (*run(arguments)[:2], "")
 
@@ -104,7 +108,9 @@ BLOCKED = START + "consent:ed,t1 seized:admin,ed,yes "
 INTRUDED = (VOTERS + "testify:ed,t1 withdraw:ed,t1 steal:admin forge:admin,keeper,z "
             + ELECTION.removesuffix("settle:reza"))
 UNCONFIRMED = INTRUDED + "settle:reza,enter "
-STARTS = (FORGED, BLOCKED, START, UNCONFIRMED, INTRUDED, VOTERS)
+OLD_KIT = START + "kit:admin,cam seized:admin,ed,yes "
+STOP = {"error_kind": "locker-stolen"}
+STARTS = (OLD_KIT, FORGED, BLOCKED, START, UNCONFIRMED, INTRUDED, VOTERS)
 # The kind of fault: the story, the command, and its misbehaviour.
 SPOILERS = {
     "crash": (START + "status:ed", "status", pretend(-11)),
@@ -118,8 +124,13 @@ SPOILERS = {
     "seized-refused": (START + "seized:admin,ed,yes", "seized", pretend(6)),
     "kit-refused": (BLOCKED + "only:a kit:admin,k1", "kit", pretend(6)),
     "seized-key-reused": (START + "seized:admin,ed,yes kit:admin,k1", "seized", claim_revocation),
-    "thief-reads-card": (START + "seized:admin,ed,yes offload:admin,R2 spy:ed", "seized",
-                         claim_revocation),
+    "thief-reads-card": (OLD_KIT + "offload:cam,R2 spy:ed", "offload", always_insist),
+    "no-way-to-copy": (OLD_KIT + "offload:cam,R2", "offload", pretend(5, **STOP)),
+    "needless-stop": (START + "offload:ed,R2", "offload", pretend(5, **STOP)),
+    "stopped-card-stored": (START + "offload:ed,R2", "offload",
+                            amend(lambda report: report.update(STOP))),
+    "revoked-key-says-safe": (START + "kit:admin,cam revoke:admin,cam,yes offload:cam,R2",
+                              "offload", amend(lambda report: report.update(safe=True))),
     "thief-reads-testimony": (START + "seized:admin,ed,yes testify:admin,t2 spy:ed", "seized",
                               claim_revocation),
     "handed-to-thief": (START + "seized:admin,ed,yes handover:admin,ed", "seized",
@@ -172,7 +183,8 @@ SPOILERS = {
     "blocked-consent-counts": (BLOCKED + "export:admin", "record export", export_text("t1")),
     "unconfirmed-keeper-ignored": (UNCONFIRMED + "export:reza", "record export", pretend()),
     "unconfirmed-left-out": (
-        START + "kit:admin,cam revoke:admin,cam,yes offload:cam,R2 restore:admin", "restore",
+        START + "add:admin,c kit:admin,cam only:a revoke:admin,cam,yes "
+        "only:bc offload:cam,R2 all restore:admin", "restore",
         exit_with(0)),
     "namesake-restored": (START + "seized:admin,ed,yes forge:ed,namesake,R1 pick:admin,R1",
                           "restore", pretend()),

@@ -9,7 +9,7 @@ PAGE = HERE / "../../docs/security/threat-model.md"
 TOLERATED = {
     "no-trustees": ["RISK-1"],
     "no-news": ["RISK-2"],
-    "no-replacement": ["RISK-2"],
+    "insisted": ["RISK-2"],
     "unspread-seizure": ["RISK-3"],
     "warned-kit": ["RISK-3"],
     "thief-before-news": ["RISK-4"],

@@ -12,16 +12,13 @@ from life import content, event, require
 from model import Item
 
 
-def hidden_from(life, home, view, warning=""):
+def hidden_from(life, home, view):
     """The seized people who must not read what this key folder or kit writes now."""
-    model = life.model
-    if unheeded_seizures(life, view):
+    heard = {record[1] for record in life.model.news_for_writer(home, view)
+             if record[0] == "seized"}
+    if unheeded_seizures(life, view) - heard:
         life.tolerate("no-news")
-    if (view.all("seized") and "replace" in warning and not model.homes[home].is_kit
-            and not model.can_write_to(home, model.newest_camera, view)):
-        life.tolerate("no-replacement")
-        return set()
-    return view.all("seized")
+    return view.all("seized") | heard
 
 
 def new_card(life, name):
@@ -48,14 +45,40 @@ def offload(life, home, name):
     store_card(life, home, new_card(life, name), name)
 
 
-def run_offload(life, home, card, roll_name):
-    return life.run(home, "offload", card, "--to", "camera", "--roll", roll_name)
+def run_offload(life, home, card, roll_name, *options):
+    return life.run(home, "offload", card, "--to", "camera", "--roll", roll_name, *options)
+
+
+def insist(life, home, card, roll_name, stop):
+    """The crew was stopped, and chooses to go on (NOTICE-4)."""
+    model = life.model
+    life.expect(not stop.got_shards, "stopped-card-stored", card)
+    life.expect(model.lockers_changed or model.hideouts, "needless-stop", f"{home}: {stop}")
+    life.expect(model.homes[home].is_kit or model.trustees, "needless-stop",
+                f"{home} does not follow the replacement: {stop}")
+    life.tolerate("insisted")
+    result = run_offload(life, home, card, roll_name, "--anyway")
+    life.expect(result.json.get("error_kind") != "locker-stolen", "no-way-to-copy",
+                f"{home}: {result}")
+    return result
+
+
+def never_safe_and_left_out(life, name, news):
+    """A writer that has the news calls no card safe that the whole film would lack."""
+    item = life.model.items[name]
+    if any(record[:2] == ("revoked", item.key) for record in news):
+        life.expect(not item.safe, "revoked-key-says-safe", f"{item.home} about {name}")
+    if 0 < item.set < life.model.first_open_set(news):
+        life.expect(not item.safe, "safe-on-full-set", f"{item.home} about {name}")
 
 
 def store_card(life, home, name, roll_name):
     model, key = life.model, life.owner(home).key
     view = model.view(home, searches=False)
-    result = run_offload(life, home, name, roll_name)
+    news, result = model.news_for_writer(home, view), run_offload(life, home, name, roll_name)
+    is_stopped = result.json.get("error_kind") == "locker-stolen"
+    if is_stopped:
+        result = insist(life, home, name, roll_name, result)
     if not result.json.get("number"):
         return
     safe = result.json["safe"]
@@ -70,7 +93,7 @@ def store_card(life, home, name, roll_name):
     life.expect(not untrusted, "false-keeper-used", f"{home} writes {name} to {sorted(untrusted)}")
     life.expect(not safe or len(result.got_shards) > model.need, "safe-too-early", name)
     item = Item(True, home, key, life.target(home, "camera"), result.json["number"], safe,
-                hidden_from(life, home, view, str(result.json["remarks"])),
+                set() if is_stopped else hidden_from(life, home, view),
                 view.addresses.keys() - result.got_shards, first_at=frozenset(result.got_shards))
     model.items[name] = item
     model.write(home, ("item", name), result.got_shards if model.is_mixed else result.got_entries,
@@ -81,6 +104,7 @@ def store_card(life, home, name, roll_name):
         model.disks[disk].shards.add(name)
     life.observe(result)
     item.after_closing = item.set < model.first_open_set(model.depends)
+    never_safe_and_left_out(life, name, news)
 
 
 def from_page(text, recipient):
