@@ -5,8 +5,8 @@
 # usage: axe.sh [FOLDER]     writes axe.min.js there; else into build-page/, where the tests look
 # Exits with 3 if the file does not have the SHA-256 below.
 set -eu
-version=4.10.3
-sha256=880970c081707360e64f34cea25ff91892f5bc95675b0776925b9709dd8a68bb
+version=4.14.2
+sha256=4f9b0b180ddb9182920e95d5ae9cf1c4d55b71b9ceacf1d1cf42b06b13de7e34
 
 out=${1:-$(dirname "$0")/../build-page}
 verify() {

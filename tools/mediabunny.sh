@@ -8,8 +8,8 @@
 # usage: mediabunny.sh [--install-npm] FOLDER
 # Exits with 1 if the archive is not available, and with 3 if it does not have the SHA-256 below.
 set -eu
-version=1.66.7
-sha256=4183287ab2c9b12bea6a90bc73f5aadf1602b09a19c558ae42df03c93cab14e2
+version=1.66.10
+sha256=39fffbda6a70dc20bf4757b086f2f389f99696c8808a613f3470da48731f5382
 
 here=$(cd "$(dirname "$0")" && pwd)
 name=mediabunny-$version.tgz
