@@ -32,10 +32,10 @@ JOBS = len(os.sched_getaffinity(0)) + 1  # one more, because many tests wait for
 FAST_CHECKERS = ["modules", "shape", "calls", "verdict", "spec", "fuzz", "references", "format"]
 PARALLEL_CHECKERS = {"format", "tidy", "proofs"}
 FUZZ_SECONDS_EACH = 5
+SYSTEM_PATH = ["/usr/sbin", "/usr/bin", "/sbin", "/bin"]
 # Tests see nothing that differs between machines or runs.
 FIXED_ENVIRONMENT = {
-    "PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LANG": "C.UTF-8", "TERM": "dumb",
-    "PYTHONHASHSEED": "0",
+    "LANG": "C.UTF-8", "TERM": "dumb", "PYTHONHASHSEED": "0",
     # Packs are large, so the default quarantine of 256 MiB would cost a third of the run time.
     "ASAN_OPTIONS": "strict_string_checks=1:detect_stack_use_after_return=1:"
                     "allocator_may_return_null=1:quarantine_size_mb=32",
@@ -48,7 +48,10 @@ def environment(home: str) -> dict[str, str]:
     inherited = {name: value for name, value in os.environ.items()
                  if name in ("CI", "SL_SHARED", "SL_SEED", "SL_NO_INSTALL") or
                  name.startswith("CCACHE_")}
-    return {**FIXED_ENVIRONMENT, **inherited, "HOME": home, "TMPDIR": home}
+    # ./check has put GCC 16 and Node.js 26 on the PATH.
+    toolchain = [os.path.dirname(found) for name in ("cc", "node") if (found := shutil.which(name))]
+    return {**FIXED_ENVIRONMENT, **inherited, "HOME": home, "TMPDIR": home,
+            "PATH": ":".join(dict.fromkeys([*toolchain, *SYSTEM_PATH]))}
 
 
 def install(*groups: str) -> None:

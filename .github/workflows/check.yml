@@ -10,6 +10,9 @@ jobs:
     timeout-minutes: 120
     container:
       image: debian:bookworm
+      volumes: [/usr/share/miniconda:/usr/share/miniconda] # the runner's, for tools/toolchain.sh
+      env:
+        SL_CONDA: /usr/share/miniconda/bin/conda
       options: --privileged # sanitizers fix their addresses, and tests mount small disks
     steps:
       - uses: actions/checkout@v4

@@ -11,7 +11,11 @@ jobs:
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 120
-    container: debian:bookworm
+    container:
+      image: debian:bookworm
+      volumes: [/usr/share/miniconda:/usr/share/miniconda] # the runner's, for tools/toolchain.sh
+      env:
+        SL_CONDA: /usr/share/miniconda/bin/conda
     permissions:
       contents: read
     steps:

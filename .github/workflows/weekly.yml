@@ -13,6 +13,9 @@ jobs:
     timeout-minutes: 360 # GitHub's limit
     container:
       image: debian:bookworm
+      volumes: [/usr/share/miniconda:/usr/share/miniconda] # the runner's, for tools/toolchain.sh
+      env:
+        SL_CONDA: /usr/share/miniconda/bin/conda
       # Tests mount disks on new loop devices, and wait for orphaned processes to disappear.
       options: --privileged --init --volume /dev:/dev
     steps:

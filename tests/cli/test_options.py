@@ -66,7 +66,7 @@ def compiles(declaration):
     source = (f'#include "cli/cli.h"\nextern const struct sl_cli_option {declaration};\n'
               "sl_rc parse(struct sl_cli *c) { return sl_cli_parse_options(c, table, NULL); }\n")
     folders = [f"-I{folder}" for folder in (TOP / "include", TOP / "src", *TOP.glob("src/*/"))]
-    return subprocess.run(["cc", "-std=gnu2x", "-D_GNU_SOURCE", "-fsyntax-only", *folders, "-xc",
+    return subprocess.run(["cc", "-std=gnu23", "-D_GNU_SOURCE", "-fsyntax-only", *folders, "-xc",
                            "-"], input=source.encode(), capture_output=True).returncode == 0
 
 

@@ -5,6 +5,7 @@
 set -eu
 cd "$(dirname "$0")/../.."
 tools/need.sh build
+PATH=$(tools/toolchain.sh)
 . tools/compiler_cache.sh
 [ -f build/build.ninja ] || meson setup -Doptimization=2 -Ddebug=false build >/dev/null
 ninja -C build --quiet tests/confinement/contract tests/sandbox/guards

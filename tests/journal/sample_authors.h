@@ -251,7 +251,7 @@ static inline void cast_testimony(const struct cast *c, struct sl_session_writer
 
 static inline sl_rc cast_body(const struct cast *c, uint32_t kind, struct sl_buf *out)
 {
-    static const uint8_t word[4] = "word";
+    static const uint8_t word[] = { 'w', 'o', 'r', 'd' };
     struct sl_view some = { word, sizeof word };
     struct sl_locker_body locker = { .purpose = SL_LOCKER_REAL, .encrypted_key = some };
     struct sl_grant_journal_body grant = { .locker = c->writer.vault->lockers[1].id };

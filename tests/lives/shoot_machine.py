@@ -19,7 +19,7 @@ class ShootMachine(Machine):
     def __init__(self, program, top, verbose):
         super().__init__(program, top, verbose)
         library = f"{top}/small_disks.so"
-        subprocess.run(["cc", "-std=gnu2x", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", library,
+        subprocess.run(["cc", "-std=gnu23", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", library,
                         HERE / "small_disks.c"], check=True)
         self.environment.update(LD_PRELOAD=library, SMALL_DISKS=f"{top}/media")
 

@@ -47,7 +47,7 @@ that "clone__makes_the_app_of_the_release" makes_the_same_app "$second/a clone"
 tar -C "$first" -xf "$first"/release/safelight_*_source.tar.gz
 that "source_archive__makes_it_too" makes_the_same_app "$(echo "$first"/safelight-*)"
 compilers_recorded() {
-    for package in gcc-12 emscripten gcc-mingw-w64-x86-64-posix libsodium-dev; do
+    for package in emscripten gcc-mingw-w64-x86-64-posix libsodium-dev; do
         grep "^ $package (= " "$first"/release/*.buildinfo || return 1
     done
 }

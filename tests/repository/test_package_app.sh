@@ -7,7 +7,8 @@
 export SAFELIGHT=/bin/true SL_SOURCE="$1" SL_NO_MEDIABUNNY=1
 . "$SL_SOURCE/tests/story/tap.sh"
 mkdir -p clone/tools clone/page bin
-for file in package .gitignore .gitattributes tools/commit.sh tools/compiler_cache.sh; do
+for file in package .gitignore .gitattributes tools/commit.sh tools/compiler_cache.sh \
+    tools/toolchain.sh; do
     cp "$SL_SOURCE/$file" "clone/$file"
 done
 # In a source archive, git has filled this line in already.

@@ -10,6 +10,7 @@ mkdir -p source/tools/release
 cp "$SL_SOURCE/release" source/
 cp "$SL_SOURCE"/tools/release/*.py source/tools/release/
 ln -s /bin/true source/tools/need.sh
+ln -s /bin/true source/tools/toolchain.sh
 printf '#!/bin/sh\ntest ! -e "%s/no-npm"\n' "$work" >source/tools/mediabunny.sh
 chmod +x source/tools/mediabunny.sh
 deb=safelight_1_amd64.deb buildinfo=safelight_1_amd64.buildinfo

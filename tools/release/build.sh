@@ -11,6 +11,8 @@ if [ "$(dpkg --print-architecture)" != amd64 ]; then
     exit 1
 fi
 
+PATH=$(tools/toolchain.sh --pinned)
+
 echo "[1/5] source archives"
 git archive --prefix="safelight-$version/" -o "$out/safelight_${version}_source.tar" HEAD
 gzip -n "$out/safelight_${version}_source.tar"

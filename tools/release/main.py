@@ -49,6 +49,7 @@ def checked_out_commit() -> str:
 
 def install_build_packages() -> None:
     subprocess.run([TOP / "tools/need.sh", "package", "build", "page", "windows"], check=True)
+    subprocess.run([TOP / "tools/toolchain.sh", "--pinned"], check=True, stdout=subprocess.DEVNULL)
 
 
 def require_empty(folder: pathlib.Path) -> None:
