@@ -93,9 +93,9 @@ void sl_locker_text_make_author_salt(const struct sl_locker_key *key,
                                      const uint8_t author[SL_SIGN_PUBLIC_BYTES], const char *name,
                                      uint8_t ret[SL_SALT_BYTES])
 {
-    static const uint8_t magic[] = SALT_MAGIC;
+    const struct sl_view magic = sl_view_of(SALT_MAGIC);
 
-    memcpy(ret, magic, SL_MAGIC_BYTES);
+    memcpy(ret, magic.at, magic.len);
     compute_author_tag(key, author, "", ret + SL_MAGIC_BYTES);
     compute_author_tag(key, author, name, ret + SL_MAGIC_BYTES + TAG_BYTES);
 }
