@@ -117,7 +117,8 @@ that a_no__can_be_changed replies reza "confirm --rejected" one=yes
 
 # --- rolls that appear after a revocation get one question
 that revoking_a_kit__asks_nothing types reza "kit revoke two"
-that the_kit__goes_on eval "leaves 7 shoot two A3 && leaves 7 shoot two A4"
+exits 7 the_kit__goes_on shoot two A3
+exits 7 "  with_another_card" shoot two A4
 that its_rolls__are_one_question questions rolls:two reza confirm
 with_json 0 as reza confirm --dry-run
 stale=$(sed 's/.*"questions":\[{"id":"\([0-9a-f]*\)".*/\1/' .json)

@@ -74,7 +74,7 @@ that "the_phrase__then_works_with_that_disk" recovers c
 # --- ARREST-1
 late_work() {
     only a b c && as admin kit revoke cam && only a b &&
-        leaves 7 shoot LATE && leaves 7 shoot THEFT &&
+        fails 7 blocked shoot LATE && fails 7 blocked shoot THEFT &&
         echo "I saw it" >text && as set record add --kit cam.kit --to camera text &&
         id=$(value "[r['entry'] for r in j['revoked_rolls'] if r['roll'] == 'THEFT']" \
             admin status) && as admin kit believe "$id" --reject
