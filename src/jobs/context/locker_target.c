@@ -255,7 +255,13 @@ static sl_rc add_kit_locker(struct sl *sl, const struct sl_production_state *s, 
     for (size_t i = 0; i < to->count; i++)
         if (to->names[i] == target)
             return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), name);
-    SL_TRY(require_locker_ready_unexposed(sl, s, locker, err));
+    struct sl_err cause = { 0 };
+    const sl_rc rc = require_locker_ready_unexposed(sl, s, locker, &cause);
+    if (rc != SL_OK) {
+        if (strcmp(cause.kind, "locker-exposed") == 0)
+            to->exposed = &v->lockers[locker].id;
+        return sl_fail_from(err, rc, &cause);
+    }
     if (v->later[locker].depth > 0)
         sl_log(sl, SL_SAY_INFO,
                _("locker '%s' was replaced: this kit writes to '%s', but the people who use the "
@@ -272,7 +278,7 @@ sl_rc sl_recipient_lockers_for_kit(struct sl *sl, const struct sl_production_sta
 {
     const struct sl_vault *v = s->prod->vault;
 
-    ret->count = 0;
+    *ret = (struct sl_kit_lockers){ 0 };
     for (size_t i = 0; i < count; i++)
         SL_TRY(add_kit_locker(sl, s, names[i], ret, err));
     for (int i = 0; count == 0 && i < (int)v->locker_count; i++)

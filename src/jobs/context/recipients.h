@@ -31,6 +31,7 @@ sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_sta
 struct sl_kit_lockers {
     const char *names[SL_LOCKERS_MAX]; /* borrowed from the vault */
     size_t count;
+    const struct sl_id *exposed; /* after a refusal: the locker that a revoked key reads, or NULL */
 };
 /* Works like sl_recipient_choose_locker() for the lockers of a new kit; without names, for all of
  * them. */

@@ -28,6 +28,7 @@
 #include "members/home_copies.h"
 #include "members/identity.h"
 #include "members/kit_passphrase.h"
+#include "members/new_locker.h"
 #include "members/resume.h"
 #include "members/set_kit.h"
 
@@ -284,6 +285,41 @@ static sl_rc choose_kit_lockers(struct kit_run *run, struct sl_err *err)
                                         &run->lockers, err);
 }
 
+static sl_rc replace_exposed_locker(struct kit_run *run, struct sl_err *err)
+{
+    const struct sl_id old = *run->lockers.exposed;
+    struct sl_locker_made made = { 0 };
+
+    SL_TRY(sl_new_locker_replace(run->sl, run->prod, &run->journal, &old, &made, err));
+    sl_journal_free(SL_TAKE(run->journal));
+    sl_log(run->sl, SL_SAY_INFO, _("a blocked key can read locker '%s', so '%s' replaces it. %s"),
+           made.instead_of, made.name,
+           made.trustees ? _("Each editor asks the trustees for the new locker.")
+                         : _("Grant the new locker to each editor."));
+    return SL_OK;
+}
+
+/* A revocation can leave a locker unreplaced, as after `seized --only`. A kit for it would encrypt
+ * for the revoked key, so it is replaced first. While another command creates lockers in this home,
+ * such a kit is refused instead. */
+static sl_rc open_with_safe_lockers(struct kit_run *run, struct sl_err *err)
+{
+    SL_AUTO_FD lock = { sl_context_os(run->sl), -1 };
+    const bool may_replace = sl_new_locker_lock_home(run->sl, &run->job->at, &lock, NULL) == SL_OK;
+    struct sl_err cause = { 0 };
+
+    SL_TRY(
+        sl_production_open_requiring_role(run->sl, &run->job->at, SL_ROLE_ADMIN, run->prod, err));
+    SL_TRY(sl_copies_refuse_only_key(run->prod->home, run->prod->vault, err));
+    for (unsigned replaced = 0; choose_kit_lockers(run, &cause) != SL_OK; replaced++) {
+        if (!may_replace || run->lockers.exposed == NULL || replaced == SL_LOCKERS_MAX)
+            return sl_fail_from(err, cause.rc, &cause);
+        SL_TRY(replace_exposed_locker(run, err));
+        run->lockers.exposed = NULL;
+    }
+    return SL_OK;
+}
+
 static sl_rc build_kit_vault(struct kit_run *run, struct sl_err *err)
 {
     SL_TRY(sl_keepers_check_none_deferred(run->prod, err));
@@ -324,9 +360,7 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
     SL_TRY(choose_kit_alias(job, ret->alias, err));
     SL_TRY(sl_private_path_check(sl, job->out, err));
     SL_TRY(sl_resume_check_path_defer_exists_error(resume, job->out, err));
-    SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(sl_copies_refuse_only_key(prod.home, prod.vault, err));
-    SL_TRY(choose_kit_lockers(&run, err));
+    SL_TRY(open_with_safe_lockers(&run, err));
     if (use_defaults)
         SL_TRY(pick_unused_kit_alias(&run, err));
 
