@@ -13,6 +13,13 @@ export TMPDIR=/var/tmp # keepers in memory prove nothing
 mkdir program checks && cp "$stored/$1" checks && ln -s "$stored"/*.tar checks || exit 1
 find "${SAFELIGHT%/*}" -maxdepth 1 -type f -name 'safelight*' -perm -u+x -exec cp -t program {} +
 
+# This production has an emptied keeper, which may have held a withdrawal, so it exports no
+# testimony (exit 6) until the keeper is filled again.
+if [ "$1" = check-58d9246.sh ]; then
+    sed -i -e '/goes to a court"/{h;s/^that 0 "[^"]*"/that 6 "no export yet"/}' \
+        -e '/^that 0 "keeper b is filled again/G' "checks/$1" || exit 1
+fi
+
 # Stored requests expire, and verifications grow old, so each run begins on the same day. That day
 # must not be before the production was written.
 case $1 in

@@ -84,6 +84,7 @@ that "weak__is_warned_of_by_trustee_new" \
     warns --home homes/t --passphrase-command 'cat weak' trustee new --name Cy --out cy.card
 that "weak__is_warned_of_by_init" warns --home homes/m --passphrase-file weak init film --need 1 \
     --keeper "a=$work/k1,device=1" --keeper "b=$work/k2,device=2" --locker camera
+copy_key "$SAFELIGHT" --home homes/m --passphrase-file weak
 # shellcheck disable=SC2086 # two words
 that "weak__is_warned_of_by_kit" \
     warns --home homes/m --passphrase-file weak kit camera --out film.kit $new

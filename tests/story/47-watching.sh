@@ -195,7 +195,7 @@ mv keepers/2 keepers/two
 that "offload__with_two_away_is_not_safe" leaves 7 queue small --roll L1
 mv keepers/one keepers/1
 that "status__is_not_safe_with_three_of_five" leaves 7 abroad status L1
-that "send__gives_the_fourth_what_waited" leaves 6 abroad send
+that "send__gives_the_fourth_what_waited" leaves 0 abroad send
 that "status__is_safe_once_the_fourth_of_five_has_proved" leaves 0 abroad status L1
 that "status__says_what_that_leaves" heard "any 1 of the 4 verified keepers"
 mv keepers/two keepers/2

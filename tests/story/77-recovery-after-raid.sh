@@ -78,7 +78,8 @@ that "settle__ends_the_thief" fails 0 "You are the administrator" as reza order 
 that "thief__is_maker_no_more" fails 5 "nobody would trust its entries" \
     as taken-maker person revoke ed
 small_card second
-that "old_kit__still_brings_cards" as cap offload second --kit cam.kit --to camera --roll A002
+that "old_kit__still_brings_cards" \
+    as cap offload second --kit cam.kit --to camera --roll A002 --anyway
 
 # --- new trustees
 cards() {

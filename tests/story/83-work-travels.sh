@@ -35,10 +35,11 @@ print(*$expression)"
 lacking() { # WHAT WHO
     value "[k['name'] for k in j['keepers'] if k['lacks_$1']]" "$2" status
 }
-shoot() { # ROLL: to the disks a and b. The verdict depends on this machine
+offload() { # ROLL: to the disks a and b
     mkdir "$1" && echo "$1" >"$1/clip.mxf" &&
-        { as set offload "$1" --to camera --roll "$1" --kit cam.kit --without c || [ $? = 4 ]; }
+        as set offload "$1" --to camera --roll "$1" --kit cam.kit --without c
 }
+shoot() { offload "$1" || [ $? = 4 ]; } # The verdict depends on this machine
 restores() { # WHO ROLL [OPTION]
     rm -rf out && as "$1" restore "camera/$2" out ${3:+"$3"} && cmp "$2/clip.mxf" out/clip.mxf
 }
@@ -74,7 +75,7 @@ that "the_phrase__then_works_with_that_disk" recovers c
 # --- ARREST-1
 late_work() {
     only a b c && as admin kit revoke cam && only a b &&
-        fails 7 blocked shoot LATE && fails 7 blocked shoot THEFT &&
+        fails 7 blocked offload LATE && fails 7 blocked offload THEFT &&
         echo "I saw it" >text && as set record add --kit cam.kit --to camera text &&
         id=$(value "[r['entry'] for r in j['revoked_rolls'] if r['roll'] == 'THEFT']" \
             admin status) && as admin kit believe "$id" --reject

@@ -102,6 +102,7 @@ def make_files():
             f"own {INIT} --keeper b=$/b", "own invite ed.card",
             "own offload card --to camera --roll A001",
             "own hand-over C0001 --to ed.card --out clip",
+            "own home abroad --out own-copy --new-no-passphrase",
             "own kit camera --out kit --new-passphrase-file pass", f"far {INIT}4 --keeper b=@used",
             "list setup start film --situation trustees --no-passphrase",
             "list setup person Zed --role trustee",
