@@ -45,12 +45,22 @@ static sl_rc save_key_backup_step_as_done(struct sl_home *h, const struct sl_vau
     return sl_resume_mark_finished(&resume, err);
 }
 
-static bool is_key_backup_step_done(struct sl_home *h, const struct sl_vault *v, const char *step)
+static sl_rc read_key_backup_step(struct sl_home *h, const struct sl_vault *v, const char *step,
+                                  bool *done, struct sl_err *err)
 {
     SL_AUTO_CLEAR(resume) resume = { .home = h, .vault = v };
 
     sl_resume_hash_text_arg(&resume, step);
-    return sl_resume_load_note(&resume, NULL) == SL_OK && resume.finished;
+    SL_TRY(sl_resume_load_note(&resume, err));
+    *done = resume.finished;
+    return SL_OK;
+}
+
+static bool is_key_backup_step_done(struct sl_home *h, const struct sl_vault *v, const char *step)
+{
+    bool done = false;
+
+    return read_key_backup_step(h, v, step, &done, NULL) == SL_OK && done;
 }
 
 sl_rc sl_copies_note_recovery_record(struct sl_home *h, const struct sl_vault *v,
@@ -128,29 +138,42 @@ bool sl_copies_can_recover_by_phrase(struct sl_home *h, const struct sl_vault *v
     return is_key_backup_step_done(h, v, "way back") && is_key_backup_step_done(h, v, "paper");
 }
 
-enum sl_only_key sl_copies_only_key_status(struct sl_home *h, const struct sl_vault *v)
+sl_rc sl_copies_read_only_key_status(struct sl_home *h, const struct sl_vault *v,
+                                     enum sl_only_key *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(resume) resume = { .home = h, .vault = v };
+    bool has_record = false, has_phrase = false;
 
-    if (!sl_vault_is_admin_without_trustees(v))
-        return SL_KEY_ELSEWHERE;
-    if (v->person == NULL)
-        return SL_KEY_HERE;
-    if (sl_copies_can_recover_by_phrase(h, v))
-        return SL_KEY_ELSEWHERE;
+    *ret = sl_vault_is_admin_without_trustees(v) ? SL_KEY_HERE : SL_KEY_ELSEWHERE;
+    if (*ret == SL_KEY_ELSEWHERE || v->person == NULL)
+        return SL_OK;
     hash_resume_args_for_home_copy(&resume);
-    (void)sl_resume_load_note(&resume, NULL); /* An unreadable note is treated as no note. */
-    return resume.finished ? SL_KEY_ELSEWHERE : resume.interrupted ? SL_KEY_PERHAPS : SL_KEY_HERE;
+    SL_TRY(sl_resume_load_note(&resume, err));
+    if (!resume.finished) {
+        SL_TRY(read_key_backup_step(h, v, "way back", &has_record, err));
+        SL_TRY(read_key_backup_step(h, v, "paper", &has_phrase, err));
+    }
+    if (resume.finished || (has_record && has_phrase))
+        *ret = SL_KEY_ELSEWHERE;
+    else if (resume.interrupted)
+        *ret = SL_KEY_PERHAPS;
+    return SL_OK;
 }
 
 bool sl_copies_is_only_key(struct sl_home *h, const struct sl_vault *v)
 {
-    return sl_copies_only_key_status(h, v) != SL_KEY_ELSEWHERE;
+    enum sl_only_key status = SL_KEY_HERE;
+
+    return sl_copies_read_only_key_status(h, v, &status, NULL) != SL_OK ||
+           status != SL_KEY_ELSEWHERE;
 }
 
 sl_rc sl_copies_refuse_only_key(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
 {
-    if (!sl_copies_is_only_key(h, v))
+    enum sl_only_key status = SL_KEY_HERE;
+
+    SL_TRY(sl_copies_read_only_key_status(h, v, &status, err));
+    if (status == SL_KEY_ELSEWHERE)
         return SL_OK;
     return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-not-copied", .code = "only-key"),
                       _("this key folder is the film's only key: every card would be lost with it\n"
@@ -300,7 +323,7 @@ static sl_rc load_home_for_copy(struct sl_home_held *h, const struct sl_home_at 
     SL_TRY(sl_production_open_requiring_role(h->sl, at, SL_ROLE_ADMIN, &prod, err));
     SL_TRY(sl_setup_hold_refuse_if_set(prod.home, prod.vault, err));
     SL_TRY(sl_copies_clone_with_new_state_key(prod.vault, &h->copy, err));
-    h->key_status = sl_copies_only_key_status(prod.home, prod.vault);
+    SL_TRY(sl_copies_read_only_key_status(prod.home, prod.vault, &h->key_status, err));
     h->in_memory = sl_copies_is_only_key_in_ram(prod.home, prod.vault);
     h->has_recovery_record =
         prod.vault->person != NULL && is_key_backup_step_done(prod.home, prod.vault, "way back");

@@ -28,8 +28,9 @@ bool sl_copies_can_recover_by_phrase(struct sl_home *h, const struct sl_vault *v
 /* Notes that this home was just restored from the recovery phrase and a recovery record. */
 sl_rc sl_copies_set_recoverable_by_phrase(struct sl_home *h, const struct sl_vault *v,
                                           struct sl_err *err);
-/* Returns whether losing this home would lose the film, as far as the home knows. */
-enum sl_only_key sl_copies_only_key_status(struct sl_home *h, const struct sl_vault *v);
+/* Finds whether losing this home would lose the film, as far as the home knows. */
+sl_rc sl_copies_read_only_key_status(struct sl_home *h, const struct sl_vault *v,
+                                     enum sl_only_key *ret, struct sl_err *err);
 /* Returns true if this home is, or may be, the film's only key. It then calls no card safe
  * (SAFE-23). */
 bool sl_copies_is_only_key(struct sl_home *h, const struct sl_vault *v);

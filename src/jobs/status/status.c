@@ -94,14 +94,14 @@ static sl_rc estimate_max_roll_size(const struct sl_journal *j, const struct sl_
     return SL_OK;
 }
 
-static sl_rc summarise_rolls(struct sl *sl, const struct sl_production *prod,
+static sl_rc summarise_rolls(struct sl *sl, const struct sl_production *prod, bool only_key,
                              struct sl_status_rolls *rolls, struct sl_err *err)
 {
     struct sl_journal *j = rolls->journal;
     struct sl_err unlock_problem = { 0 };
     const struct sl_audit_args args = { .os = sl_context_os(sl),
                                         .unlock_problem = &unlock_problem,
-                                        .only_key = sl_copies_is_only_key(prod->home, prod->vault),
+                                        .only_key = only_key,
                                         .reporter = &prod->reporter,
                                         .home = prod->home,
                                         .vault = prod->vault,
@@ -398,7 +398,6 @@ static void fill_production_settings(const struct sl_production *prod, struct sl
     status->locker_count = (unsigned)prod->vault->locker_count;
     status->can_read = prod->vault->journal_identity != NULL;
     status->maker = prod->vault->role == SL_ROLE_ADMIN;
-    status->only_key = sl_copies_only_key_status(prod->home, prod->vault);
     for (size_t i = 0; i < prod->vault->keeper_count; i++) {
         (void)snprintf(status->keepers[i].alias, sizeof status->keepers[i].alias, "%s",
                        prod->vault->keepers[i].alias);
@@ -482,7 +481,7 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
     SL_TRY(sl_copies_from_holdings(&rolls->holdings, &rolls->survey, load_parcels(sl, prod, rolls),
                                    status, err));
     report_access_gaps(sl, prod, rolls);
-    return summarise_rolls(sl, prod, rolls, err);
+    return summarise_rolls(sl, prod, status->only_key != SL_KEY_ELSEWHERE, rolls, err);
 }
 
 static sl_rc collect_status_without_journal(struct sl *sl, struct sl_production *prod,
@@ -566,6 +565,7 @@ static sl_rc run_status(struct sl *sl, const struct sl_home_at *at, enum depth d
     if (depth != WITHOUT_JOURNAL)
         sl_received_allow_unless_keepers_suffice(sl, &prod);
     fill_production_settings(&prod, status);
+    SL_TRY(sl_copies_read_only_key_status(prod.home, prod.vault, &status->only_key, err));
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
     SL_TRY(status->can_read && depth != WITHOUT_JOURNAL
                ? collect_full_status(sl, &prod, depth == LIST_ALL, status, &rolls, err)
