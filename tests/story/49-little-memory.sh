@@ -88,7 +88,7 @@ that "large_packs__are_said_to_take_more" too_many
 # Frames: more names and hashes in one folder than stay in memory, and more folders.
 frames() {
     rm -rf abroad on-set keepers back && found 5 3 && mkdir card/frames card/takes &&
-        (cd card/frames && seq -f 'A001_C001_%09g.dpx' 100000 | xargs touch) &&
+        (cd card/frames && seq -f 'A001_C001_%09g.dpx' 100000 | xargs truncate -s 1) &&
         (cd card/takes && seq -f 'a_long_name_for_the_folder_of_take_%g' 10000 | xargs mkdir) &&
         touch -d 2020-01-01 card/takes card/takes/*_1 card/takes/*_9999 &&
         truncate -s 60M card/footage.bin && cp card/footage.bin card/frames/Z.bin
