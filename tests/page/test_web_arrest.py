@@ -50,9 +50,9 @@ def testify(laptop: Laptop, text: str) -> None:
     laptop.say("set", "testimony", "add", "text.txt", "--kit=cam.kit")
 
 
-def back_up(laptop: Laptop, roll: str) -> None:
+def back_up(laptop: Laptop, roll: str, exits: int = 0) -> None:
     laptop.card(roll, roll, 1000)
-    laptop.say("set", "offload", roll, "--kit=cam.kit", "--to=camera", "--roll", roll)
+    laptop.say("set", "offload", roll, "--kit=cam.kit", "--to=camera", "--roll", roll, exits=exits)
 
 
 def a_seized_kit_keeps_its_work_and_is_closed(laptop: Laptop) -> None:
@@ -71,7 +71,7 @@ def a_seized_kit_keeps_its_work_and_is_closed(laptop: Laptop) -> None:
     assert "consent" not in window.text("#kept-work")
     assert not undecided(laptop) and rolls(laptop) == ["A001"]
 
-    back_up(laptop, "A002")
+    back_up(laptop, "A002", exits=7)
     window.place("keepers")
     window.click("open-questions")
     window.reads(laptop.say("", "status")["revoked_rolls"][0]["number"], "[data-about=rolls]")
@@ -259,7 +259,7 @@ def a_member_reads_the_questions_from_home(laptop: Laptop) -> None:
     shutil.copytree(laptop.top / "ed", laptop.home, dirs_exist_ok=True)
     laptop.say("maker", "kit", "camera", "--out=cam.kit", "--new-no-passphrase")
     laptop.say("maker", "kit", "revoke", "cam")
-    back_up(laptop, "A001")
+    back_up(laptop, "A001", exits=7)
     window = Window(laptop)
     window.open_film()
     window.click("[data-step=questions] button")
