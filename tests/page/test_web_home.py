@@ -74,6 +74,10 @@ def the_next_step_is_the_most_urgent(laptop: Laptop) -> None:
     laptop.say("", "offload", "A001", "--to=camera", "--roll=A001", exits=7)
     window = Window(laptop)
     window.open_film()
+    window.reads("Do not format", "#banner")  # The only key gave this card no verdict.
+    window.has("[data-step=key]")
+    window.click("give-up-backup")
+    window.click("yes")
     window.has(".amber[data-step=key] .main")
     window.look("home-only-key")
     laptop.card("CARD", "A002")
