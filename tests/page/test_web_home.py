@@ -75,7 +75,7 @@ def the_next_step_is_the_most_urgent(laptop: Laptop) -> None:
     window = Window(laptop)
     window.open_film()
     window.reads("Do not format", "#banner")  # The only key gave this card no verdict.
-    window.has("[data-step=key]")
+    window.reads("The key has no copy yet")
     window.click("give-up-backup")
     window.click("yes")
     window.has(".amber[data-step=key] .main")
