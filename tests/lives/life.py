@@ -163,8 +163,11 @@ class Life:
                       key=generation)
 
     def target(self, home, first):
-        """The locker that a key folder or kit writes to."""
-        rows = [row for row in self.lockers(home, first) if row["writable"]]
+        """The locker that a key folder or kit writes to. Without trustees, a member's cards follow
+        a trusted replacement even before it is granted."""
+        follows = first == "camera" and not self.model.trustees
+        rows = [row for row in self.lockers(home, first)
+                if row["writable"] or follows and row["trusted"] and not row["paused"]]
         return rows[-1]["recipient"] if rows else self.model.first_lockers[first]
 
     def keepers_in(self, message):
