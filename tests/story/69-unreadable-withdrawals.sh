@@ -29,8 +29,7 @@ member() { # NAME OPTION...
 }
 faults() {
     /usr/bin/python3 "$SL_SOURCE/tests/story/read_faults.py" --short 6 \
-        --cache '/seen/(read-|new-|doubted)|/asked/heard' --mask '\b[0-9a-f]{12,}' "$@" \
-        >"$work/.faults"
+        --cache '/seen/(read-|new-|doubted)' --mask '\b[0-9a-f]{12,}' "$@" >"$work/.faults"
     code=$?
     cat "$work/.faults"
     tail -n 1 "$work/.faults" >>"$work/.counts"
