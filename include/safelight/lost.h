@@ -27,5 +27,8 @@ struct sl_keeper_doubt {
 /* Works like sl_keeper_lost_one(), and then reads the keepers that answer. */
 sl_rc sl_keeper_loss_record(struct sl *sl, const struct sl_keeper_loss *job,
                             struct sl_keeper_doubt *ret, struct sl_err *err);
+/* Removes the mark of a keeper that need not be reachable, such as a disk that went abroad. */
+sl_rc sl_keeper_undo_loss(struct sl *sl, const struct sl_home_at *at, const char *alias,
+                          struct sl_err *err);
 
 #endif

@@ -90,7 +90,7 @@ struct sl_parcels_received {
     struct sl_arrival_report *reports; /* one for each of `rolls` */
     struct sl_awaited_originals cut;
     /* With every code before it, this line makes a message whole. It is "" after a dry run. */
-    char closing[240];
+    char closing[1000];
     struct sl_wrap_reading keepers; /* only without `to` */
 };
 

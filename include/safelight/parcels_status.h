@@ -26,8 +26,7 @@ sl_rc sl_status_parcels_at(const struct sl_status_rolls *rolls, size_t index,
 
 /* Counts the cards whose codes this key has verified. It is no answer to whether the disks here may
  * be destroyed: only sl_parcels_mark_arrived() gives that. */
-sl_rc sl_status_count_abroad(const struct sl_status_rolls *rolls, struct sl_wrap_count *ret,
-                             struct sl_err *err);
+struct sl_wrap_count sl_status_count_abroad(const struct sl_status_rolls *rolls);
 
 /* Returns whether a copy from received parcels is connected. The status does not count that copy,
  * but a restore reads it. */

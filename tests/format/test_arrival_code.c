@@ -73,12 +73,12 @@ static const char WHOLE[] =
 
 static bool is_whole(const char *text, int64_t time_ms)
 {
-    SL_AUTO_CLEAR(whole_message) m = { 0 };
+    SL_AUTO_CLEAR(whole_messages) m = { 0 };
     uint8_t production[SL_PRODUCTION_BYTES];
 
     memset(production, 1, sizeof production);
-    return sl_whole_message_find(production, text, &m, NULL) == SL_OK && m.is_found &&
-           m.closing.time_ms == time_ms;
+    return sl_whole_messages_find(production, text, &m, NULL) == SL_OK && m.count > 0 &&
+           m.at[m.count - 1].closing.time_ms == time_ms;
 }
 
 static void close_message(int64_t time_ms, char ret[SL_CLOSING_TEXT])
@@ -90,7 +90,7 @@ static void close_message(int64_t time_ms, char ret[SL_CLOSING_TEXT])
 
     memset(production, 1, sizeof production);
     memset(keeper.bytes, 3, sizeof keeper.bytes);
-    sl_closing_add_keeper(production, &closing, &keeper);
+    CHECK(sl_closing_add_tag(&closing, sl_closing_tag_keeper(production, &keeper)));
     CHECK(sl_buf_put(&codes, (struct sl_view){ (const uint8_t *)"85508-68144", 12 }, NULL) ==
           SL_OK);
     CHECK(sl_closing_format(production, &closing, &codes, ret, NULL) == SL_OK);

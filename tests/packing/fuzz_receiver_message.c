@@ -23,12 +23,17 @@ static void find_arrival_codes(const char *text)
 
 static void find_whole_message(const char *text)
 {
-    SL_AUTO_CLEAR(whole_message) found = { 0 };
+    SL_AUTO_CLEAR(whole_messages) found = { 0 };
 
-    if (sl_whole_message_find(PRODUCTION, text, &found, NULL) != SL_OK ||
-        (found.is_found && !found.has_closing) || found.begin > found.end ||
-        found.end > strlen(text) || found.closing.keeper_count > SL_KEEPERS_MAX)
+    if (sl_whole_messages_find(PRODUCTION, text, &found, NULL) != SL_OK)
         abort();
+    for (size_t i = 0; i < found.count; i++) {
+        const struct sl_whole_message *m = &found.at[i];
+        if (!found.has_closing || m->begin > m->end || m->end > strlen(text) ||
+            m->closing.tag_count > SL_CLOSING_TAGS_MAX ||
+            (i > 0 && m[-1].closing.time_ms >= m->closing.time_ms))
+            abort();
+    }
 }
 
 /* The numbers become part of a command that the user is told to type. */
@@ -72,7 +77,7 @@ static void read_back_arrival_code(const uint8_t *data, size_t size)
 static void append_whole_message(const uint8_t *data, size_t size)
 {
     SL_AUTO_CLEAR(buf) codes = sl_buf_upto(SL_ARRIVAL_CODE_TEXT);
-    SL_AUTO_CLEAR(whole_message) found = { 0 };
+    SL_AUTO_CLEAR(whole_messages) found = { 0 };
     const struct sl_id id = { { size > 0 ? data[0] : 0 } };
     struct sl_closing closing = { .time_ms = (int64_t)UINT32_MAX * 1000, .spare = id.bytes[0] };
     char code[SL_ARRIVAL_CODE_TEXT], line[SL_CLOSING_TEXT];
@@ -80,16 +85,19 @@ static void append_whole_message(const uint8_t *data, size_t size)
     char *text = calloc(capacity, 1);
 
     sl_arrival_code_compute(PRODUCTION, &id, code);
-    for (size_t i = 0; i < size % (SL_KEEPERS_MAX + 1); i++)
-        sl_closing_add_keeper(PRODUCTION, &closing, &id);
+    for (size_t i = 0; i < size % (SL_CLOSING_TAGS_MAX + 2); i++)
+        (void)sl_closing_add_tag(&closing, sl_closing_tag_keeper(PRODUCTION, &id));
     if (text == NULL ||
         sl_buf_put(&codes, (struct sl_view){ (const uint8_t *)code, sizeof code }, NULL) != SL_OK ||
         sl_closing_format(PRODUCTION, &closing, &codes, line, NULL) != SL_OK)
         abort();
     (void)snprintf(text, capacity, "%.*s\ncodes\n%s\nthat is all %s", (int)size,
                    size > 0 ? (const char *)data : "", code, line);
-    if (sl_whole_message_find(PRODUCTION, text, &found, NULL) != SL_OK || !found.is_found ||
-        found.codes.len != sizeof code || found.begin > found.end || found.end > strlen(text))
+    if (sl_whole_messages_find(PRODUCTION, text, &found, NULL) != SL_OK || found.count == 0)
+        abort();
+    const struct sl_whole_message *newest = &found.at[found.count - 1];
+    if (newest->codes.len != sizeof code || newest->begin > newest->end ||
+        newest->end > strlen(text))
         abort();
     free(text);
 }

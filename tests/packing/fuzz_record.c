@@ -1,11 +1,26 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Fuzz target: a decrypted record of parcels. Every item of an accepted parcel must exist.
+ * Fuzz target: a decrypted record of parcels, or of the receiver's messages. Every item of an
+ * accepted parcel must exist.
  */
 #include <stdlib.h>
 
 #include "fuzz/fuzz.h"
 #include "packing/record.h"
+
+static void read_back_messages(struct sl_view in)
+{
+    static const struct sl_vault vault = { .keeper_count = SL_KEEPERS_MAX };
+    SL_AUTO_CLEAR(standing) messages = { 0 };
+    SL_AUTO_CLEAR(standing) again = { 0 };
+    SL_AUTO_CLEAR(buf) encoded = sl_buf_upto(SL_PARCEL_RECORD_BYTES_MAX);
+
+    if (sl_standing_decode(in, &vault, &messages, NULL) == SL_OK &&
+        (sl_standing_encode(&messages, &encoded, NULL) != SL_OK ||
+         sl_standing_decode(sl_buf_view(&encoded), &vault, &again, NULL) != SL_OK ||
+         again.count != messages.count))
+        abort();
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -13,8 +28,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     SL_AUTO_CLEAR(parcel_record) again = { 0 };
     SL_AUTO_CLEAR(buf) encoded = sl_buf_upto(SL_PARCEL_RECORD_BYTES_MAX);
 
-    sl_parcel_record_decode_message((struct sl_view){ data, size },
-                                    &(struct sl_parcel_record){ 0 });
+    read_back_messages((struct sl_view){ data, size });
     if (sl_parcel_record_decode((struct sl_view){ data, size }, &record, NULL) != SL_OK)
         return 0;
     for (size_t i = 0; i < record.parcel_count; i++) {

@@ -26,7 +26,7 @@ bool sl_ancestors_is_same_file(const struct stat *a, const struct stat *b)
 }
 
 /* Returns -1 with errno if there is none, or if an error hides it. */
-static int open_nearest_folder(const struct sl_os *os, const char *path, unsigned *depth)
+static int open_nearest_folder(const struct sl_os *os, int dir, const char *path, unsigned *depth)
 {
     char folder[SL_PATH_MAX + 1];
     const size_t whole = strlen(path);
@@ -35,7 +35,7 @@ static int open_nearest_folder(const struct sl_os *os, const char *path, unsigne
         if (len > 0 && len < whole && path[len - 1] != '/')
             continue;
         (void)snprintf(folder, sizeof folder, "%.*s", (int)len, path);
-        const int fd = os->open(os->self, SL_OS_CWD, len > 0 ? folder : ".", PATH_FLAGS, 0, 0);
+        const int fd = os->open(os->self, dir, len > 0 ? folder : ".", PATH_FLAGS, 0, 0);
         *depth = len < whole;
         if (fd >= 0 || len == 0 || (len == 1 && path[0] == '/') ||
             (errno != EACCES && !sl_errno_means_absent(errno)))
@@ -45,6 +45,7 @@ static int open_nearest_folder(const struct sl_os *os, const char *path, unsigne
 
 struct walk {
     const struct sl_os *os;
+    int start; /* the folder in which the path begins */
     struct sl_mounts mounts;
     struct sl_ancestor at;
     bool is_mount_point;
@@ -108,7 +109,7 @@ static sl_rc climb(struct walk *walk, const char *path, sl_ancestors_visit_fn *v
 {
     const struct sl_os *os = walk->os;
     struct sl_ancestor *at = &walk->at;
-    SL_AUTO_FD held = { os, open_nearest_folder(os, path, &at->depth) };
+    SL_AUTO_FD held = { os, open_nearest_folder(os, walk->start, path, &at->depth) };
     struct stat above;
 
     if (held.fd < 0)
@@ -141,13 +142,25 @@ static sl_rc climb(struct walk *walk, const char *path, sl_ancestors_visit_fn *v
     return SL_OK;
 }
 
-sl_rc sl_ancestors_each(const struct sl_os *os, const char *path, sl_ancestors_visit_fn *visit,
-                        void *ctx, struct sl_err *err)
+static sl_rc visit_ancestors(const struct sl_os *os, int start, const char *path,
+                             sl_ancestors_visit_fn *visit, void *ctx, struct sl_err *err)
 {
-    struct walk walk = { .os = os };
+    struct walk walk = { .os = os, .start = start };
 
     SL_TRY(sl_mounts_read(os, &walk.mounts, err));
     const sl_rc rc = climb(&walk, path, visit, ctx, err);
     sl_mounts_clear(&walk.mounts);
     return rc;
+}
+
+sl_rc sl_ancestors_each(const struct sl_os *os, const char *path, sl_ancestors_visit_fn *visit,
+                        void *ctx, struct sl_err *err)
+{
+    return visit_ancestors(os, SL_OS_CWD, path, visit, ctx, err);
+}
+
+sl_rc sl_ancestors_each_from(const struct sl_os *os, int folder, sl_ancestors_visit_fn *visit,
+                             void *ctx, struct sl_err *err)
+{
+    return visit_ancestors(os, folder, ".", visit, ctx, err);
 }

@@ -26,5 +26,8 @@ typedef sl_rc sl_ancestors_visit_fn(void *ctx, const struct sl_ancestor *at, str
  * nothing if its drive is missing. A failure of `visit` ends the walk, and is returned. */
 sl_rc sl_ancestors_each(const struct sl_os *os, const char *path, sl_ancestors_visit_fn *visit,
                         void *ctx, struct sl_err *err);
+/* Does the same from an open folder. */
+sl_rc sl_ancestors_each_from(const struct sl_os *os, int folder, sl_ancestors_visit_fn *visit,
+                             void *ctx, struct sl_err *err);
 
 bool sl_ancestors_is_same_file(const struct stat *a, const struct stat *b);

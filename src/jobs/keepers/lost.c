@@ -88,6 +88,19 @@ sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char 
     return mark_lost(sl, &prod, alias, err);
 }
 
+sl_rc sl_keeper_undo_loss(struct sl *sl, const struct sl_home_at *at, const char *alias,
+                          struct sl_err *err)
+{
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    size_t keeper_index = 0;
+
+    SL_TRY(sl_production_open(sl, at, &prod, err));
+    SL_TRY(sl_production_find_keeper(prod.vault, alias, &keeper_index, err));
+    if (sl_vault_keeper_is_cancelled(prod.vault, keeper_index))
+        return sl_keeper_fail_cancelled(SL_E_REFUSED, err);
+    return sl_lost_keepers_mark(prod.home, prod.vault, keeper_index, false, err);
+}
+
 sl_rc sl_keeper_loss_record(struct sl *sl, const struct sl_keeper_loss *job,
                             struct sl_keeper_doubt *ret, struct sl_err *err)
 {

@@ -24,7 +24,8 @@ struct sl_arrival_report {
     size_t other_capacity;
     bool is_message;
     struct sl_typed_arrival_code stray; /* the first number in a message that is nobody's code */
-    struct sl_whole_message whole;
+    struct sl_whole_messages whole;
+    struct sl_compared_rolls compared; /* only if there is a whole message */
     struct sl_cut_request request;
     struct sl_err request_error; /* why the message's request cannot be used */
 };
@@ -34,7 +35,8 @@ static void sl_arrival_report_clear(struct sl_arrival_report *report)
     sl_number_list_clear(&report->told);
     sl_buf_clear(&report->text);
     free(report->expected);
-    sl_whole_message_clear(&report->whole);
+    sl_whole_messages_clear(&report->whole);
+    sl_compared_rolls_clear(&report->compared);
     sl_cut_request_clear(&report->request);
 }
 
@@ -45,8 +47,6 @@ static void set_roll_as_arrived(struct sl_packing *run, size_t roll, bool by_cod
     if (run->rolls[roll].is_named)
         return;
     run->rolls[roll].is_named = true;
-    if (!recorded->has_arrived) /* The latest whole message has not counted its copies. */
-        run->record.message.spare = 0;
     recorded->is_confirmed = by_code || sl_packing_is_confirmed(&run->record, recorded->number);
     recorded->has_arrived = true;
     sl_packing_set_roll_packed_status(run, roll);
@@ -144,19 +144,24 @@ static sl_rc refuse_if_meant_as_code(const struct sl_packing *run, struct sl_arr
     return SL_OK;
 }
 
-static sl_rc note_other_code(struct sl_packing *run, struct sl_arrival_report *report,
-                             const struct sl_typed_arrival_code *code, struct sl_err *err)
+static sl_rc add_other_code(struct sl_packing *run, struct sl_arrival_report *report,
+                            const char *code, struct sl_err *err)
 {
     struct sl_parcels_sent *result = run->result;
 
-    for (size_t i = 0; i < result->other_code_count; i++)
-        if (strcmp(result->other_codes[i], code->text) == 0)
-            return SL_OK;
     SL_TRY(sl_array_grow((void **)&result->other_codes, result->other_code_count,
                          &report->other_capacity, sizeof *result->other_codes, err));
-    memcpy(result->other_codes[result->other_code_count++], code->text,
-           sizeof *result->other_codes);
+    memcpy(result->other_codes[result->other_code_count++], code, sizeof *result->other_codes);
     return SL_OK;
+}
+
+static sl_rc note_other_code(struct sl_packing *run, struct sl_arrival_report *report,
+                             const struct sl_typed_arrival_code *code, struct sl_err *err)
+{
+    for (size_t i = 0; i < run->result->other_code_count; i++)
+        if (strcmp(run->result->other_codes[i], code->text) == 0)
+            return SL_OK;
+    return add_other_code(run, report, code->text, err);
 }
 
 static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *report,
@@ -185,47 +190,96 @@ static sl_rc find_request(struct sl_packing *run, struct sl_arrival_report *repo
     return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
-/* If two rolls have one id, the message must have their code twice. */
-static sl_rc accept_codes_of_whole_message(struct sl_packing *run, struct sl_arrival_report *report,
-                                           struct sl_err *err)
+static bool is_code_known(const struct sl_compared_rolls *rolls, const char *code)
 {
-    const struct sl_buf *codes = &report->whole.codes;
+    for (size_t i = 0; i < rolls->count; i++)
+        if (strcmp(rolls->at[i].code, code) == 0)
+            return true;
+    return false;
+}
 
-    for (size_t at = 0; at < codes->len; at += SL_ARRIVAL_CODE_TEXT) {
-        struct sl_typed_arrival_code code = { 0 };
-        size_t roll = 0;
-        memcpy(code.text, codes->at + at, SL_ARRIVAL_CODE_TEXT);
-        while (roll < run->source->roll_count &&
-               (run->rolls[roll].is_named || strcmp(report->expected[roll], code.text) != 0))
-            roll++;
-        if (roll < run->source->roll_count)
-            set_roll_as_arrived(run, roll, true);
-        else
-            SL_TRY(note_other_code(run, report, &code, err));
-    }
+static sl_rc list_rolls_of_message(struct sl_packing *run, struct sl_arrival_report *report,
+                                   const struct sl_buf *codes, struct sl_err *err)
+{
+    for (size_t roll = 0; roll < run->source->roll_count; roll++)
+        if (sl_closing_count_code(sl_buf_view(codes), report->expected[roll]) > 0)
+            sl_packing_set_roll_packed_status(run, roll);
+    for (size_t at = 0; at < codes->len; at += SL_ARRIVAL_CODE_TEXT)
+        if (!is_code_known(&report->compared, (const char *)codes->at + at))
+            SL_TRY(add_other_code(run, report, (const char *)codes->at + at, err));
     return SL_OK;
 }
 
-static sl_rc accept_whole_message(struct sl_packing *run, struct sl_arrival_report *report,
-                                  char *text, struct sl_err *err)
+/* A piece of another message may be newer, and may take a spare copy back. Its codes are those of
+ * rolls, unlike a telephone number. */
+static bool may_hide_worse_news(const struct sl_arrival_report *report)
 {
-    const struct sl_whole_message *whole = &report->whole;
-    struct sl_recorded_message *known = &run->record.message;
-    const bool is_new = whole->closing.time_ms != known->time_ms;
-    struct sl_requests requests = { .last_come = { known->last_come[0], known->last_come[1] } };
+    const struct sl_whole_messages *whole = &report->whole;
+    const struct sl_view loose = sl_buf_view(&whole->loose_codes);
+    bool has_spare = false, has_piece = whole->has_spoiled_closing;
 
-    SL_TRY(sl_packing_refuse_if_old_or_from_here(run, &whole->closing, err));
+    for (const struct sl_whole_message *m = whole->at; m < whole->at + whole->count; m++) {
+        has_spare |= m->closing.spare > 0;
+        for (size_t at = 0; at < m->codes.len; at += SL_ARRIVAL_CODE_TEXT)
+            has_piece |= sl_closing_count_code(loose, (const char *)m->codes.at + at) > 0;
+    }
+    for (size_t i = 0; i < report->compared.count; i++)
+        has_piece |= sl_closing_count_code(loose, report->compared.at[i].code) > 0;
+    return has_spare && has_piece;
+}
+
+/* A chat may have one message for each set, among older ones. Only the newest can fail the run. */
+static sl_rc enter_messages(struct sl_packing *run, struct sl_arrival_report *report, int64_t now,
+                            struct sl_err *err)
+{
+    struct sl_err refusal = { 0 };
+    uint32_t slots = 0;
+    sl_rc rc = SL_OK;
+
+    for (size_t i = 0; i < report->whole.count && rc != SL_E_SYSTEM; i++)
+        rc = sl_packing_enter_message(run, &report->whole.at[i], &report->compared, now, &slots,
+                                      &refusal);
+    SL_TRY(sl_compared_rolls_update_record(&report->compared, slots, &run->record,
+                                           &run->result->abroad.withdrawn, err));
+    if (rc == SL_OK)
+        return SL_OK;
+    if (run->record.messages.is_changed)
+        SL_TRY(sl_packing_save_parcel_record(run, err));
+    return sl_fail_from(err, rc, &refusal);
+}
+
+static bool is_standing(const struct sl_standing *known, const struct sl_closing *closing)
+{
+    for (size_t i = 0; i < known->count; i++)
+        if (known->at[i].closing.time_ms == closing->time_ms)
+            return true;
+    return false;
+}
+
+static sl_rc accept_whole_messages(struct sl_packing *run, struct sl_arrival_report *report,
+                                   char *text, struct sl_err *err)
+{
+    const struct sl_whole_message *newest = &report->whole.at[report->whole.count - 1];
+    struct sl_standing *known = &run->record.messages;
+    const bool is_new = !is_standing(known, &newest->closing);
+    struct sl_requests requests = { .last_come = { known->last_come[0], known->last_come[1] } };
+    struct timespec now = { 0 };
+
+    if (run->os->clock(run->os->self, &now) != 0)
+        return sl_fail_errno(err, _("cannot read the clock"));
+    SL_TRY(enter_messages(run, report, now.tv_sec, err));
     report->told.count = 0;
-    text[whole->end] = '\0'; /* The text may also quote older messages. */
-    SL_TRY(sl_requests_explain(run, text + whole->begin, &requests, err));
+    text[newest->end] = '\0';
+    SL_TRY(sl_requests_explain(run, text + newest->begin, &requests, err));
     if (run->result->lost_parcels == NULL)
         memcpy(known->last_come, requests.last_come, sizeof known->last_come);
-    SL_TRY(accept_codes_of_whole_message(run, report, err));
-    SL_TRY(sl_packing_adopt_whole_message(run, &whole->closing, err));
+    SL_TRY(list_rolls_of_message(run, report, &newest->codes, err));
+    SL_TRY(sl_packing_answer_if_abroad(run, &report->compared, !newest->closing.is_of_parcels,
+                                       now.tv_sec, err));
     return sl_packing_forget_lost_parcels(run, is_new, err);
 }
 
-/* Typed codes, a cut-off message and one of an earlier version only add rolls (WRAP-2). */
+/* Typed codes and a cut-off message only add rolls (WRAP-2). */
 static sl_rc accept_loose_codes(struct sl_packing *run, struct sl_arrival_report *report,
                                 const char *text, struct sl_err *err)
 {
@@ -287,11 +341,11 @@ static sl_rc accept_text(struct sl_packing *run, struct sl_arrival_report *repor
         sl_arrival_code_compute(production, &run->source->rolls[i].id, report->expected[i]);
     char *text = (char *)report->text.at;
     sl_cut_request_hide_digits(text);
-    SL_TRY(sl_whole_message_find(production, text, &report->whole, err));
-    /* A newer message that was cut off may have taken the spare copy back. */
-    const bool is_whole =
-        report->whole.is_found && !(report->whole.has_remnant && report->whole.closing.spare > 0);
-    const sl_rc rc = is_whole ? accept_whole_message(run, report, text, err)
+    SL_TRY(sl_whole_messages_find(production, text, &report->whole, err));
+    if (report->whole.count > 0)
+        SL_TRY(sl_packing_list_compared_rolls(run, true, &report->compared, err));
+    const bool is_whole = report->whole.count > 0 && !may_hide_worse_news(report);
+    const sl_rc rc = is_whole ? accept_whole_messages(run, report, text, err)
                               : accept_loose_codes(run, report, text, err);
     const char *lost = run->result->lost_by_hand;
     if (lost != NULL)
@@ -322,7 +376,7 @@ sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const 
     }
     for (size_t i = 0; i < report.told.count; i++)
         SL_TRY(accept_told_roll(&run, report.told.at[i], err));
-    SL_TRY(sl_packing_save_arrivals(&run, err));
+    SL_TRY(sl_packing_save_parcel_record(&run, err));
     ret->has_result = true;
     if (report.request_error.rc != SL_OK)
         return sl_fail_from(err, SL_E_MISSING, &report.request_error);

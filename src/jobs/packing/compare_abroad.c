@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A whole message replaces what the sender knew (WRAP-2). This file records it, and collects the
- * facts from which verdict/abroad.c answers whether the film is abroad.
+ * Collects the facts from which verdict/abroad.c answers whether the film is abroad (WRAP-5), and
+ * what the user needs for the next step.
  */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/message.h"
-#include "context/production_state.h"
-#include "journal/missing_parts.h"
+#include "home/other_kits.h"
+#include "packing/other_films.h"
 #include "packing/run.h"
 #include "packing/source_journal.h"
 
@@ -16,26 +16,6 @@ void sl_packing_name_keepers(const struct sl_vault *v, struct sl_wrap_keeper_nam
 {
     for (size_t i = 0; i < v->keeper_count; i++)
         memcpy(ret->at[i], v->keepers[i].alias, sizeof ret->at[i]);
-}
-
-static sl_rc measure_age(const struct sl_packing *run, int64_t time_ms, int64_t *ret,
-                         struct sl_err *err)
-{
-    struct timespec now = { 0 };
-
-    if (run->os->clock(run->os->self, &now) != 0)
-        return sl_fail_errno(err, _("cannot read the clock"));
-    *ret = (int64_t)now.tv_sec - time_ms / 1000;
-    return SL_OK;
-}
-
-static uint32_t find_keepers_of_message(const struct sl_vault *v, const struct sl_closing *closing)
-{
-    uint32_t keepers = 0;
-
-    for (size_t i = 0; i < v->keeper_count; i++)
-        keepers |= sl_closing_has_keeper(v->production, closing, &v->keepers[i].id) ? 1u << i : 0;
-    return keepers;
 }
 
 static uint32_t find_connected_disks(struct sl_packing *run)
@@ -47,88 +27,12 @@ static uint32_t find_connected_disks(struct sl_packing *run)
     return disks;
 }
 
-sl_rc sl_packing_save_arrivals(const struct sl_packing *run, struct sl_err *err)
-{
-    const struct sl_recorded_message *known = &run->record.message;
-
-    SL_TRY(sl_packing_save_parcel_record(run, err));
-    if (run->job->dry_run || (known->time_ms == 0 && known->refused_ms == 0))
-        return SL_OK;
-    return sl_parcel_record_save_message(run->prod.home, run->prod.vault, &run->record, err);
-}
-
-/* Unplugging the disk must not make the message true. If it was accepted beside another disk, all
- * that it said is taken back. */
-static sl_rc remember_refusal(struct sl_packing *run, int64_t time_ms, struct sl_err *err)
-{
-    struct sl_parcel_record *record = &run->record;
-
-    if (record->message.time_ms == time_ms) {
-        record->message.spare = 0;
-        record->message.keepers = 0;
-        for (size_t i = 0; i < record->roll_count; i++)
-            record->rolls[i].has_arrived = record->rolls[i].is_confirmed = false;
-    }
-    record->message.refused_ms = time_ms;
-    return sl_packing_save_arrivals(run, err);
-}
-
-/* A stored time in the future comes from a wrong clock, and must not block all later messages. */
-sl_rc sl_packing_refuse_if_old_or_from_here(struct sl_packing *run,
-                                            const struct sl_closing *closing, struct sl_err *err)
-{
-    const struct sl_vault *v = run->prod.vault;
-    const struct sl_recorded_message *known = &run->record.message;
-    const uint32_t counted = find_keepers_of_message(v, closing);
-    const uint32_t here = find_connected_disks(run) & counted;
-    const struct sl_keeper_names names =
-        sl_production_list_keeper_names(v, here != 0 ? here : counted);
-    /* Only one refusal is remembered, so it also stops the messages before it. */
-    const int64_t latest = known->time_ms > known->refused_ms ? known->time_ms : known->refused_ms;
-    int64_t stored_age = 0;
-
-    SL_TRY(measure_age(run, latest, &stored_age, err));
-    if (closing->time_ms < latest && stored_age >= -SL_WRAP_CLOCK_ERROR_MAX)
-        return sl_fail_as(err, SL_E_MISSING, SL_TAG("message-old"),
-                          _("a newer message was entered before, so nothing was recorded"));
-    if (here == 0 && (counted == 0 || closing->time_ms != known->refused_ms))
-        return SL_OK;
-    SL_TRY(remember_refusal(run, closing->time_ms, err));
-    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("message-from-here", .keepers = names.text),
-                      _("this message was made from disks that are still here, so it does not "
-                        "count: %s"),
-                      names.text);
-}
-
-/* `is_named` shows which rolls the message has reported. */
-static sl_rc replace_arrivals(struct sl_packing *run, struct sl_err *err)
-{
-    bool *is_reported = calloc(run->record.roll_count + 1, sizeof *is_reported);
-
-    SL_TRY(sl_check_alloc(is_reported, err));
-    for (size_t i = 0; i < run->source->roll_count; i++)
-        is_reported[run->rolls[i].recorded] |= run->rolls[i].is_named;
-    for (size_t i = 0; i < run->source->roll_count; i++) {
-        const uint32_t recorded = run->rolls[i].recorded;
-        run->result->abroad.withdrawn +=
-            run->record.rolls[recorded].has_arrived && !is_reported[recorded];
-    }
-    for (size_t i = 0; i < run->record.roll_count; i++)
-        run->record.rolls[i].has_arrived = run->record.rolls[i].is_confirmed = is_reported[i];
-    free(is_reported);
-    return SL_OK;
-}
-
 /* A disk counts as compared only if the journal has read it. */
-static void add_journal_facts(const struct sl_source *source, struct sl_wrap_facts *f)
+static void add_journal_facts(const struct sl_source *source, const struct sl_journal *j,
+                              struct sl_wrap_facts *f)
 {
-    const struct sl_journal *j = sl_source_get_journal(source);
-
-    f->reads_journal = j != NULL;
-    if (j == NULL)
-        return;
-    f->may_hide_roll = source->lacks_entries || source->newer.rc != SL_OK || j->home_partly_read ||
-                       source->omits_undecided || sl_missing_parts_may_hide_roll(j);
+    f->reads_journal = true;
+    f->may_hide_roll |= source->newer.rc != SL_OK || j->home_partly_read || source->omits_undecided;
     for (size_t i = 0; i < j->keeper_count; i++) {
         if (j->keepers[i].unreachable)
             f->compared_disks &= ~(1u << i);
@@ -137,61 +41,125 @@ static void add_journal_facts(const struct sl_source *source, struct sl_wrap_fac
     }
 }
 
-static void describe_keepers(const struct sl_vault *v, const struct sl_wrap_facts *f,
-                             struct sl_wrap *ret)
+/* The report must be as good as a card's. */
+static bool is_recovery_record_abroad(const struct sl_packing *run, const uint8_t *person,
+                                      int64_t now)
 {
+    const struct sl_standing *standing = &run->record.messages;
+    const struct sl_closing_tag tag = sl_closing_tag_recovery(run->prod.vault->production, person);
+
+    for (unsigned set = 1; set <= SL_SETS_MAX; set++) {
+        const struct sl_standing_message *m = sl_standing_find(standing, set);
+        if (m == NULL || !sl_closing_has_tag(&m->closing, tag))
+            continue;
+        const struct sl_wrap_report_facts report = {
+            .has_code = true,
+            .spare = 1, /* The receiver names a record only if two keepers have it. */
+            .is_doubted = m->closing.time_ms <= standing->doubted_ms[set],
+            .age = now - m->closing.time_ms / 1000
+        };
+        if (sl_verdict_judge_report(&report) == SL_WRAP_ALL_ABROAD)
+            return true;
+    }
+    return false;
+}
+
+/* Somebody else's record counts only if destroying these disks would destroy a copy of it. */
+static bool find_record_left_behind(const struct sl_packing *run, const struct sl_journal *j,
+                                    int64_t now, struct sl_wrap *ret)
+{
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
+
+    sl_sign_get_public_key(&j->vault->sign_key, own_key);
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        const uint8_t *person = e->fields->author.key;
+        const bool is_own = memcmp(person, own_key, sizeof own_key) == 0;
+        if (!sl_source_is_usable_recovery_record(j, e) || (e->held_by == 0 && !is_own) ||
+            is_recovery_record_abroad(run, person, now))
+            continue;
+        (void)snprintf(ret->person, sizeof ret->person, "%s",
+                       is_own ? "" : e->fields->author.alias);
+        return true;
+    }
+    return false;
+}
+
+static void describe_keepers(const struct sl_packing *run, const struct sl_wrap_facts *f,
+                             uint32_t unsettled_sets, struct sl_wrap *ret)
+{
+    const struct sl_vault *v = run->prod.vault;
+    uint32_t reported_sets = 0;
+
     sl_packing_name_keepers(v, &ret->names);
     ret->compared = f->compared_disks;
     ret->read = f->read_abroad;
     for (size_t i = 0; i < v->keeper_count; i++)
         ret->not_compared |= sl_keeper_is_server_url(v->keepers[i].url) ? 0 : 1u << i;
     ret->not_compared &= ~(ret->compared | ret->read | v->lost);
+    ret->disks_needed = v->need + 1u;
+    for (size_t i = 0; i < run->record.messages.count; i++) {
+        reported_sets |= run->record.messages.at[i].slots;
+        ret->unplugged |= run->record.messages.at[i].closing.unplugged;
+    }
+    /* Without a report, any disk of the set that is not here may be abroad. */
+    ret->report_again =
+        (sl_sets_disks(v->keepers, v->keeper_count, unsettled_sets) & ret->read) |
+        (sl_sets_disks(v->keepers, v->keeper_count, unsettled_sets & ~reported_sets) &
+         ret->not_compared);
 }
 
-static void describe_rolls(const struct sl_packing *run, struct sl_wrap_roll_facts *facts,
-                           struct sl_wrap *ret)
+/* Returns the sets with a card that needs a new report. */
+static uint32_t describe_rolls(const struct sl_compared_rolls *rolls,
+                               struct sl_wrap_roll_facts *facts, struct sl_wrap *ret)
 {
-    for (size_t i = 0; i < run->source->roll_count; i++) {
-        const struct sl_source_roll *roll = &run->source->rolls[i];
+    uint32_t unsettled_sets = 0;
+
+    for (size_t i = 0; i < rolls->count; i++) {
+        const struct sl_compared_roll *roll = &rolls->at[i];
         struct sl_wrap_roll *to = &ret->rolls[ret->roll_count];
-        facts[i] = roll->card;
-        facts[i].has_code = run->rolls[i].is_named;
-        sl_verdict_count_roll_abroad(&facts[i], &ret->count);
-        to->state = sl_verdict_classify_roll_abroad(&facts[i]);
+        facts[i] = roll->facts;
+        to->state = sl_verdict_classify_roll_abroad(&roll->facts);
         memcpy(to->number, roll->number, sizeof to->number);
         memcpy(to->name, roll->name, sizeof to->name);
         ret->roll_count += to->state >= SL_WRAP_ROLL_GIVEN_UP;
+        if ((to->state == SL_WRAP_ROLL_ABROAD || to->state == SL_WRAP_ROLL_NOT_REPORTED) &&
+            sl_verdict_judge_report(&roll->facts.report) != SL_WRAP_ALL_ABROAD)
+            unsettled_sets |= 1u << roll->set;
     }
+    return unsettled_sets & ~(1u << SL_SET_EVERY);
 }
 
-sl_rc sl_packing_adopt_whole_message(struct sl_packing *run, const struct sl_closing *closing,
-                                     struct sl_err *err)
+sl_rc sl_packing_answer_if_abroad(struct sl_packing *run, struct sl_compared_rolls *rolls,
+                                  bool is_report, int64_t now, struct sl_err *err)
 {
+    const struct sl_vault *v = run->prod.vault;
+    const struct sl_journal *j = sl_source_get_journal(run->source);
     struct sl_wrap *wrap = &run->result->abroad;
     struct sl_wrap_facts f = { .is_message_whole = true,
-                               .spare = closing->spare,
-                               .lacks_key = closing->lacks_key,
-                               .read_abroad = find_keepers_of_message(run->prod.vault, closing),
+                               .is_report = is_report,
+                               .read_abroad = sl_standing_all_keepers(&run->record.messages, v),
                                .compared_disks = find_connected_disks(run),
-                               .roll_count = run->source->roll_count };
+                               .may_hide_roll = rolls->may_hide_roll,
+                               .roll_count = rolls->count };
 
-    SL_TRY(measure_age(run, closing->time_ms, &f.message_age, err));
-    SL_TRY(replace_arrivals(run, err));
-    run->record.message.time_ms = closing->time_ms;
-    run->record.message.spare = closing->spare;
-    run->record.message.keepers = f.read_abroad;
-    add_journal_facts(run->source, &f);
-    describe_keepers(run->prod.vault, &f, wrap);
-    wrap->unplugged = closing->unplugged;
-    wrap->count = (struct sl_wrap_count){ .time = closing->time_ms / 1000,
-                                          .spare = closing->spare,
-                                          .own_cards_only = !f.reads_journal };
+    wrap->count = sl_compared_rolls_count(rolls, &run->record, now);
+    wrap->count.own_cards_only = v->journal_identity == NULL;
+    if (j != NULL) {
+        add_journal_facts(run->source, j, &f);
+        f.lacks_recovery_record = find_record_left_behind(run, j, now, wrap);
+        SL_TRY(sl_other_kits_have_spooled_footage(run->prod.home, v, f.compared_disks,
+                                                  &f.has_kit_spool, err));
+    }
     SL_TRY(sl_check_alloc(wrap->rolls = calloc(f.roll_count + 1, sizeof *wrap->rolls), err));
-    struct sl_wrap_roll_facts *rolls = calloc(f.roll_count + 1, sizeof *rolls);
-    SL_TRY(sl_check_alloc(rolls, err));
-    describe_rolls(run, rolls, wrap);
-    f.rolls = rolls;
-    wrap->answer = sl_verdict_decide_abroad(&f);
-    free(rolls);
+    struct sl_wrap_roll_facts *facts = calloc(f.roll_count + 1, sizeof *facts);
+    SL_TRY(sl_check_alloc(facts, err));
+    describe_keepers(run, &f, describe_rolls(rolls, facts, wrap), wrap);
+    f.rolls = facts;
+    const enum sl_wrap_answer answer = sl_verdict_decide_abroad(&f);
+    free(facts);
+    if (answer == SL_WRAP_ALL_ABROAD)
+        SL_TRY(sl_other_films_find(run->source, f.compared_disks, wrap, err));
+    wrap->answer = answer;
     return SL_OK;
 }

@@ -5,9 +5,12 @@
  */
 #include "packing/journal_shards.h"
 
+#include <stdlib.h>
+
 #include "base/message.h"
 #include "context/production_state.h"
 #include "transfer/findings.h"
+#include "transfer/spool.h"
 
 /* Each drawback outweighs all of the earlier ones together. */
 enum { ADDED_LATER = 1, SERVER = 2, MARKED_LOST = 4 };
@@ -91,20 +94,42 @@ static void warn_once_of_refusal(struct sl_journal_shards *reader, size_t keeper
             _("keeper '%s' is unreachable: %s"), alias, error->text);
 }
 
+/* A repaired shard has a later attempt's name here, but the receiver has the first one free. */
+static struct sl_source_shard name_shard(const struct sl_journal *j, const struct sl_pack_ref *pack,
+                                         struct candidate from)
+{
+    struct sl_source_shard shard = { .keeper = j->vault->keepers[from.keeper_index].id };
+
+    sl_object_derive_name_wrapped(&pack->name_key, SL_OBJECT_SHARD, &shard.keeper, pack->number,
+                                  from.shard, 0, &shard.name);
+    return shard;
+}
+
+/* A card that was backed up after the other disks went abroad has its other shards only there. */
+static sl_rc deliver_spooled_shard(struct sl_journal_shards *reader, const struct sl_pack_ref *pack,
+                                   struct candidate from, sl_source_shard_fn *each, void *ctx,
+                                   bool *ret, struct sl_err *err)
+{
+    const struct sl_source_shard shard = name_shard(reader->journal, pack, from);
+    struct sl_view bytes;
+
+    if (reader->spooled == NULL)
+        SL_TRY(sl_check_alloc(reader->spooled = malloc(SL_SPOOL_BUFFER_BYTES), err));
+    *ret = sl_source_read_spooled_object(reader->source, &shard.keeper, &shard.name,
+                                         reader->spooled, &bytes);
+    return *ret ? each(ctx, &shard, bytes, err) : SL_OK;
+}
+
 /* Passes on one keeper's shard if it is valid. *ret says what was found. */
 static sl_rc deliver_shard(struct sl_journal_shards *reader, struct sl_pack_ref pack,
                            struct candidate from, sl_source_shard_fn *each, void *ctx,
                            enum sl_copy_state *ret, struct sl_err *err)
 {
-    struct sl_source_shard shard = { .keeper =
-                                         reader->journal->vault->keepers[from.keeper_index].id };
+    const struct sl_source_shard shard = name_shard(reader->journal, &pack, from);
     struct sl_fetched_shards fetched;
 
     if ((from.drawbacks & SERVER) != 0)
         warn_once_of_download_from_server(reader, from.keeper_index);
-    /* A repaired shard has a later attempt's name here, but the receiver has the first one free. */
-    sl_object_derive_name_wrapped(&pack.name_key, SL_OBJECT_SHARD, &shard.keeper, pack.number,
-                                  from.shard, 0, &shard.name);
     pack.skip = ~(1u << from.keeper_index);
     sl_rc rc = sl_fetcher_get_shards(reader->fetcher, &pack, &fetched, err);
     *ret = fetched.results[from.keeper_index].state;
@@ -170,6 +195,13 @@ sl_rc sl_journal_shards_read(struct sl_journal_shards *reader, size_t roll, stru
         good += sl_copy_matches(state) ? 1 : 0;
         absent |= state == SL_COPY_UNREACHABLE ? 1u << c.keeper_index : 0;
     }
+    for (size_t i = 0; i < count && good < pack.session.need; i++) {
+        bool *is_delivered = &has_shard[candidates[i].shard];
+        if (*is_delivered)
+            continue;
+        SL_TRY(deliver_spooled_shard(reader, &pack, candidates[i], each, ctx, is_delivered, err));
+        good += *is_delivered ? 1 : 0;
+    }
     if (good == pack.session.need)
         return SL_OK;
     return fail_too_few_shards(reader->source, roll, good, absent & ~j->vault->lost, err);
@@ -178,4 +210,5 @@ sl_rc sl_journal_shards_read(struct sl_journal_shards *reader, size_t roll, stru
 void sl_journal_shards_clear(struct sl_journal_shards *reader)
 {
     sl_fetcher_free(SL_TAKE(reader->fetcher));
+    free(SL_TAKE(reader->spooled));
 }

@@ -11,6 +11,7 @@ struct sl_journal_shards { /* the caller sets the first two members, and zeroes 
     struct sl_source *source;
     struct sl_journal *journal;
     struct sl_fetcher *fetcher; /* created for the first pack */
+    uint8_t *spooled;           /* one shard from the spool; allocated when it is first needed */
     uint32_t announced_servers; /* bit i: the user knows that we download from keeper i */
     uint32_t refusing_servers;  /* bit i: the user knows that keeper i refuses */
     bool warned_of_dispute;

@@ -76,7 +76,7 @@ sl_rc sl_other_senders_report(struct sl_packing *run, struct sl_err *err)
     if (!sends_all && !is_first)
         return SL_OK;
     s->must_find_all = run->job->courier;
-    s->abroad = run->record.message.keepers;
+    s->abroad = sl_standing_all_keepers(&run->record.messages, run->prod.vault);
     SL_TRY(sl_source_count_footage_left_out(s, packs, err));
     if (!is_write_only || (!is_first && !is_required))
         return SL_OK;

@@ -37,7 +37,7 @@ static void map_entries_to_parcel(struct sl_packing *run, uint32_t number)
         run->job->courier && is_written && number < run->first && run->earlier[number].is_in_folder;
     const bool has_come =
         is_written &&
-        parcel->label <= run->record.message.last_come[sl_parcel_record_is_for_courier(parcel)];
+        parcel->label <= run->record.messages.last_come[sl_parcel_record_is_for_courier(parcel)];
 
     for (uint32_t i = 0; i < parcel->items; i++) {
         struct sl_listed_entry *entry = entry_in_parcel(run, parcel, i);

@@ -230,7 +230,11 @@ sl_rc sl_packing_list_unsent(struct sl_packing *run, struct sl_err *err)
         /* Naming a roll is the way to correct a mistaken report of its arrival. */
         struct sl_recorded_roll *recorded = &run->record.rolls[run->rolls[roll].recorded];
         if (recorded->has_arrived && run->rolls[roll].waiting.count > 0) {
-            recorded->has_arrived = false;
+            char code[SL_ARRIVAL_CODE_TEXT];
+            sl_arrival_code_compute(run->prod.vault->production, &run->source->rolls[roll].id,
+                                    code);
+            sl_standing_remove_code(&run->record.messages, code);
+            recorded->has_arrived = recorded->is_reported = false;
             sl_warn(run->sl, SL_TAG("roll-sent-again", .roll = recorded->number),
                     _("roll %s no longer counts as arrived, because you are sending it"),
                     recorded->number);

@@ -12,6 +12,7 @@
 
 void sl_parcel_record_clear(struct sl_parcel_record *r)
 {
+    sl_standing_clear(&r->messages);
     free(r->rolls);
     free(r->entries);
     free(r->packs);
@@ -135,9 +136,16 @@ struct sl_parcel_head sl_parcel_record_get_series_position(const struct sl_parce
                                     .twin = parcel->twin };
 }
 
+void sl_parcel_record_forget_come_parcels(struct sl_parcel_record *r)
+{
+    r->messages.series = r->series;
+    r->messages.last_come[0] = r->messages.last_come[1] = 0;
+}
+
 void sl_parcel_record_start_new_series(struct sl_parcel_record *r)
 {
     sl_random_bytes(r->series.bytes, sizeof r->series.bytes);
+    sl_parcel_record_forget_come_parcels(r);
     r->entry_count = r->span_count = r->parcel_count = 0;
     r->trip_first = r->courier_parcels = 0;
     r->trip_is_open = false;

@@ -19,8 +19,8 @@
  *   8, 4   magic, "SLPARCS" and a newline; version, 1
  *   4      the uploads' series; the couriers' series has every bit inverted
  *   4, 1   the first run on the latest courier's disks, or 0; 1 if that courier needs another disk
- *   list   rolls: number as text (11), the run that first saw it (4), packed (1), arrived (1; the
- *          value 2 means by its code (docs/format/arrival-code.md))
+ *   list   rolls: number as text (11), the run that first saw it (4), packed (1), arrived (1: 1 if
+ *          the user said so, 2 by a typed code, 3 by a whole message (docs/format/arrival-code.md))
  *   list   stored entries: keeper's id (16), name (16), the run that first recorded it (4), to be
  *          packed again (1: bit 0 for uploads, bit 1 for a courier)
  *   list   packs: an id (16)
@@ -34,18 +34,12 @@
  *           4: cancelled
  *   32      bit i, from the lowest bit of the first byte: it was written without its pack i
  *   list    its content, as ranges in the list of packs or entries: first index (4), length (4)
- *
- * `parcels/message` is encrypted likewise, over "safelight/1 latest message". It has the time of
- * the latest whole message (docs/format/arrival-code.md) in milliseconds (8), that of the latest
- * one refused for a disk here (8), its spare copies (1; 0 once a typed code has added a roll), the
- * keepers that it counts (4, a bit for each), the uploads' series (4), and for the uploads and the
- * couriers the number up to which the receiver lacks no parcel (4 each).
  */
 #pragma once
 
 #include "format/parcel.h"
 #include "format/session.h"
-#include "home/home.h"
+#include "home/standing_messages.h"
 
 #define SL_PARCEL_RECORD_BYTES_MAX (256u << 20)
 #define SL_PARCEL_RECORD_PACKS_MAX 256u       /* in one parcel: 1 GiB at k = 1 */
@@ -58,6 +52,7 @@ struct sl_recorded_roll {
     uint32_t first_run; /* the first number of the run that first saw the roll */
     bool is_packed, has_arrived;
     bool is_confirmed; /* with `has_arrived`: its code was verified */
+    bool is_reported;  /* with `has_arrived`: that lasts only while a standing message has it */
 };
 
 struct sl_recorded_entry {
@@ -88,21 +83,13 @@ struct sl_recorded_parcel {
     uint8_t omitted[SL_PARCEL_RECORD_PACKS_MAX / 8]; /* bit i: it was written without pack i */
 };
 
-struct sl_recorded_message { /* what the receiver's whole messages said; it has its own file */
-    int64_t time_ms;         /* of the latest; 0: there was none */
-    int64_t refused_ms;      /* of the latest that counted a disk which was connected here */
-    uint8_t spare;
-    uint32_t keepers;      /* bit i: the latest counts keeper i as abroad */
-    uint32_t last_come[2]; /* for uploads and for couriers: no parcel up to this label is missing */
-};
-
 struct sl_parcel_record {
     struct sl_parcel_series series; /* of the uploads */
     uint32_t courier_parcels;       /* how many parcels the couriers' series has */
     uint32_t trip_first; /* the first number of the latest courier's disks; 0: there was none */
     bool trip_is_open;   /* that courier needs another disk */
     bool was_damaged;    /* the file could not be decrypted, so the record is empty */
-    struct sl_recorded_message message;
+    struct sl_standing messages; /* they have a file of their own */
     struct sl_recorded_roll *rolls;
     struct sl_recorded_entry *entries;
     struct sl_id *packs; /* as sl_source_get_pack_id() returns them */
@@ -138,6 +125,8 @@ struct sl_parcel_series sl_parcel_record_get_series(const struct sl_parcel_recor
 uint32_t sl_parcel_record_last_label(const struct sl_parcel_record *r, bool courier);
 /* Starts a new series without parcels. The rolls that have arrived stay so. */
 void sl_parcel_record_start_new_series(struct sl_parcel_record *r);
+/* Forgets which numbers the receiver has, because they were of another series. */
+void sl_parcel_record_forget_come_parcels(struct sl_parcel_record *r);
 
 static inline bool sl_parcel_record_is_written(const struct sl_recorded_parcel *parcel)
 {
@@ -161,20 +150,13 @@ static inline bool sl_parcel_record_is_notice(const struct sl_recorded_parcel *p
 sl_rc sl_parcel_record_encode(const struct sl_parcel_record *r, struct sl_buf *out,
                               struct sl_err *err);
 sl_rc sl_parcel_record_decode(struct sl_view in, struct sl_parcel_record *ret, struct sl_err *err);
-sl_rc sl_parcel_record_encode_message(const struct sl_parcel_record *r, struct sl_buf *out,
-                                      struct sl_err *err);
-/* Sets r->message, unless the bytes have another length. */
-void sl_parcel_record_decode_message(struct sl_view in, struct sl_parcel_record *r);
 
 /* ---- record_file.c ---- */
 
-/* Reads the record, and writes nothing. A missing or damaged file gives an empty record. */
+/* Reads the record, and writes nothing. A missing or damaged file gives an empty record. The
+ * caller clears *ret, even after a failure. */
 sl_rc sl_parcel_record_load(struct sl_home *home, const struct sl_vault *v,
                             struct sl_parcel_record *ret, struct sl_err *err);
-/* Takes the lock that a writer must hold from loading to saving. SL_E_RETRY: another run has it. */
-sl_rc sl_parcel_record_lock(struct sl_home *home, const struct sl_vault *v, struct sl_fd *ret,
-                            struct sl_err *err);
+/* The caller holds sl_parcel_files_lock(). */
 sl_rc sl_parcel_record_save(struct sl_home *home, const struct sl_vault *v,
-                            const struct sl_parcel_record *r, struct sl_err *err);
-sl_rc sl_parcel_record_save_message(struct sl_home *home, const struct sl_vault *v,
-                                    const struct sl_parcel_record *r, struct sl_err *err);
+                            struct sl_parcel_record *r, struct sl_err *err);

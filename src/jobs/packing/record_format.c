@@ -25,6 +25,13 @@ static void encode_parcel(struct sl_writer *w, const struct sl_parcel_record *r,
     }
 }
 
+static uint8_t encode_arrival(const struct sl_recorded_roll *roll)
+{
+    if (!roll->has_arrived)
+        return 0;
+    return roll->is_reported ? 3 : 1 + roll->is_confirmed;
+}
+
 sl_rc sl_parcel_record_encode(const struct sl_parcel_record *r, struct sl_buf *out,
                               struct sl_err *err)
 {
@@ -39,7 +46,7 @@ sl_rc sl_parcel_record_encode(const struct sl_parcel_record *r, struct sl_buf *o
         sl_writer_bytes(&w, r->rolls[i].number, SL_ROLL_NUMBER_TEXT - 1);
         sl_writer_u32(&w, r->rolls[i].first_run);
         sl_writer_u8(&w, r->rolls[i].is_packed);
-        sl_writer_u8(&w, r->rolls[i].has_arrived ? 1 + r->rolls[i].is_confirmed : 0);
+        sl_writer_u8(&w, encode_arrival(&r->rolls[i]));
     }
     sl_writer_u32(&w, (uint32_t)r->entry_count);
     for (size_t i = 0; i < r->entry_count; i++) {
@@ -75,7 +82,8 @@ static sl_rc decode_roll(struct sl_cur *c, struct sl_parcel_record *r, struct sl
     r->rolls[index].is_packed = sl_cur_u8(c) != 0;
     const uint8_t arrived = sl_cur_u8(c);
     r->rolls[index].has_arrived = arrived != 0;
-    r->rolls[index].is_confirmed = arrived == 2;
+    r->rolls[index].is_confirmed = arrived >= 2;
+    r->rolls[index].is_reported = arrived == 3;
     return index == next ? SL_OK : fail_invalid_parcel_record(err);
 }
 
@@ -165,40 +173,4 @@ sl_rc sl_parcel_record_decode(struct sl_view in, struct sl_parcel_record *ret, s
     *ret = r;
     r = (struct sl_parcel_record){ 0 };
     return SL_OK;
-}
-
-/* ---- The latest message ---- */
-
-sl_rc sl_parcel_record_encode_message(const struct sl_parcel_record *r, struct sl_buf *out,
-                                      struct sl_err *err)
-{
-    struct sl_writer w = sl_writer_to(out, err);
-
-    sl_writer_u64(&w, (uint64_t)r->message.time_ms);
-    sl_writer_u64(&w, (uint64_t)r->message.refused_ms);
-    sl_writer_u8(&w, r->message.spare);
-    sl_writer_u32(&w, r->message.keepers);
-    sl_writer_bytes(&w, r->series.bytes, sizeof r->series.bytes);
-    sl_writer_u32(&w, r->message.last_come[0]);
-    sl_writer_u32(&w, r->message.last_come[1]);
-    return sl_writer_finish(&w);
-}
-
-void sl_parcel_record_decode_message(struct sl_view in, struct sl_parcel_record *r)
-{
-    struct sl_cur c = sl_cur_over(in);
-    struct sl_recorded_message m = { .time_ms = (int64_t)(sl_cur_u64(&c) & INT64_MAX) };
-    struct sl_parcel_series series;
-
-    m.refused_ms = (int64_t)(sl_cur_u64(&c) & INT64_MAX);
-    m.spare = sl_cur_u8(&c);
-    m.keepers = sl_cur_u32(&c);
-    sl_cur_copy(&c, series.bytes, sizeof series.bytes);
-    m.last_come[0] = sl_cur_u32(&c);
-    m.last_come[1] = sl_cur_u32(&c);
-    if (!sl_cur_done(&c))
-        return;
-    if (!sl_parcel_series_equal(&series, &r->series))
-        m.last_come[0] = m.last_come[1] = 0;
-    r->message = m;
 }

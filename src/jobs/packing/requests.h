@@ -8,7 +8,7 @@
 
 struct sl_requests {
     bool has_any;          /* the message has such a line */
-    uint32_t last_come[2]; /* as in struct sl_recorded_message; unchanged without such a line */
+    uint32_t last_come[2]; /* as in struct sl_standing; unchanged without such a line */
 };
 
 /* Understands these lines in any language. It fills in *ret, and the result's `lost_parcels`. */

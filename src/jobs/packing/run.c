@@ -6,6 +6,9 @@
 
 #include <stdlib.h>
 
+#include "home/parcel_files.h"
+#include "packing/source_journal.h"
+
 sl_rc sl_number_list_add(struct sl_number_list *list, uint32_t number, struct sl_err *err)
 {
     SL_TRY(sl_array_grow((void **)&list->at, list->count, &list->capacity, sizeof number, err));
@@ -19,6 +22,31 @@ void sl_number_list_clear(struct sl_number_list *list)
     *list = (struct sl_number_list){ 0 };
 }
 
+sl_rc sl_packing_list_compared_rolls(const struct sl_packing *run, bool recall,
+                                     struct sl_compared_rolls *ret, struct sl_err *err)
+{
+    const struct sl_journal *j = sl_source_get_journal(run->source);
+
+    return j != NULL ? sl_compared_rolls_of_journal(&run->prod, j, recall, ret, err)
+                     : sl_compared_rolls_of_lists(run->source, ret, err);
+}
+
+/* Other disks may be connected than when the messages were entered, and a report may have been
+ * cancelled since. */
+static sl_rc apply_standing_messages(struct sl_packing *run, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(compared_rolls) rolls = { 0 };
+
+    if (run->record.messages.was_damaged)
+        sl_warn(run->sl, SL_TAG("parcels-record-damaged"),
+                _("the record of the receiver's messages is damaged, so their rolls are packed "
+                  "again\n"
+                  "  to skip those rolls, enter the newest messages again"));
+    SL_TRY(sl_packing_list_compared_rolls(run, false, &rolls, err));
+    return sl_compared_rolls_update_record(&rolls, 0, &run->record, &run->result->abroad.withdrawn,
+                                           err);
+}
+
 sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
                       struct sl_parcels_sent *result, struct sl_packing *run, struct sl_err *err)
 {
@@ -30,7 +58,7 @@ sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
     };
     SL_TRY(sl_production_open(sl, &job->at, &run->prod, err));
     if (!job->dry_run)
-        SL_TRY(sl_parcel_record_lock(run->prod.home, run->prod.vault, &run->lock, err));
+        SL_TRY(sl_parcel_files_lock(run->prod.home, run->prod.vault, &run->lock, err));
     SL_TRY(sl_parcel_record_load(run->prod.home, run->prod.vault, &run->record, err));
     if (run->record.was_damaged)
         sl_warn(sl, SL_TAG("parcels-new-series"),
@@ -38,6 +66,7 @@ sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
                   "is packed again\n"
                   "  to skip a roll that has arrived: safelight send --arrived CODE"));
     SL_TRY(sl_source_open_sendable_rolls(sl, &run->prod, &run->source, err));
+    SL_TRY(apply_standing_messages(run, err));
     result->rolls = calloc(run->source->roll_count + 1, sizeof *result->rolls);
     SL_TRY(sl_check_alloc(result->rolls, err));
     run->entry_buffer = malloc(SL_STORED_ENTRY_BYTES);
@@ -76,7 +105,7 @@ void sl_packing_clear(struct sl_packing *run)
     sl_production_clear(&run->prod);
 }
 
-sl_rc sl_packing_save_parcel_record(const struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_save_parcel_record(struct sl_packing *run, struct sl_err *err)
 {
     if (run->job->dry_run)
         return SL_OK;

@@ -63,6 +63,7 @@
 #include "base/amount.h"
 #include "format/cut_request.h"
 #include "format/whole_message.h"
+#include "packing/compared_rolls.h"
 #include "packing/entry_listing.h"
 #include "packing/roll_state.h"
 #include "packing/source.h"
@@ -172,7 +173,10 @@ static inline uint8_t sl_packing_route(const struct sl_packing *run)
 sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
                       struct sl_parcels_sent *result, struct sl_packing *run, struct sl_err *err);
 void sl_packing_clear(struct sl_packing *run);
-sl_rc sl_packing_save_parcel_record(const struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_save_parcel_record(struct sl_packing *run, struct sl_err *err);
+/* As sl_compared_rolls_of_journal(), for any key. */
+sl_rc sl_packing_list_compared_rolls(const struct sl_packing *run, bool recall,
+                                     struct sl_compared_rolls *ret, struct sl_err *err);
 /* Return the size of a recorded parcel's file, and that of a parcel with so many packs. */
 uint64_t sl_packing_parcel_bytes(const struct sl_packing *run, uint32_t number);
 uint64_t sl_packing_parcel_bytes_for_packs(const struct sl_packing *run, size_t pack_count);
@@ -202,15 +206,16 @@ void sl_packing_report_roll_omission_once(struct sl_packing *run, size_t roll,
  * fails rather than leave `named` empty. */
 sl_rc sl_packing_resolve_names(struct sl_packing *run, struct sl_err *err);
 
-/* ---- compare_abroad.c and lost_parcels.c ---- */
+/* ---- enter_message.c, compare_abroad.c and lost_parcels.c ---- */
 
-/* Saves the record of parcels, and what is known of whole messages. */
-sl_rc sl_packing_save_arrivals(const struct sl_packing *run, struct sl_err *err);
-sl_rc sl_packing_refuse_if_old_or_from_here(struct sl_packing *run,
-                                            const struct sl_closing *closing, struct sl_err *err);
-/* Only the rolls with `is_named` stay arrived. Fills the result's `abroad`. */
-sl_rc sl_packing_adopt_whole_message(struct sl_packing *run, const struct sl_closing *closing,
-                                     struct sl_err *err);
+/* Makes the message a standing one, and adds to *entered_slots. A refusal may change the record
+ * too. `now` is in seconds. */
+sl_rc sl_packing_enter_message(struct sl_packing *run, const struct sl_whole_message *m,
+                               const struct sl_compared_rolls *rolls, int64_t now,
+                               uint32_t *entered_slots, struct sl_err *err);
+/* Fills the result's `abroad`. `is_report` is about the message that was entered. */
+sl_rc sl_packing_answer_if_abroad(struct sl_packing *run, struct sl_compared_rolls *rolls,
+                                  bool is_report, int64_t now, struct sl_err *err);
 /* Takes the result's `lost_parcels`, and leaves the rest of them in `lost_by_hand`. A message that
  * is entered again does not concern the parcels that were written meanwhile. */
 sl_rc sl_packing_forget_lost_parcels(struct sl_packing *run, bool is_new_message,

@@ -18,6 +18,7 @@ void sl_parcels_sent_clear(struct sl_parcels_sent *sent)
     free(sent->lost_parcels);
     free(sent->lost_by_hand);
     free(sent->abroad.rolls);
+    free(sent->abroad.other_films);
     sl_cut_report_clear(&sent->cut);
     *sent = (struct sl_parcels_sent){ 0 };
 }

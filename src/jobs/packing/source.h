@@ -13,8 +13,8 @@
 struct sl_source_roll {
     struct sl_id id;
     char number[SL_ROLL_NUMBER_TEXT];
-    char name[SL_ROLL_NAME_TEXT];   /* "" if this key cannot read it */
-    struct sl_wrap_roll_facts card; /* without `has_code` */
+    struct sl_wrap_roll_facts card; /* without what the receiver has reported */
+    unsigned set;                   /* of disks, according to the packing lists; 0: unknown */
     /* The packs of its finished parts, counted from 0 in the order of the card. An unfinished roll
      * may gain packs later, and more entries can shift a member's indexes: only ids are stable. */
     uint64_t packs;

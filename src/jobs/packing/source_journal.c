@@ -15,6 +15,7 @@
 #include "journal/disk_sets.h"
 #include "journal/missing_parts.h"
 #include "journal/newer_entries.h"
+#include "journal/roles.h"
 #include "journal/roll_name.h"
 #include "journal/untrusted_work.h"
 #include "keeper/sets.h"
@@ -138,10 +139,17 @@ sl_rc sl_source_describe_card(const struct sl_journal *j, const struct sl_roll *
     return SL_OK;
 }
 
+bool sl_source_is_usable_recovery_record(const struct sl_journal *j,
+                                         const struct sl_journal_entry *e)
+{
+    return e->kind == SL_ENTRY_RECOVERY_RECORD && e->trust == SL_TRUST_YES &&
+           !sl_journal_is_key_revoked(j, e->fields->author.key);
+}
+
 /* The whole clips of an interrupted offload may be all that is left of their card. */
 static bool has_only_copy_of_clips(const struct sl_journal *j, const struct sl_roll *roll)
 {
-    return !roll->revoked && !roll->misread && sl_missing_parts_is_unfinished(roll) &&
+    return !roll->revoked && !roll->misread && sl_missing_parts_lacks_only_end(roll) &&
            !sl_missing_parts_has_whole_namesake(j, roll);
 }
 
@@ -150,8 +158,6 @@ static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *rol
 {
     SL_TRY(sl_source_describe_card(j, roll, &ret->card, err));
     ret->id = roll->id;
-    if (roll->locker >= 0)
-        memcpy(ret->name, roll->name, sizeof ret->name);
     memcpy(ret->number, roll->number, sizeof ret->number);
     ret->is_proxy = !roll->revoked && sl_source_holds_proxy_clips(roll);
     ret->is_finished = roll->complete;

@@ -72,6 +72,7 @@ static sl_rc take_rolls_from_index(struct list_source *s, struct sl_err *err)
                       .is_finished = from->is_finished || from->is_noted,
                       .is_trusted = true,
                       .is_given_up = from->is_dropped },
+            .set = from->set,
             .packs = from->packs,
             .is_proxy = from->goes_early,
             .goes_early = from->goes_early,

@@ -2,7 +2,6 @@
  *
  * Computes the code of every roll that is here, and the line that closes the message (WRAP-1).
  */
-#include "format/whole_message.h"
 #include "receive/internal.h"
 #include "receive/last_result.h"
 
@@ -53,7 +52,8 @@ sl_rc sl_receive_compute_codes(struct sl_receive_run *run, struct sl_err *err)
     struct sl_parcels_received *result = run->result;
     const struct sl_vault *v = run->prod.vault;
     struct sl_closing closing = { .spare = (uint8_t)result->keepers.spare,
-                                  .unplugged = result->keepers.unplugged };
+                                  .unplugged = result->keepers.unplugged,
+                                  .is_of_parcels = run->job->to != NULL };
     struct timespec now = { 0 };
 
     if (run->journal == NULL)
@@ -76,8 +76,7 @@ sl_rc sl_receive_compute_codes(struct sl_receive_run *run, struct sl_err *err)
     if (run->os->clock(run->os->self, &now) != 0)
         return sl_fail_errno(err, _("cannot read the clock"));
     closing.time_ms = (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-    for (size_t i = 0; i < v->keeper_count; i++)
-        if ((result->keepers.read >> i & 1) != 0)
-            sl_closing_add_keeper(v->production, &closing, &v->keepers[i].id);
+    if (!closing.is_of_parcels)
+        SL_TRY(sl_receive_name_what_was_read(run, &closing, err));
     return sl_closing_format(v->production, &closing, &codes, result->closing, err);
 }

@@ -10,6 +10,7 @@
 #include "audit/audit.h"
 #include "context/production.h"
 #include "durable/store.h"
+#include "format/whole_message.h"
 #include "receive/catalogue.h"
 
 struct sl_receive_keeper { /* a keeper's folder in the destination, open for writing */
@@ -38,8 +39,10 @@ struct sl_receive_run {
     struct sl_secret *plaintext; /* of an entry */
     struct sl_aead *aead;
 
-    size_t missing_rolls; /* rolls of which more is expected */
-    size_t absent_rolls;  /* rolls that the sender may have chosen not to send */
+    uint32_t read_keepers; /* for a report: those that answered */
+    uint32_t read_sets;    /* bit n: one of them is a disk of set n */
+    size_t missing_rolls;  /* rolls of which more is expected */
+    size_t absent_rolls;   /* rolls that the sender may have chosen not to send */
     bool is_source_gone;
     bool must_download, must_extract; /* a needed parcel is in the source, but not readable yet */
     bool has_unread_parcels;          /* of a series that nothing else identifies */
@@ -106,6 +109,9 @@ enum sl_arrival sl_receive_classify_whole_roll(const struct sl_journal *j,
 
 /* Fills the result's rolls and `keepers` from the keepers that answer, instead of from parcels. */
 sl_rc sl_receive_read_keepers(struct sl_receive_run *run, struct sl_err *err);
+/* Adds the tags of the keepers, the sets and the recovery records that were read. */
+sl_rc sl_receive_name_what_was_read(struct sl_receive_run *run, struct sl_closing *closing,
+                                    struct sl_err *err);
 /* `disks` is a mask of keepers. SL_E_CANCELLED: the user gave up. */
 sl_rc sl_receive_unplug_disks(const struct sl_receive_run *run, uint32_t disks,
                               struct sl_unplugged_disks *ret, struct sl_err *err);

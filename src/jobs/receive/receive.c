@@ -240,17 +240,18 @@ static sl_rc report_on_keepers(struct sl_receive_run *run, struct sl_err *err)
     SL_DRY_RUN_IF(run->sl, run->job->dry_run);
 
     SL_TRY(sl_receive_read_keepers(run, err));
-    if (run->result->roll_count == 0) /* A message without a code still withdraws earlier ones. */
-        return sl_fail_as(err, SL_E_MISSING, SL_TAG("no-whole-roll"),
-                          _("the connected keepers have no whole roll, so there is no message"));
     SL_TRY(sl_receive_find_who_opens_rolls(run, err));
     SL_TRY(sl_receive_compute_codes(run, err));
     sl_receive_warn_of_rolls_without_key(run);
     run->result->ran = true;
-    if (run->missing_rolls > 0)
+    /* A message without a code still withdraws earlier ones. */
+    if (run->missing_rolls > 0 || run->result->roll_count == 0)
         return sl_fail_as(err, SL_E_RETRY, SL_TAG("rolls-not-whole"),
                           _("some rolls are not whole at the connected keepers, so the message "
                             "leaves them out"));
+    if (run->result->keepers.other_sets != 0)
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("rolls-not-whole"),
+                          _("the message leaves out the cards of another set of disks"));
     return SL_OK;
 }
 

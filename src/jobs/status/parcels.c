@@ -7,9 +7,34 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "packing/compared_rolls.h"
 #include "packing/other_senders.h"
 #include "packing/roll_state.h"
 #include "packing/source_journal.h"
+
+/* Only a report on keepers is worth a second load of the journal, for the cards that are away. */
+static sl_rc apply_messages(const struct sl_production *prod, struct sl_parcels_overview *overview,
+                            struct sl_err *err)
+{
+    SL_AUTO_CLEAR(compared_rolls) rolls = { 0 };
+    const struct sl_standing *messages = &overview->record.messages;
+    bool has_report = false;
+    uint64_t withdrawn = 0;
+
+    for (size_t i = 0; i < messages->count; i++)
+        has_report |= !messages->at[i].closing.is_of_parcels;
+    if (messages->count + overview->record.roll_count == 0)
+        return SL_OK;
+    SL_TRY(overview->journal != NULL
+               ? sl_compared_rolls_of_journal(prod, overview->journal, has_report, &rolls, err)
+               : sl_compared_rolls_of_lists(overview->lists, &rolls, err));
+    SL_TRY(sl_compared_rolls_update_record(&rolls, 0, &overview->record, &withdrawn, err));
+    if (messages->count == 0)
+        return SL_OK;
+    overview->abroad = sl_compared_rolls_count(&rolls, &overview->record, 0); /* No age counts. */
+    overview->abroad.own_cards_only = overview->journal == NULL;
+    return SL_OK;
+}
 
 bool sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
                               const struct sl_journal *journal, struct sl_parcels_overview *ret)
@@ -27,7 +52,9 @@ bool sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
             journal != NULL ? sl_journal_total_roll_count(journal) : ret->lists->roll_count;
         rc = sl_parcel_record_load(prod->home, prod->vault, &ret->record, &cause);
     }
-    if (rc != SL_OK || ret->record.was_damaged)
+    if (rc == SL_OK)
+        rc = apply_messages(prod, ret, &cause);
+    if (rc != SL_OK || ret->record.was_damaged || ret->record.messages.was_damaged)
         sl_warn(sl, SL_TAG("parcels-record-damaged"),
                 _("cannot show which rolls were packed into parcels: %s"),
                 rc != SL_OK ? cause.text : _("the record of parcels is damaged"));
@@ -75,31 +102,4 @@ sl_rc sl_parcels_overview_get_roll(const struct sl_parcels_overview *overview, s
         ret->state == SL_PARCELS_ONLY_HERE && has_written_parcel(&overview->record, ret->number);
     ret->is_confirmed = sl_packing_is_confirmed(&overview->record, ret->number);
     return SL_OK;
-}
-
-sl_rc sl_parcels_overview_count_abroad(const struct sl_parcels_overview *overview,
-                                       struct sl_wrap_count *ret, struct sl_err *err)
-{
-    const struct sl_parcel_record *record = &overview->record;
-    const struct sl_journal *j = overview->journal;
-
-    *ret = (struct sl_wrap_count){ 0 };
-    if (record->message.time_ms == 0)
-        return SL_OK;
-    ret->time = record->message.time_ms / 1000;
-    ret->spare = record->message.spare;
-    ret->own_cards_only = j == NULL;
-    for (size_t i = 0; i < overview->roll_count; i++) {
-        struct sl_wrap_roll_facts facts;
-        if (j != NULL) {
-            const struct sl_roll roll = sl_journal_roll_at(j, i);
-            SL_TRY(sl_source_describe_card(j, &roll, &facts, err));
-            facts.has_code = sl_packing_is_confirmed(record, roll.number);
-        } else {
-            facts = overview->lists->rolls[i].card;
-            facts.has_code = sl_packing_is_confirmed(record, overview->lists->rolls[i].number);
-        }
-        sl_verdict_count_roll_abroad(&facts, ret);
-    }
-    return j != NULL ? sl_journal_io_status(j, err) : SL_OK;
 }

@@ -14,6 +14,7 @@ struct sl_parcels_overview {
     const struct sl_journal *journal; /* borrowed; has a member's rolls */
     struct sl_source *lists;          /* has the rolls if there is no journal */
     size_t roll_count;
+    struct sl_wrap_count abroad; /* zeros if no message stands */
 };
 
 /* Contacts no keeper. `journal` is NULL for a write-only key. A failure is only a warning, and
@@ -25,5 +26,3 @@ void sl_parcels_overview_clear(struct sl_parcels_overview *overview);
 /* `index` must be less than `roll_count`. */
 sl_rc sl_parcels_overview_get_roll(const struct sl_parcels_overview *overview, size_t index,
                                    struct sl_status_parcels *ret, struct sl_err *err);
-sl_rc sl_parcels_overview_count_abroad(const struct sl_parcels_overview *overview,
-                                       struct sl_wrap_count *ret, struct sl_err *err);

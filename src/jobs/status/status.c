@@ -211,10 +211,9 @@ size_t sl_status_parcels_count(const struct sl_status_rolls *rolls)
     return rolls->parcels.roll_count;
 }
 
-sl_rc sl_status_count_abroad(const struct sl_status_rolls *rolls, struct sl_wrap_count *ret,
-                             struct sl_err *err)
+struct sl_wrap_count sl_status_count_abroad(const struct sl_status_rolls *rolls)
 {
-    return sl_parcels_overview_count_abroad(&rolls->parcels, ret, err);
+    return rolls->parcels.abroad;
 }
 
 sl_rc sl_status_parcels_at(const struct sl_status_rolls *rolls, size_t index,

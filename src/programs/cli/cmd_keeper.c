@@ -27,7 +27,7 @@ static const char HELP[] = gettext_noop(
     "       safelight keeper move NAME --country TEXT\n"
     "       safelight keeper fill NAME [--quick] [--dry-run]\n"
     "       safelight keeper fill --close-set\n"
-    "       safelight keeper lost NAME [--asked]\n"
+    "       safelight keeper lost NAME [--asked | --undo]\n"
     "       safelight keeper lost --asked\n"
     "       safelight keeper lost NAME --kit FILE\n"
     "       safelight keeper list\n"
@@ -105,6 +105,7 @@ static const char HELP[] = gettext_noop(
     "      --new-passphrase-command C\n"
     "      --new-no-passphrase\n"
     "      --asked        lost: I asked who was arrested, and who withdrew consent\n"
+    "      --undo         lost: count it again, although it is not here\n"
     "      --kit FILE     lost: mark the disk for this kit\n"
     "      --quick        fill: do not read shards that were verified before\n"
     "  -n, --dry-run      only show how much would be copied\n");
@@ -318,7 +319,7 @@ struct keeper_args {
     unsigned subcommand;
     const char *operand, *access, *country;
     const char *replaces;
-    bool dry_run, quick, yes, asked, new_set, close_set;
+    bool dry_run, quick, yes, asked, undo, new_set, close_set;
     struct sl_set_add set;
     struct sl_keeper_trial trial;
 };
@@ -571,6 +572,7 @@ static sl_rc check_options_fit_subcommand(const struct keeper_args *a, struct sl
         { "--dry-run", a->dry_run, add || fill || a->new_set },
         { "--with", a->set.other_count > 0, a->new_set },
         { "--asked", a->asked, a->subcommand == SUB_LOST },
+        { "--undo", a->undo, a->subcommand == SUB_LOST && !a->asked },
         { "--quick", a->quick, fill },
         { "--replaces", a->replaces != NULL, add },
         { "--yes", a->yes, add },
@@ -603,6 +605,7 @@ static sl_rc parse_keeper_args(struct sl_cli *c, struct keeper_args *args, struc
         { "access", .text = &args->access },
         { "dry-run", .flag = &args->dry_run, .letter = 'n' },
         { "asked", .flag = &args->asked },
+        { "undo", .flag = &args->undo },
         { "kit", .text = &c->at.kit },
         { "quick", .flag = &args->quick },
         { "kind", .text = &args->trial.kind },
@@ -647,7 +650,8 @@ sl_rc sl_cmd_keeper(struct sl_cli *c, struct sl_err *err)
     if (args.subcommand == SUB_TRY)
         return try_keeper_address(c, &args.trial, err);
     if (args.subcommand == SUB_LOST)
-        return sl_cli_mark_keeper_lost(c, args.asked, err);
+        return args.undo ? sl_cli_undo_keeper_loss(c, err)
+                         : sl_cli_mark_keeper_lost(c, args.asked, err);
     if (args.subcommand == SUB_CHOOSE || args.subcommand == SUB_MOVE)
         return args.subcommand == SUB_CHOOSE ? choose_among_cloned_keepers(c, err)
                                              : run_keeper_move(c, args.access, err);

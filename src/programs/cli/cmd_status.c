@@ -436,7 +436,7 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
     if (o->verbose)
         print_production(o, s, &sl_status_get_disks(view.rolls)->rotation);
     sl_status_copies_print_headline(o, view.rolls);
-    SL_TRY(sl_status_parcels_print_count(o, view.rolls, err));
+    sl_status_parcels_print_count(o, view.rolls);
     sl_status_keepers_print(o, s, view.rolls);
     sl_cli_print_raid_outlook(c, s, view.rolls);
     print_trustees(o, s);

@@ -64,3 +64,15 @@ sl_rc sl_cli_mark_keeper_lost(struct sl_cli *c, bool asked, struct sl_err *err)
     sl_json_put_bool(writer, "must_ask", doubt.must_ask);
     return SL_OK;
 }
+
+sl_rc sl_cli_undo_keeper_loss(struct sl_cli *c, struct sl_err *err)
+{
+    const char *name = NULL;
+
+    SL_TRY(sl_cli_get_args(c, 1, 1, "NAME", &name, err));
+    SL_TRY(sl_keeper_undo_loss(c->sl, &c->at, name, err));
+    sl_cli_print(&c->out, _("keeper '%s' is counted again\n"), sl_cli_escape(name).text);
+    sl_cli_json_name(sl_cli_json_begin_subcommand(&c->out, "keeper", "lost"), "name", "name64",
+                     name);
+    return SL_OK;
+}

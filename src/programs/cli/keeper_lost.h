@@ -7,3 +7,4 @@
 #include "cli/cli.h"
 
 sl_rc sl_cli_mark_keeper_lost(struct sl_cli *c, bool asked, struct sl_err *err);
+sl_rc sl_cli_undo_keeper_loss(struct sl_cli *c, struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Each "no" is one sentence that begins with "Keep your disks". The "yes" says what it rests on,
- * and what was not compared.
+ * Each "no" begins with "Keep your disks", and names the next step. The "yes" says what it rests
+ * on, and what was not compared.
  */
 #include "cli/print_abroad.h"
 
@@ -77,10 +77,31 @@ static const char *name_of(const struct sl_wrap_roll *roll)
     return roll->name[0] != '\0' ? roll->name : roll->number;
 }
 
+static void ask_for_report(struct sl_cli_out *o, const struct sl_wrap *wrap)
+{
+    if (wrap->report_again != 0)
+        sl_cli_print(o, _("  get a new message about the disks that are abroad, of these: %s\n"),
+                     list_keepers(&wrap->names, wrap->report_again).text);
+    sl_cli_print(o,
+                 _("  the receiver connects %u disks of a set, and runs: safelight receive "
+                   "--report\n"),
+                 wrap->disks_needed);
+}
+
+static void ask_for_parcels(struct sl_cli_out *o, const struct sl_wrap *wrap)
+{
+    sl_cli_print(
+        o, "%s",
+        _("  send what is not abroad yet: safelight send --parcels DIR\n"
+          "  the receiver stores it, and runs for each disk: safelight keeper fill NAME\n"));
+    ask_for_report(o, wrap);
+}
+
 /* Originals wait for weeks, so they are many. The other reasons are rare, and need a decision. */
 static void print_missing_cards(struct sl_cli_out *o, const struct sl_wrap *wrap)
 {
     struct name_list list = { "" };
+    bool is_any_waiting = false;
 
     for (size_t i = 0, count = 0; i < wrap->roll_count && count <= MISSING_NAMED_MAX; i++)
         if (wrap->rolls[i].state != SL_WRAP_ROLL_GIVEN_UP)
@@ -89,22 +110,64 @@ static void print_missing_cards(struct sl_cli_out *o, const struct sl_wrap *wrap
     for (size_t i = 0; i < wrap->roll_count; i++) {
         const struct sl_wrap_roll *roll = &wrap->rolls[i];
         const struct sl_cli_safe_text name = sl_cli_escape(name_of(roll));
+        is_any_waiting |= roll->state == SL_WRAP_ROLL_NOT_REPORTED;
         if (roll->state == SL_WRAP_ROLL_UNCONFIRMED)
-            sl_cli_print(o, _("  %s is unconfirmed; see: safelight status\n"), name.text);
-        else if (roll->state == SL_WRAP_ROLL_UNFINISHED && !wrap->count.own_cards_only)
-            sl_cli_print(o, _("  %s is unfinished; to give it up: safelight repair --lost %s\n"),
-                         name.text, roll->number);
-        else if (roll->state == SL_WRAP_ROLL_UNFINISHED || o->verbose)
+            sl_cli_print(o, _("  %s is unconfirmed; to decide on it: safelight confirm\n"),
+                         name.text);
+        else if (roll->state == SL_WRAP_ROLL_IN_SPOOL)
             sl_cli_print(
-                o, "  %s%s%s\n", name.text, roll->state == SL_WRAP_ROLL_UNFINISHED ? ": " : "",
-                roll->state == SL_WRAP_ROLL_UNFINISHED ? _("its offload is unfinished") : "");
+                o, _("  %s is only on this computer; plug in its disks, and run: safelight send\n"),
+                name.text);
+        else if (roll->state == SL_WRAP_ROLL_UNFINISHED && !wrap->count.own_cards_only)
+            sl_cli_print(o,
+                         _("  %s is unfinished; back its card up again, or give it up: safelight "
+                           "repair --lost %s\n"),
+                         name.text, roll->number);
+        else if (roll->state == SL_WRAP_ROLL_UNFINISHED)
+            sl_cli_print(o,
+                         _("  %s is unfinished; back its card up again, or give it up with the "
+                           "film's key\n"),
+                         name.text);
+        else if (roll->state == SL_WRAP_ROLL_NOT_REPORTED && o->verbose)
+            sl_cli_print(o, "  %s\n", name.text);
     }
+    if (is_any_waiting)
+        ask_for_parcels(o, wrap);
+    if (is_any_waiting && wrap->read != 0 && !wrap->count.own_cards_only)
+        sl_cli_print(o, "%s",
+                     _("  if no disk has a card any more: safelight repair --lost ROLL\n"));
+}
+
+static uint32_t print_other_films(struct sl_cli_out *o, const struct sl_wrap *wrap)
+{
+    uint32_t shared = 0;
+
+    for (size_t i = 0; i < wrap->other_film_count; i++) {
+        const struct sl_wrap_other_film *film = &wrap->other_films[i];
+        const struct sl_cli_safe_text disk = sl_cli_escape(wrap->names.at[film->keeper]);
+        shared |= 1u << film->keeper;
+        if (film->name[0] != '\0')
+            sl_cli_print_wrapped(o, _("Keep the disk '%s': it also holds the film '%s'.\n"),
+                                 disk.text, sl_cli_escape(film->name).text);
+        else
+            sl_cli_print_wrapped(o, _("Keep the disk '%s': it also holds another film.\n"),
+                                 disk.text);
+    }
+    if (shared != 0)
+        sl_cli_print_wrapped(
+            o, _("Only this film's cards on %s are abroad, if the receiver's disks are abroad.\n"),
+            list_keepers(&wrap->names, shared).text);
+    return shared;
 }
 
 static void print_yes(struct sl_cli_out *o, const struct sl_wrap *wrap)
 {
-    sl_cli_print_wrapped(o, _("Every card on %s is abroad, if the receiver's disks are abroad.\n"),
-                         list_keepers(&wrap->names, wrap->compared).text);
+    const uint32_t unshared = wrap->compared & ~print_other_films(o, wrap);
+    const struct name_list disks = list_keepers(&wrap->names, unshared);
+
+    if (unshared != 0)
+        sl_cli_print_wrapped(
+            o, _("Every card on %s is abroad, if the receiver's disks are abroad.\n"), disks.text);
     if (wrap->read != 0)
         sl_cli_print_wrapped(o, _("The receiver has read: %s\n"),
                              list_keepers(&wrap->names, wrap->read).text);
@@ -112,9 +175,11 @@ static void print_yes(struct sl_cli_out *o, const struct sl_wrap *wrap)
         sl_cli_print_wrapped(
             o, "%s",
             _("The spare copy rests on the receiver's claim to have unplugged each disk.\n"));
-    sl_cli_print_wrapped(o, "%s",
-                         _("This rests on who sent the message. Before you destroy these disks, "
-                           "call the receiver, who must save the film and play it.\n"));
+    if (unshared != 0)
+        sl_cli_print_wrapped(o,
+                             _("This rests on who sent the message. Before you destroy %s, "
+                               "call the receiver, who must save the film and play it.\n"),
+                             disks.text);
     sl_cli_print_wrapped(o, "%s", _("Not compared: written testimony and proxy clips\n"));
     if (wrap->not_compared != 0)
         sl_cli_print_wrapped(o, _("Not compared: %s\n"),
@@ -128,21 +193,55 @@ static const char *describe_no(enum sl_wrap_answer answer)
 {
     switch (answer) {
     case SL_WRAP_NOT_WHOLE:
-        return _("Keep your disks: this message is cut off, changed or from an earlier version, so "
-                 "its codes were only added.\n");
-    case SL_WRAP_ONE_COPY: return _("Keep your disks: one dead disk abroad would lose footage.\n");
-    case SL_WRAP_NO_KEY: return _("Keep your disks: no key known abroad opens every card.\n");
+        return _(
+            "Keep your disks: this message is cut off or changed, so its codes were only added.\n"
+            "  ask the receiver for the whole message as a file\n");
+    case SL_WRAP_ONE_COPY:
+        return _("Keep your disks: one dead disk abroad would lose footage.\n"
+                 "  carry another disk abroad, or the administrator adds one there: safelight "
+                 "keeper add\n"
+                 "  the receiver runs for each disk: safelight keeper fill NAME\n");
+    case SL_WRAP_NO_KEY:
+        return _("Keep your disks: no key known abroad opens every card.\n"
+                 "  give the receiver access: safelight grant\n");
     case SL_WRAP_STALE:
-        return _("Keep your disks: this message is not from the last week, or a clock is wrong.\n");
+        return _("Keep your disks: a message about the disks abroad is out of date, or a clock is "
+                 "wrong.\n");
     case SL_WRAP_OWN_CARDS_ONLY:
         return _("Keep your disks: a kit knows only its own cards, so enter this message with the "
                  "film's key.\n");
     case SL_WRAP_NO_DISK:
         return _("Keep your disks: plug them in, and enter this message again.\n");
+    case SL_WRAP_KIT_SPOOL:
+        return _("Keep your disks: a kit's card still waits on this computer.\n"
+                 "  run this, and enter the message again: safelight send --kit FILE\n");
+    case SL_WRAP_PARCELS_ONLY:
+        return _("Keep your disks: this message is about parcels.\n"
+                 "  enter the receiver's newest message about the disks\n");
     default:
-        return _("Keep your disks: they lack part of the journal, so plug in a newer disk too, "
-                 "and enter this message again.\n");
+        return _("Keep your disks: they lack part of the journal.\n"
+                 "  plug in a newer disk too, and enter this message again\n"
+                 "  if none is here, carry these disks abroad too\n");
     }
+}
+
+static void print_no(struct sl_cli_out *o, const struct sl_wrap *wrap)
+{
+    if (wrap->answer != SL_WRAP_NO_RECOVERY_RECORD)
+        sl_cli_print_wrapped(o, "%s", describe_no(wrap->answer));
+    else if (wrap->person[0] == '\0')
+        sl_cli_print_wrapped(o, "%s",
+                             _("Keep your disks: your recovery phrase needs its recovery record, "
+                               "which is not abroad.\n"));
+    else
+        sl_cli_print_wrapped(o,
+                             _("Keep your disks: the recovery phrase of '%s' needs its recovery "
+                               "record, which is not abroad.\n"),
+                             sl_cli_escape(wrap->person).text);
+    if (wrap->answer == SL_WRAP_NO_KEY || wrap->answer == SL_WRAP_NO_RECOVERY_RECORD)
+        ask_for_parcels(o, wrap);
+    else if (wrap->answer == SL_WRAP_ONE_COPY || wrap->answer == SL_WRAP_STALE)
+        ask_for_report(o, wrap);
 }
 
 static void write_rolls(struct sl_json_writer *writer, const struct sl_wrap *wrap, bool given_up)
@@ -159,6 +258,7 @@ static void write_rolls(struct sl_json_writer *writer, const struct sl_wrap *wra
         if (!given_up)
             sl_json_put_string(writer, "reason",
                                roll->state == SL_WRAP_ROLL_UNFINISHED    ? "unfinished"
+                               : roll->state == SL_WRAP_ROLL_IN_SPOOL    ? "in-spool"
                                : roll->state == SL_WRAP_ROLL_UNCONFIRMED ? "unconfirmed"
                                                                          : "not-reported");
         sl_json_end(writer);
@@ -166,15 +266,34 @@ static void write_rolls(struct sl_json_writer *writer, const struct sl_wrap *wra
     sl_json_end(writer);
 }
 
+static void write_other_films(struct sl_json_writer *writer, const struct sl_wrap *wrap)
+{
+    sl_json_begin_array(writer, "other_films");
+    for (size_t i = 0; i < wrap->other_film_count; i++) {
+        const struct sl_wrap_other_film *film = &wrap->other_films[i];
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_message(writer, "keeper", wrap->names.at[film->keeper]);
+        if (film->name[0] != '\0')
+            sl_cli_json_message(writer, "film", film->name);
+        sl_json_end(writer);
+    }
+    sl_json_end(writer);
+}
+
 static void write_answer(struct sl_json_writer *writer, const struct sl_wrap *wrap)
 {
-    static const char *const ANSWERS[] = {
-        [SL_WRAP_NOT_WHOLE] = "not-whole",  [SL_WRAP_CARDS_MISSING] = "cards-missing",
-        [SL_WRAP_ONE_COPY] = "one-copy",    [SL_WRAP_NO_KEY] = "no-key",
-        [SL_WRAP_STALE] = "stale",          [SL_WRAP_OWN_CARDS_ONLY] = "own-cards-only",
-        [SL_WRAP_NO_DISK] = "no-disk",      [SL_WRAP_JOURNAL_INCOMPLETE] = "journal-incomplete",
-        [SL_WRAP_ALL_ABROAD] = "all-abroad"
-    };
+    static const char *const ANSWERS[] = { [SL_WRAP_NOT_WHOLE] = "not-whole",
+                                           [SL_WRAP_CARDS_MISSING] = "cards-missing",
+                                           [SL_WRAP_ONE_COPY] = "one-copy",
+                                           [SL_WRAP_NO_KEY] = "no-key",
+                                           [SL_WRAP_STALE] = "stale",
+                                           [SL_WRAP_OWN_CARDS_ONLY] = "own-cards-only",
+                                           [SL_WRAP_NO_DISK] = "no-disk",
+                                           [SL_WRAP_JOURNAL_INCOMPLETE] = "journal-incomplete",
+                                           [SL_WRAP_KIT_SPOOL] = "kit-spool",
+                                           [SL_WRAP_NO_RECOVERY_RECORD] = "no-recovery-record",
+                                           [SL_WRAP_PARCELS_ONLY] = "parcels-only",
+                                           [SL_WRAP_ALL_ABROAD] = "all-abroad" };
 
     sl_json_put_string(writer, "answer", ANSWERS[wrap->answer]);
     if (wrap->answer == SL_WRAP_NOT_WHOLE)
@@ -186,6 +305,11 @@ static void write_answer(struct sl_json_writer *writer, const struct sl_wrap *wr
     write_keepers(writer, "compared", &wrap->names, wrap->compared);
     write_keepers(writer, "not_compared", &wrap->names, wrap->not_compared);
     write_keepers(writer, "read", &wrap->names, wrap->read);
+    write_keepers(writer, "report_again", &wrap->names, wrap->report_again);
+    sl_json_put_u64(writer, "disks_needed", wrap->disks_needed);
+    if (wrap->answer == SL_WRAP_NO_RECOVERY_RECORD && wrap->person[0] != '\0')
+        sl_cli_json_message(writer, "person", wrap->person);
+    write_other_films(writer, wrap);
     sl_json_put_u64(writer, "withdrawn", wrap->withdrawn);
     sl_json_put_u64(writer, "lost_parcels", wrap->lost_parcels);
 }
@@ -208,7 +332,7 @@ void sl_cli_show_answer_abroad(struct sl_cli_out *o, struct sl_json_writer *writ
     else if (wrap->answer == SL_WRAP_CARDS_MISSING)
         print_missing_cards(o, wrap);
     else
-        sl_cli_print_wrapped(o, "%s", describe_no(wrap->answer));
+        print_no(o, wrap);
     sl_json_begin_object(writer, "abroad");
     write_answer(writer, wrap);
     sl_json_end(writer);
@@ -230,6 +354,15 @@ void sl_cli_print_keepers_read(struct sl_cli_out *o, const struct sl_wrap_readin
                              _("the data of %s may have come from a cache, so it is no spare copy; "
                                "unplug each disk when --unplug asks for it\n"),
                              list_keepers(&reading->names, reading->unproved).text);
+    if (reading->spare == 0 && (reading->incomplete | reading->unproved) == 0)
+        sl_cli_print_wrapped(o, "%s",
+                             _("one dead disk would lose footage; connect or add another disk of "
+                               "the same set, and make the message again\n"));
+    if (reading->other_sets != 0)
+        sl_cli_print_wrapped(
+            o,
+            _("other cards are on %s; make a message for each set of disks, and send them all\n"),
+            list_keepers(&reading->names, reading->other_sets).text);
     sl_cli_print_wrapped(o, "%s",
                          _("Send the message only if all of these are abroad. Only the sender can "
                            "see whether a card is missing.\n"));
@@ -241,6 +374,7 @@ void sl_cli_json_keepers_read(struct sl_json_writer *writer, const struct sl_wra
     write_keepers(writer, "read", &reading->names, reading->read);
     write_keepers(writer, "incomplete", &reading->names, reading->incomplete);
     write_keepers(writer, "unproved", &reading->names, reading->unproved);
+    write_keepers(writer, "other_sets", &reading->names, reading->other_sets);
     sl_json_put_u64(writer, "spare", reading->spare);
     sl_json_put_bool(writer, "unplugged", reading->unplugged);
     sl_json_end(writer);

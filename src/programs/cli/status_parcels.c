@@ -51,15 +51,12 @@ sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o,
     return SL_OK;
 }
 
-sl_rc sl_status_parcels_print_count(struct sl_cli_out *o, const struct sl_status_rolls *rolls,
-                                    struct sl_err *err)
+void sl_status_parcels_print_count(struct sl_cli_out *o, const struct sl_status_rolls *rolls)
 {
-    struct sl_wrap_count count;
+    const struct sl_wrap_count count = sl_status_count_abroad(rolls);
 
-    SL_TRY(sl_status_count_abroad(rolls, &count, err));
     if (count.time != 0)
         sl_cli_print_count_abroad(o, &count);
-    return SL_OK;
 }
 
 void sl_status_parcels_delivery_json(struct sl_json_writer *writer,
@@ -76,10 +73,9 @@ sl_rc sl_status_parcels_offloaded_here_json(struct sl_json_writer *writer,
                                             const struct sl_status_rolls *rolls, struct sl_err *err)
 {
     struct sl_status_parcels roll;
-    struct sl_wrap_count count;
+    const struct sl_wrap_count count = sl_status_count_abroad(rolls);
     sl_rc rc = SL_OK;
 
-    SL_TRY(sl_status_count_abroad(rolls, &count, err));
     if (count.time != 0) {
         sl_json_begin_object(writer, "abroad");
         sl_cli_json_count_abroad(writer, &count);

@@ -25,5 +25,4 @@ sl_rc sl_status_parcels_offloaded_here_json(struct sl_json_writer *writer,
                                             struct sl_err *err);
 
 /* Prints how many cards are abroad, once a whole message was entered. */
-sl_rc sl_status_parcels_print_count(struct sl_cli_out *o, const struct sl_status_rolls *rolls,
-                                    struct sl_err *err);
+void sl_status_parcels_print_count(struct sl_cli_out *o, const struct sl_status_rolls *rolls);

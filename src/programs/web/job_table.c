@@ -159,6 +159,7 @@ static const struct web_job JOBS[] = {
     { "trust-roll", 0, { "kit", "believe", "--", "{id}" } },
     { "reject-roll", 0, { "kit", "believe", "--reject", "--", "{id}" } },
     { "lose-keeper", 0, { "keeper", "lost", "--", "{keeper}" } },
+    { "undo-loss", 0, { "keeper", "lost", "--undo", "--", "{keeper}" } },
     { "confirm-asked", 0, { "keeper", "lost", "--asked" } },
     { "people", 0, { "person", "list" } },
     { "kits", 0, { "kit", "list" } },

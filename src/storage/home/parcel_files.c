@@ -4,10 +4,15 @@
  */
 #include "home/parcel_files.h"
 
+#include <errno.h>
+#include <fcntl.h>
+
+#include "base/message.h"
 #include "durable/store.h"
 #include "home/state_cipher.h"
 
 #define SALT_BYTES SL_STATE_CIPHER_UNIQUE_BYTES
+#define LOCK_FILE  "lock"
 
 void sl_parcel_file_content_clear(struct sl_parcel_file_content *content)
 {
@@ -62,4 +67,26 @@ sl_rc sl_parcel_file_save(struct sl_home *home, const struct sl_vault *v,
                                       sl_buf_view(plain),
                                       { tag, sizeof tag } };
     return sl_filestore_replace(store, file->name, pieces, 3, err);
+}
+
+sl_rc sl_parcel_files_lock(struct sl_home *home, const struct sl_vault *v, struct sl_fd *ret,
+                           struct sl_err *err)
+{
+    const struct sl_os *os = sl_home_os(home);
+    SL_AUTO_FD dir = { os, -1 };
+    SL_AUTO_FD lock = { os, -1 };
+
+    SL_TRY(sl_home_open_or_create_subfolder(home, v, SL_PARCEL_FILES_FOLDER, &dir.fd, err));
+    lock.fd = os->open(os->self, dir.fd, LOCK_FILE, O_RDWR | O_CREAT | O_NOFOLLOW, 0600, 0);
+    if (lock.fd < 0)
+        return sl_fail_errno(err, _("cannot write to the key folder"));
+    if (os->lock(os->self, lock.fd) != 0)
+        return errno != EWOULDBLOCK
+                   ? sl_fail_errno(err, _("cannot lock a file in the key folder"))
+                   : sl_fail_as(err, SL_E_RETRY, SL_TAG("busy", .code = "parcels-busy"),
+                                _("another command is making parcels on this computer\n"
+                                  "  run this one again when it has finished"));
+    *ret = lock;
+    lock.fd = -1;
+    return SL_OK;
 }

@@ -2,8 +2,8 @@
  *
  * The files in a key folder's `parcels/`, each encrypted under the state key (state_cipher.h).
  *
- * packing/record.h has the layouts of `record` and `message`, PSEND-6 that of `origin`, and
- * docs/format/cut-request.md those of `request` and `awaited`.
+ * packing/record.h has the layout of `record`, standing_messages.h that of `message`, PSEND-6 that
+ * of `origin`, and docs/format/cut-request.md those of `request` and `awaited`.
  */
 #pragma once
 
@@ -34,3 +34,7 @@ sl_rc sl_parcel_file_load(struct sl_home *home, const struct sl_vault *v,
 sl_rc sl_parcel_file_save(struct sl_home *home, const struct sl_vault *v,
                           const struct sl_parcel_file *file, struct sl_buf *plain,
                           struct sl_err *err);
+/* Takes the lock that a writer of `record` or `message` must hold from loading to saving.
+ * SL_E_RETRY: another command has it. */
+sl_rc sl_parcel_files_lock(struct sl_home *home, const struct sl_vault *v, struct sl_fd *ret,
+                           struct sl_err *err);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Loads cached entries into the journal as if a keeper had returned them. An entry is used only if
- * some keeper currently lists it. Its signatures were verified when it was first read.
+ * some keeper currently lists it, except by sl_journal_load_all_ever_seen(). Its signatures were
+ * verified when it was first read.
  */
 
 #include <string.h>
@@ -25,7 +26,7 @@ struct cache_reader {
     struct sl_cache_file *file;
     uint32_t file_number;
     bool needs_bodies; /* a locker is unlocked in this key folder, and rolls will be assembled */
-    bool thorough;
+    bool thorough, recalls;
     /* This MAC derives the object names of the session `current`, which is row `current_row` of
      * `sessions`. */
     struct sl_mac *name_mac;
@@ -142,7 +143,7 @@ static sl_rc import_cache_row_into_journal(struct cache_reader *r, const struct 
         return SL_OK;
     }
     SL_TRY(sl_cache_mark_entry_already_cached(r->j->cache, row->key, err));
-    if (r->thorough || !seek_listed_entry(r, row->session, row->record.number))
+    if (r->thorough || (!seek_listed_entry(r, row->session, row->record.number) && !r->recalls))
         return SL_OK;
     return import_cached_entry(r, row, at, err);
 }
@@ -167,10 +168,11 @@ static sl_rc import_cache_file_into_journal(struct cache_reader *r, struct sl_er
     return rc;
 }
 
-sl_rc sl_journal_import_cache(struct sl_journal *j, bool thorough, struct sl_err *err)
+sl_rc sl_journal_import_cache(struct sl_journal *j, bool thorough, bool recalls, struct sl_err *err)
 {
     struct cache_reader r = { .j = j,
                               .thorough = thorough,
+                              .recalls = recalls,
                               .sessions = sl_table_new(j->pager, sizeof(struct cached_session)),
                               .heads = sl_table_new(j->pager, sizeof(struct cached_heads)) };
     sl_rc rc = sl_mac_new(&r.name_mac, err);

@@ -401,6 +401,7 @@ struct sl_journal_state {              /* what a home knows from earlier loads *
     struct sl_mail *mail; /* load these entries and contact no keeper; the journal takes them */
     struct sl_entry_set *spare; /* remembered entries, or NULL; the journal takes them */
     bool offline;               /* load only `spare` */
+    bool recalls;               /* also load the cached entries that no keeper lists */
 };
 /* sl_journal_state_read() reads the home's saved state; set `control_only` first. Unreadable state
  * is treated as absent. sl_journal_state_save() saves what the load found; a failure only means
@@ -452,7 +453,8 @@ void sl_journal_free_mail(struct journal_tables *t);
 
 /* Adds the cached entries that some keeper lists. In a thorough load, it only notes which entries
  * are already cached (cache_load.c). */
-sl_rc sl_journal_import_cache(struct sl_journal *j, bool thorough, struct sl_err *err);
+sl_rc sl_journal_import_cache(struct sl_journal *j, bool thorough, bool recalls,
+                              struct sl_err *err);
 
 /* sl_journal_fetch_control_entries() reads every possible control entry, and one entry of every
  * other session. When reading is finished, sl_journal_add_placeholders_for_unread() adds the

@@ -152,7 +152,7 @@ static sl_rc load_all_entries(struct sl_journal *j, const struct sl_journal_stat
         SL_TRY(sl_reporter_check_cancelled(reporter, err));
     SL_TRY(sl_journal_defer_fetching_flood_entries(j, &state->dropped, err));
     sl_journal_flag_bad_copies_to_recheck(j, &state->suspect);
-    SL_TRY(sl_journal_import_cache(j, thorough, err));
+    SL_TRY(sl_journal_import_cache(j, thorough, state->recalls, err));
     if (thorough)
         SL_TRY(sl_journal_fetch_unknown_entries(j, 0, j->keeper_count, SIZE_MAX, reporter, err));
     else if (j->control_only)
@@ -289,7 +289,8 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
     SL_TRY(sl_journal_final_status(j, build_entry_tables(j, state, thorough, reporter, err), err));
     SL_TRY(build_views(j, thorough, err));
     /* Without the owner's key, a grant cannot be tested before it is saved (SESSION-10). */
-    if (state->home != NULL && state->mail == NULL && !state->offline && !v->keys_wiped)
+    if (state->home != NULL && state->mail == NULL && !state->offline && !state->recalls &&
+        !v->keys_wiped)
         sl_remembered_save_control_entries(j, state->home, reporter);
     /* Close the extra connections, which would occupy memory that packs need. */
     if (v->net.low_memory)
@@ -300,21 +301,23 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
     return SL_OK;
 }
 
+/* `state` has only its options set. */
 static sl_rc load_with_cache(struct sl_home *home, const struct sl_vault *v, bool thorough,
-                             bool control_only, enum sl_timeout_policy policy,
+                             struct sl_journal_state state, enum sl_timeout_policy policy,
                              const struct sl_reporter *reporter, struct sl_journal **ret,
                              struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) remembered = { 0 };
-    struct sl_journal_state state = { .control_only = control_only, .spare = &remembered };
     SL_AUTO_FREE(journal) *j = NULL;
 
+    state.spare = &remembered;
     sl_journal_state_read(&state, home, v, thorough, reporter);
     const bool is_readable = sl_remembered_try_read(home, v, reporter, &remembered);
     sl_rc rc = sl_journal_load_with_state(sl_home_os(home), v, &state, thorough, policy, reporter,
                                           &j, err);
     if (rc == SL_OK) {
-        sl_journal_state_save(&state, home, j);
+        if (!state.recalls)
+            sl_journal_state_save(&state, home, j);
         j->home_partly_read = !is_readable;
     }
     sl_journal_state_clear(&state);
@@ -329,7 +332,8 @@ sl_rc sl_journal_load_with_home(struct sl_home *home, const struct sl_vault *v, 
                                 enum sl_timeout_policy policy, const struct sl_reporter *reporter,
                                 struct sl_journal **ret, struct sl_err *err)
 {
-    return load_with_cache(home, v, thorough, false, policy, reporter, ret, err);
+    return load_with_cache(home, v, thorough, (struct sl_journal_state){ 0 }, policy, reporter, ret,
+                           err);
 }
 
 sl_rc sl_journal_load_control_entries(struct sl_home *home, const struct sl_vault *v,
@@ -337,7 +341,21 @@ sl_rc sl_journal_load_control_entries(struct sl_home *home, const struct sl_vaul
                                       const struct sl_reporter *reporter, struct sl_journal **ret,
                                       struct sl_err *err)
 {
-    return load_with_cache(home, v, false, true, policy, reporter, ret, err);
+    return load_with_cache(home, v, false, (struct sl_journal_state){ .control_only = true },
+                           policy, reporter, ret, err);
+}
+
+sl_rc sl_journal_load_all_ever_seen(struct sl_home *home, const struct sl_vault *v,
+                                    const struct sl_reporter *reporter, struct sl_journal **ret,
+                                    struct sl_err *err)
+{
+    SL_AUTO_FREE(journal) *j = NULL;
+
+    SL_TRY(load_with_cache(home, v, false, (struct sl_journal_state){ .recalls = true },
+                           SL_TIMEOUT_INTERACTIVE, reporter, &j, err));
+    SL_TRY(sl_journal_count_rolled_back(j, home, err));
+    *ret = SL_TAKE(j);
+    return SL_OK;
 }
 
 sl_rc sl_journal_load_for_invitee(const struct sl_os *os, const struct sl_vault *v,
