@@ -38,7 +38,7 @@ static sl_rc find_unrepairable_roll(const struct sl_survey *survey, const char *
         match_count++;
         SL_TRY(sl_survey_roll_health(survey, &roll, &health, err));
         SL_TRY(sl_survey_find_roll_loss(survey, &roll, &loss, err));
-        if (!sl_missing_parts_is_unfinished(&roll) &&
+        if (!sl_missing_parts_lacks_only_end(&roll) &&
             (!loss.is_beyond_repair || sl_journal_is_only_from_parcels(j)))
             continue;
         if (damaged_count++ > 0 && strcmp(roll.number, ret->number) != 0)
@@ -91,11 +91,16 @@ static sl_rc mark_roll(const struct sl_survey *survey, const struct sl_roll *rol
     return sl_missing_parts_give_up(j, roll, is_lost && !loss.is_restorable, err);
 }
 
-static bool names_unfinished_roll(const struct sl_journal *j, const char *roll_name)
+static bool has_roll(const struct sl_journal *j, const char *roll_name, bool only_unfinished)
 {
+    struct sl_roll numbered[2];
+    const bool is_number = sl_journal_find_rolls_by_number(j, roll_name, numbered) > 0;
+
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (sl_missing_parts_is_unfinished(&roll) && sl_roll_name_matches(j, &roll, roll_name))
+        if ((!only_unfinished || sl_missing_parts_lacks_only_end(&roll)) &&
+            (is_number ? strcmp(roll.number, numbered[0].number) == 0
+                       : sl_roll_name_matches(j, &roll, roll_name)))
             return true;
     }
     return false;
@@ -110,7 +115,7 @@ static sl_rc load_journal(struct sl *sl, const struct sl_give_up *job, struct sl
         sl_received_allow_reading_copies(sl, prod, SL_RECEIVED_ALWAYS);
         SL_TRY(sl_production_sync_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j,
                                                        err));
-        if (names_unfinished_roll(*j, job->roll))
+        if (has_roll(*j, job->roll, true))
             return SL_OK;
         sl_journal_free(SL_TAKE(*j));
         sl_production_clear(prod);
@@ -119,7 +124,11 @@ static sl_rc load_journal(struct sl *sl, const struct sl_give_up *job, struct sl
     SL_TRY(
         sl_production_sync_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j, err));
     sl_received_warn_of_surplus(sl, prod, *j);
-    return SL_OK;
+    if (job->roll == NULL || (*j)->missing == 0 || has_roll(*j, job->roll, false))
+        return SL_OK;
+    /* The comparison with the receiver's message also names rolls that no disk here knows. */
+    sl_journal_free(SL_TAKE(*j));
+    return sl_journal_load_all_ever_seen(prod->home, prod->vault, &prod->reporter, j, err);
 }
 
 sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_given_up *ret,

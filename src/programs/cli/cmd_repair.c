@@ -286,10 +286,11 @@ static sl_rc give_up_lost_data(struct sl_cli *c, const struct sl_give_up *job, s
     if (job->roll != NULL)
         sl_cli_print_wrapped(
             &c->out,
-            job->dry_run ? _("roll %s is beyond repair, and would be given up: no longer "
-                             "counted in the film's health\n")
-                         : _("roll %s is given up: this key folder no longer counts it when it "
-                             "reports the film's health. Nothing was deleted\n"),
+            job->dry_run ? _("roll %s would be given up: its card would drop out of the film's "
+                             "health, and of the comparison with the receiver's messages\n")
+                         : _("roll %s is given up: in this key folder, its card drops out of the "
+                             "film's health, and of the comparison with the receiver's messages. "
+                             "Nothing was deleted\n"),
             result.number);
     else
         sl_cli_print_wrapped(&c->out, "%s",

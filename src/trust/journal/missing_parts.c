@@ -114,19 +114,19 @@ bool sl_missing_parts_is_damage_accepted(const struct sl_journal *j, const struc
 {
     return sl_findings_is_roll_given_up(j->findings, SL_FOUND_GIVEN_UP_ROLL,
                                         first_entry_of(j, roll)) ||
-           (sl_missing_parts_is_unfinished(roll) && has_mark(j, roll, MARK_DAMAGE));
+           (sl_missing_parts_lacks_only_end(roll) && has_mark(j, roll, MARK_DAMAGE));
 }
 
 bool sl_missing_parts_are_given_up(const struct sl_journal *j, const struct sl_roll *roll)
 {
     return sl_missing_parts_is_damage_accepted(j, roll) ||
-           (sl_missing_parts_is_unfinished(roll) && has_mark(j, roll, MARK_END));
+           (sl_missing_parts_lacks_only_end(roll) && has_mark(j, roll, MARK_END));
 }
 
 sl_rc sl_missing_parts_give_up(const struct sl_journal *j, const struct sl_roll *roll,
                                bool is_damaged, struct sl_err *err)
 {
-    if (!sl_missing_parts_is_unfinished(roll))
+    if (!sl_missing_parts_lacks_only_end(roll))
         return sl_findings_set_roll_given_up(j->findings, SL_FOUND_GIVEN_UP_ROLL,
                                              first_entry_of(j, roll), true, err);
     SL_TRY(set_mark(j, roll, MARK_END, true, err));
@@ -141,9 +141,14 @@ sl_rc sl_missing_parts_stop_accepting_damage(const struct sl_journal *j, const s
                                          first_entry_of(j, roll), false, err);
 }
 
+bool sl_missing_parts_lacks_only_end(const struct sl_roll *roll)
+{
+    return !roll->complete && !roll->lacks_parts;
+}
+
 bool sl_missing_parts_is_unfinished(const struct sl_roll *roll)
 {
-    return roll->locker >= 0 && !roll->complete && !roll->lacks_parts;
+    return roll->locker >= 0 && sl_missing_parts_lacks_only_end(roll);
 }
 
 bool sl_missing_parts_previous_whole_namesake(const struct sl_journal *j,

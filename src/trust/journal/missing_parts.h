@@ -22,6 +22,8 @@ sl_rc sl_missing_parts_give_up(const struct sl_journal *j, const struct sl_roll 
 sl_rc sl_missing_parts_stop_accepting_damage(const struct sl_journal *j, const struct sl_roll *roll,
                                              struct sl_err *err);
 
+/* Without the locker's key, a roll's end is its verdict, so the roll itself may be whole. */
+bool sl_missing_parts_lacks_only_end(const struct sl_roll *roll);
 /* Returns whether the roll is readable, and its offload was only interrupted. */
 bool sl_missing_parts_is_unfinished(const struct sl_roll *roll);
 
