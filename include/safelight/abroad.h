@@ -42,6 +42,7 @@ struct sl_wrap_roll {
     char number[12];
     char name[80]; /* "" if this key cannot read it */
     enum sl_wrap_state state;
+    bool is_away; /* it is neither on the disks here nor in its set's report */
 };
 
 struct sl_wrap_count {
@@ -49,6 +50,7 @@ struct sl_wrap_count {
     uint64_t cards, arrived;
     unsigned spare; /* so many keepers abroad may be lost */
     bool own_cards_only;
+    bool lacks_newest_set; /* none of its keepers was read, so it may have more cards */
 };
 
 struct sl_wrap_keeper_names {
@@ -65,7 +67,8 @@ struct sl_wrap {
     struct sl_wrap_count count;
     struct sl_wrap_roll *rolls; /* those that are missing or given up */
     size_t roll_count;
-    bool unplugged; /* the spare copy rests on the receiver's claim to have unplugged each disk */
+    bool has_report; /* a report on keepers stands, and not only a message about parcels */
+    bool unplugged;  /* the spare copy rests on the receiver's claim to have unplugged each disk */
     struct sl_wrap_keeper_names names;
     uint32_t compared;     /* the disks that are connected here */
     uint32_t read;         /* the keepers that the standing reports name, if they are known here */

@@ -11,12 +11,36 @@
 #include "context/misplaced_files.h"
 #include "context/production.h"
 #include "context/received.h"
+#include "home/standing_messages.h"
 #include "journal/answered.h"
+#include "journal/disk_sets.h"
 #include "journal/missing_parts.h"
 #include "journal/roll_name.h"
 #include "status/health.h"
 #include "status/received_surplus.h"
 #include "transfer/findings.h"
+
+/* No keeper here knows the roll, the receiver has looked for it in vain, and all other disks of its
+ * set are lost. The disks abroad never answer here, so the health alone would wait for them. */
+static bool is_on_no_disk(const struct sl_survey *survey, const struct sl_roll *roll)
+{
+    const struct sl_journal *j = survey->journal;
+    const struct sl_vault *v = j->vault;
+    const unsigned set = sl_disk_sets_of_roll(j, roll);
+    SL_AUTO_CLEAR(standing) messages = { 0 };
+    char code[SL_ARRIVAL_CODE_TEXT];
+
+    if (sl_journal_roll_part(j, roll, 0).held_by != 0 ||
+        sl_standing_load(survey->home, v, &messages, NULL) != SL_OK)
+        return false;
+    const struct sl_standing_message *report = sl_standing_find(&messages, set);
+    sl_arrival_code_compute(v->production, &roll->id, code);
+    if (report == NULL || report->lacks_codes ||
+        sl_closing_count_code(sl_buf_view(&report->codes), code) > 0)
+        return false;
+    return (sl_sets_members(v->keepers, v->keeper_count, set) & ~v->lost &
+            ~sl_disk_sets_answering_keepers(j) & ~sl_standing_keepers_of(v, &report->closing)) == 0;
+}
 
 /* A card that was offloaded twice has two rolls with one name, so only damaged ones are chosen. */
 static sl_rc find_unrepairable_roll(const struct sl_survey *survey, const char *roll_name,
@@ -38,7 +62,7 @@ static sl_rc find_unrepairable_roll(const struct sl_survey *survey, const char *
         match_count++;
         SL_TRY(sl_survey_roll_health(survey, &roll, &health, err));
         SL_TRY(sl_survey_find_roll_loss(survey, &roll, &loss, err));
-        if (!sl_missing_parts_lacks_only_end(&roll) &&
+        if (!sl_missing_parts_lacks_only_end(&roll) && !is_on_no_disk(survey, &roll) &&
             (!loss.is_beyond_repair || sl_journal_is_only_from_parcels(j)))
             continue;
         if (damaged_count++ > 0 && strcmp(roll.number, ret->number) != 0)

@@ -128,7 +128,7 @@ def carried_disks_have_every_card(page, shoot):
     page.choose_folders(shoot.top / "courier")
     page.reads("Every roll of this key has arrived")
     enter(page, shoot, "home", message, "b")
-    page.reads("still here", ".wrong")
+    page.reads("seen here", ".wrong")
 
 
 def two_disks_are_filled_from_parcels(page, shoot):
@@ -173,6 +173,34 @@ def an_unfinished_card_is_missing_until_it_is_given_up(page, shoot):
     page.look("abroad-given-up")
 
 
+def a_late_recovery_record_and_a_second_film_keep_the_disk(page, shoot):
+    top = shoot.top
+    with unplugged(top / "a"):
+        message = shoot.native("receive", "--report", "--home=abroad", codes=(0, 6))["message_all"]
+    shoot.native("keeper", "lost", "b")
+    enter(page, shoot, "home", message)
+    page.reads("marked as lost", ".wrong")
+    page.look("abroad-counts-lost")
+    page.click("undo-loss")
+    answers(page, "all-abroad")
+    (top / "other").mkdir()
+    shoot.native("init", "short", "--home=short", "--need=1", "--locker=camera", "--no-passphrase",
+                 f"--keeper=a={top / 'a'},device=a", f"--keeper=o={top / 'other'},device=o")
+    enter(page, shoot, "home", message)
+    page.reads("it also holds another film", "#abroad")
+    assert "destroy" not in page.text("#abroad")
+    page.look("abroad-other-film")
+    with unplugged(top / "b"), unplugged(top / "c"):
+        shoot.native("person", "new", "--home=helper", "--name=Helper", "--out=helper.card",
+                     "--no-passphrase")
+        shoot.native("invite", "helper.card", "--out=helper.invite")
+        shoot.native("person", "accept", "--home=helper", "helper.invite", "--yes")
+        shoot.native("person", "words", "--way-back", "--home=helper")
+    enter(page, shoot, "home", message)
+    answers(page, "no-recovery-record")
+    page.reads("Update a disk", "#next-steps")
+
+
 def main():
     if why := app.missing():
         print(f"1..0 # SKIP {why}")
@@ -183,7 +211,7 @@ def main():
         return run_cases("app_wrap", [
             stale_disks_lack_a_card_that_is_named, carried_disks_have_every_card,
             two_disks_are_filled_from_parcels, an_unfinished_card_is_missing_until_it_is_given_up,
-            *checks,
+            a_late_recovery_record_and_a_second_film_keep_the_disk, *checks,
         ], page, Shoot(pathlib.Path(top)), short=[carried_disks_have_every_card, *checks])
 
 

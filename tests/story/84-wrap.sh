@@ -169,4 +169,9 @@ rm -rf homes/stranger
 that "a_locker__is_granted_to_nobody" ungranted_locker
 that "  so_another_locker's_reader_is_no_key" yields 0 "said('no-key-abroad')" \
     as archivist receive --report
+that "a_reader__is_granted_it" as stranger locker grant sound editor.card
+that "  but_has_written_nothing" yields 0 "said('no-key-abroad')" as archivist receive --report
+has_written() { as editor person accept editor.invite --yes && as editor person words --way-back; }
+that "  and_then_does" has_written
+that "  and_counts" yields 0 "not said('no-key-abroad')" as archivist receive --report
 the_end

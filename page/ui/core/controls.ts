@@ -78,7 +78,7 @@ export function fileButton(id: string, text: string, take: (files: File[]) => un
         make("input", { id, type: "file", hidden: "", autocomplete: "off", multiple, onchange }));
 }
 
-interface StateCard {
+export interface StateCard {
     sign: [Icon, Tone];
     title: Content;
     text: Content;

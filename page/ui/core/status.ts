@@ -175,11 +175,12 @@ export interface CopyTable {
     incomplete: boolean;
 }
 
-/** What the receiver's last whole message reported (WRAP-6). */
+/** What the receiver's standing messages report (WRAP-6). */
 export interface AbroadCount {
     cards: number;
     arrived: number;
     own_cards_only: boolean;
+    lacks_newest_set?: boolean;
     spare: number;
     time: number;
 }

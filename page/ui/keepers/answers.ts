@@ -59,6 +59,7 @@ export interface KeepersAnswers extends Record<SetJob, ChangedSet> {
     "add-server": Filled;
     "fill-keeper": Filled;
     "lose-keeper": Answer & { must_ask?: boolean };
+    "undo-loss": Answer;
     "confirm-asked": Answer;
     "keeper-country": Answer;
     "give-up-roll": Answer;

@@ -23,7 +23,7 @@ export async function decide(key: Key, job: Decision, number: string, reason: ()
     const view = () => [heading(decisionLabel(job)), big(reason()),
         warning(job === "give-up-entries"
             ? _("Nothing is deleted, but the film's health will no longer count these entries.")
-            : _("Nothing is deleted, but the film's health will no longer count this roll."))];
+            : _("Nothing is deleted. But this card drops out of the film's health, and out of the comparison with the receiver's messages."))];
     return await question<boolean>("settle-roll",
         (done) => [view(), confirmOrCancel(decisionLabel(job), done)]) &&
         runKeeperChange(job, { id: number }, key);

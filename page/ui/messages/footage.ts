@@ -109,12 +109,13 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("This message reports no roll as arrived. If it asks for parcels, go back and choose “Make lost parcels again”.")],
     "arrival-code-missing": () =>
         [_("This has no code. A code has ten digits, and only the receiver sees it. A roll's number is not enough.")],
-    "no-whole-roll": () => [_("No complete roll was found on these disks.")],
     "rolls-not-whole": () => [_("Some rolls are not complete on these disks.")],
     "message-old": () =>
         [_("A newer message was entered already, so ask the receiver for a new one.")],
     "message-from-here": () =>
-        [_("This message was made from a disk that is still here, so it does not count.")],
+        [_("This message counts a disk that was seen here or marked as lost. Once the disks are abroad, ask the receiver for a new message.")],
+    "message-counts-lost": () =>
+        [_("This message counts “%s”, which is marked as lost. Ask the receiver for a message without it."), "keeper"],
     "message-foreign": () =>
         [_("This message belongs to another film or was changed, so ask for it again as a file.")],
     "cut-request-cut-off": () =>
@@ -155,7 +156,7 @@ export const FOOTAGE_SENTENCES: Sentences = {
     "parcels-not-ready": () =>
         [_("Some parcels must be downloaded or extracted first. If that fails, remove their files and try again, to get the numbers for the sender.")],
     "no-key-abroad": () =>
-        [_("Rolls that no key known here opens: %s. Ask the administrator to give somebody abroad access to them, with the sender's disks plugged in. The next parcels then bring the key."), "count"],
+        [_("Rolls that no key known here opens: %s. Ask the administrator to give you access to them, with the sender's disks plugged in. The next parcels then bring the key."), "count"],
     "parcels-partial": () => [_("The parcels have brought only part of the film so far.")],
     "not-in-parcels": () =>
         [_("Some of this footage has not come in parcels. Ask the sender for it.")],

@@ -52,7 +52,8 @@ interface Received {
     closing?: string;
     /** Only if the keepers were read instead of parcels. */
     keepers?: {
-        read: string[], incomplete: string[], unproved: string[], spare: number, unplugged: boolean,
+        read: string[], incomplete: string[], unproved: string[], other_sets: string[],
+        spare: number, unplugged: boolean,
     };
 }
 
@@ -60,19 +61,26 @@ interface Received {
 export interface ComparedRoll {
     number: string;
     name?: string;
-    reason?: "not-reported" | "unfinished" | "unconfirmed";
+    reason?: "not-reported" | "in-spool" | "unfinished" | "unconfirmed";
+    /** It is neither on the disks here nor in its set's report. */
+    away?: boolean;
 }
 
-/** A whole message, compared with the cards on the connected disks (WRAP-5). */
+/** The standing messages, compared with the cards that this key knows (WRAP-5). */
 export interface Comparison extends AbroadCount {
     answer: "cards-missing" | "one-copy" | "no-key" | "stale" | "own-cards-only" | "no-disk" |
-        "journal-incomplete" | "all-abroad";
+        "journal-incomplete" | "kit-spool" | "no-recovery-record" | "parcels-only" | "all-abroad";
+    has_report: boolean;
     unplugged: boolean;
     missing: ComparedRoll[];
     given_up: ComparedRoll[];
     compared: string[];
     not_compared: string[];
     read: string[];
+    report_again: string[];
+    disks_needed: number;
+    person?: string;
+    other_films: { keeper: string, film?: string }[];
     withdrawn: number;
     lost_parcels: number;
 }

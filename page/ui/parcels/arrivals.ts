@@ -47,11 +47,12 @@ export function receiveButton(kind = "") {
 
 /** @param numbers such as "3,4,6-9" */
 export function lateParcelRow(series: string, numbers: string) {
-    const file = `${series}-${String(parseInt(numbers, 10)).padStart(6, "0")}.bin`;
+    const beginning = `${series}-${String(parseInt(numbers, 10)).padStart(6, "0")}`;
     return row(tile("parcel", "warn"),
         say(/\D/.test(numbers) ? _("The parcels with the numbers %s are missing")
             : _("Parcel number %s is missing"), numbers),
-        say(_("Look for the file %s. If it does not come, ask the sender."), file));
+        say(_("Look for a file whose name begins with %s. If it does not come, ask the sender."),
+            beginning));
 }
 
 export function lateParcels({ late_parcels: late = [] }: SavedFilm): Content {

@@ -35,14 +35,20 @@ function isAccepted(answer: CodesAnswer) {
 }
 
 /** The form stays on the screen, so that one wrong digit can be corrected. */
-function askCodes(key: Key, refusal?: CodesAnswer) {
-    let answer = refusal, busy = false;
-    const verify = async (message: Blob, done: (accepted: Entered) => void) => {
-        [answer, busy] = [undefined, true];
+function askCodes(key: Key, refusal?: Entered) {
+    let refused = refusal, busy = false;
+    const verify = async (message: Blob, done: (accepted: Entered) => void, found?: string) => {
+        [refused, busy] = [undefined, true];
         draw();
-        const entered = await enter(message, key);
-        [answer, busy] = [entered.answer, false];
-        return isAccepted(answer) ? done(entered) : draw();
+        const undone = found ? await run("undo-loss", { keeper: found }, key) : undefined;
+        const entered = undone?.exit ? { message, answer: undone } : await enter(message, key);
+        [refused, busy] = [entered, false];
+        return isAccepted(entered.answer) ? done(entered) : draw();
+    };
+    const undoButton = ({ message, answer }: Entered, done: (accepted: Entered) => void) => {
+        const keeper = String(answer.error_message?.values?.keeper);
+        return failedWith(answer, "message-counts-lost") && actions(button("undo-loss",
+            say(_("“%s” is safe abroad"), keeper), () => verify(message, done, keeper)));
     };
     return question<Entered | Back>("parcels-codes", (done) => form("codes-form",
         () => busy || verify(new Blob([typed("codes")]), done),
@@ -52,7 +58,7 @@ function askCodes(key: Key, refusal?: CodesAnswer) {
             { required: true, rows: 4, dir: "ltr", maxlength: 1_000_000 }),
         !busy && fileButton("message", _("Choose the message as a file"),
             ([file]) => verify(file, done)),
-        wrong(answer && problemText(answer)),
+        wrong(refused && problemText(refused.answer)), refused && undoButton(refused, done),
         busy ? soft(_("One moment.")) : actions(submit(_("Continue")), back(done))));
 }
 
@@ -70,9 +76,9 @@ function enteredView(key: Key, answer: CodesAnswer,
                 : say(_("Rolls confirmed as arrived: %s"), rolls.length),
         whole && abroadFacts(whole), button("done", _("Continue"), () => done("done"), "main")),
         whole ? comparisonCard(whole, done) : abroad &&
-            warning(_("This message is cut off, changed, or from an older Safelight, so it does not show whether every card is abroad.")),
+            warning(_("This message is cut off or changed. Keep your disks, and ask for the whole message as a file.")),
         requestNotes(request), warningNotes(answer),
-        others.length > 0 && big(say(
+        others.length > 0 && (!whole || whole.own_cards_only) && big(say(
             _("Codes that this key does not know: %s. Pass the message on to the other senders."),
             others.length)),
         again && [big(_("The receiver still waits for these parcels:"), " ", readOut(again)),
@@ -97,7 +103,7 @@ export async function enterCodes(firstKey: Key): Promise<string[]> {
         moment();
         entered = await enter(message, key);
         if (!isAccepted(entered.answer))
-            entered = await askCodes(key, entered.answer);
+            entered = await askCodes(key, entered);
     }
     return [];
 }

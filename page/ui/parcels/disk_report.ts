@@ -37,11 +37,11 @@ function runningView(started: Run, done: (one?: Run) => undefined) {
 
 function resultView(one: Run, answer: AnswerOf<"receive-keepers">, done: () => void) {
     const { keepers } = answer, close = button("done", _("Done"), done);
-    if (!keepers || !answer.closing || answer.code === "missing")
+    if (!keepers || !answer.closing)
         return [heading(_("The work was not finished")),
             wrong(one.stopped ? whoStopped(one) : problemText(answer)),
             warningNotes(answer), details([answer.error]), close];
-    const { read, incomplete, unproved, spare } = keepers;
+    const { read, incomplete, unproved, spare, other_sets: otherSets } = keepers;
     return [
         pageHead(_("Send this message only if these disks are abroad"),
             facts(read.length > 0 && say(_("Disks read: %s"), listed(read)),
@@ -55,7 +55,10 @@ function resultView(one: Run, answer: AnswerOf<"receive-keepers">, done: () => v
         spare === 0 && incomplete.length + unproved.length === 0 && warning(
             _("One dead disk would lose footage. Connect or add another disk, and make the message again.")),
         warningNotes(answer, ...EXPLAINED),
-        big(_("Only the sender can see whether a card is missing.")),
+        big(otherSets.length > 0
+            ? say(_("The film also has the disks %s. Make a message for each set of disks, and send them all."),
+                listed(otherSets))
+            : _("Only the sender can see whether a card is missing.")),
         make("div two parcel-report", {}, reportPanel(answer, "main"), numberedSteps(
             [_("Send the message"), _("It contains no names.")],
             [_("Save the whole film, and play it"),

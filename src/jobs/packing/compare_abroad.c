@@ -102,6 +102,7 @@ static void describe_keepers(const struct sl_packing *run, const struct sl_wrap_
         reported_sets |= run->record.messages.at[i].slots;
         ret->unplugged |= run->record.messages.at[i].closing.unplugged;
     }
+    ret->has_report = (reported_sets & ~(1u << SL_STANDING_PARCELS)) != 0;
     /* Without a report, any disk of the set that is not here may be abroad. */
     ret->report_again =
         (sl_sets_disks(v->keepers, v->keeper_count, unsettled_sets) & ret->read) |
@@ -120,6 +121,7 @@ static uint32_t describe_rolls(const struct sl_compared_rolls *rolls,
         struct sl_wrap_roll *to = &ret->rolls[ret->roll_count];
         facts[i] = roll->facts;
         to->state = sl_verdict_classify_roll_abroad(&roll->facts);
+        to->is_away = roll->is_away && roll->has_report && !roll->facts.has_code;
         memcpy(to->number, roll->number, sizeof to->number);
         memcpy(to->name, roll->name, sizeof to->name);
         ret->roll_count += to->state >= SL_WRAP_ROLL_GIVEN_UP;

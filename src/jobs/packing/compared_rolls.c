@@ -62,6 +62,7 @@ static sl_rc add_rolls_of_journal(const struct sl_journal *j, struct sl_compared
         const struct sl_roll from = sl_journal_roll_at(j, i);
         struct sl_compared_roll roll = { .id = from.id, .set = sl_disk_sets_of_roll(j, &from) };
         SL_TRY(sl_source_describe_card(j, &from, &roll.facts, err));
+        roll.is_away = sl_journal_roll_part(j, &from, 0).held_by == 0;
         if (from.locker >= 0)
             memcpy(roll.name, from.name, sizeof roll.name);
         SL_TRY(add_roll(ret, j->vault, &roll, from.number, err));
@@ -124,6 +125,9 @@ sl_rc sl_compared_rolls_of_journal(const struct sl_production *prod, const struc
     if (recall && lacks_entries(j))
         SL_TRY(sl_journal_load_all_ever_seen(prod->home, prod->vault, &prod->reporter, &recalled,
                                              err));
+    ret->lacks_newest_set = (sl_disk_sets_answering_keepers(j) &
+                             sl_sets_members(j->vault->keepers, j->vault->keeper_count,
+                                             sl_disk_sets_read(j).current)) == 0;
     SL_TRY(add_rolls_of_journal(recalled != NULL ? recalled : j, ret, err));
     return recall ? add_own_rolls(prod, ret, err) : SL_OK;
 }
@@ -200,6 +204,7 @@ static void complete_facts(struct sl_compared_roll *roll, const struct sl_parcel
                           !sl_parcel_record_find_roll(record, roll->number)->is_reported;
 
     roll->facts.has_code = is_typed || is_in_any_message(messages, roll);
+    roll->has_report = report != NULL;
     if (report != NULL)
         roll->facts.report = (struct sl_wrap_report_facts){
             .has_code = report->lacks_codes ? is_typed : has_code(report, roll),
@@ -214,7 +219,7 @@ static void complete_facts(struct sl_compared_roll *roll, const struct sl_parcel
 struct sl_wrap_count sl_compared_rolls_count(struct sl_compared_rolls *rolls,
                                              const struct sl_parcel_record *record, int64_t now)
 {
-    struct sl_wrap_count count = { 0 };
+    struct sl_wrap_count count = { .lacks_newest_set = rolls->lacks_newest_set };
 
     for (size_t i = 0; i < record->messages.count; i++)
         if (record->messages.at[i].closing.time_ms / 1000 > count.time)

@@ -13,6 +13,8 @@ struct sl_compared_roll {
     char name[SL_ROLL_NAME_TEXT];    /* "" if this key cannot read it */
     char code[SL_ARRIVAL_CODE_TEXT]; /* never to be shown (ARRIVAL-2) */
     unsigned set;                    /* 0: unknown */
+    bool is_away;                    /* no keeper that answers knows it */
+    bool has_report;                 /* one stands for its set */
     size_t earlier_twins;            /* finished rolls with the same id, which need a code each */
     struct sl_wrap_roll_facts facts;
 };
@@ -21,6 +23,7 @@ struct sl_compared_rolls {
     struct sl_compared_roll *at;
     size_t count, capacity;
     bool may_hide_roll; /* part of the journal is missing */
+    bool lacks_newest_set;
 };
 void sl_compared_rolls_clear(struct sl_compared_rolls *rolls);
 

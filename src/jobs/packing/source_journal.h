@@ -20,7 +20,7 @@ sl_rc sl_source_find_journal_roll(const struct sl_source *source, const struct s
 /* Returns whether the roll is known to hold only proxy clips. */
 bool sl_source_holds_proxy_clips(const struct sl_roll *roll);
 
-/* Returns how a roll counts for the question whether the film is abroad. Nothing is reported yet. */
+/* Returns how a roll counts for the question whether the film is abroad, before any message. */
 sl_rc sl_source_describe_card(const struct sl_journal *j, const struct sl_roll *roll,
                               struct sl_wrap_roll_facts *ret, struct sl_err *err);
 /* Returns whether this control entry is a recovery record that would bring its person back. */

@@ -42,7 +42,7 @@ struct sl_receive_run {
     uint32_t read_keepers; /* for a report: those that answered */
     uint32_t read_sets;    /* bit n: one of them is a disk of set n */
     size_t missing_rolls;  /* rolls of which more is expected */
-    size_t absent_rolls;   /* rolls that the sender may have chosen not to send */
+    size_t absent_rolls;   /* rolls that the sender may have chosen not to send, or of other sets */
     bool is_source_gone;
     bool must_download, must_extract; /* a needed parcel is in the source, but not readable yet */
     bool has_unread_parcels;          /* of a series that nothing else identifies */

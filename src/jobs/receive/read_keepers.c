@@ -56,7 +56,6 @@ static sl_rc read_roll(struct sl_receive_run *run, const struct sl_unplugged_dis
     struct sl_wrap_reading *reading = &run->result->keepers;
     struct sl_wrap_roll_facts facts;
     struct sl_roll_copies copies = { .packs = roll.packs };
-    const struct sl_vault *v = run->prod.vault;
     const uint32_t set = 1u << sl_disk_sets_of_roll(run->journal, &roll);
     /* A server may have the rolls of other sets, but its one copy must not count for this set. */
     const bool is_covered = run->read_sets == 0 || (run->read_sets & set) != 0;
@@ -72,8 +71,7 @@ static sl_rc read_roll(struct sl_receive_run *run, const struct sl_unplugged_dis
     if (!sl_receive_has_code(run, index)) {
         const bool is_missing = facts.is_card && facts.is_trusted && !facts.is_given_up;
         run->missing_rolls += is_missing && is_covered;
-        if (is_missing && !is_covered)
-            reading->other_sets |= sl_sets_disks(v->keepers, v->keeper_count, set) & ~v->lost;
+        run->absent_rolls += is_missing && !is_covered;
         reading->incomplete |= is_missing && facts.is_finished ? copies.incomplete : 0;
         return SL_OK;
     }
@@ -97,6 +95,11 @@ static void note_answering_keepers(struct sl_receive_run *run)
         run->read_sets |= 1u << sl_sets_number_of(&v->keepers[i]);
     }
     run->read_sets &= ~(1u << SL_SET_EVERY);
+    const struct sl_disk_sets sets = sl_disk_sets_read(run->journal);
+    if (run->read_sets != 0)
+        run->result->keepers.other_sets =
+            ~v->lost & sl_sets_disks(v->keepers, v->keeper_count,
+                                     (sets.closed | sets.in_use) & ~run->read_sets);
 }
 
 sl_rc sl_receive_read_keepers(struct sl_receive_run *run, struct sl_err *err)

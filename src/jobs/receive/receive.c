@@ -249,7 +249,7 @@ static sl_rc report_on_keepers(struct sl_receive_run *run, struct sl_err *err)
         return sl_fail_as(err, SL_E_RETRY, SL_TAG("rolls-not-whole"),
                           _("some rolls are not whole at the connected keepers, so the message "
                             "leaves them out"));
-    if (run->result->keepers.other_sets != 0)
+    if (run->absent_rolls > 0)
         return sl_fail_as(err, SL_E_RETRY, SL_TAG("rolls-not-whole"),
                           _("the message leaves out the cards of another set of disks"));
     return SL_OK;

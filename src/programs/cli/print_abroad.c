@@ -52,13 +52,14 @@ static void write_keepers(struct sl_json_writer *writer, const char *key,
 
 void sl_cli_print_count_abroad(struct sl_cli_out *o, const struct sl_wrap_count *count)
 {
-    sl_cli_print_wrapped(o,
-                         count->own_cards_only
-                             ? _("Abroad: %ju of %ju cards from this key, %s, on %.10s.\n")
-                             : _("Abroad: %ju of %ju cards, %s, on %.10s.\n"),
-                         (uintmax_t)count->arrived, (uintmax_t)count->cards,
-                         count->spare > 0 ? _("with a spare copy") : _("in one copy"),
-                         sl_cli_format_local_time(count->time).text);
+    sl_cli_print_wrapped(
+        o,
+        count->own_cards_only     ? _("Abroad: %ju of %ju cards from this key, %s, on %.10s.\n")
+        : count->lacks_newest_set ? _("Abroad: %ju of %ju cards seen so far, %s, on %.10s.\n")
+                                  : _("Abroad: %ju of %ju cards, %s, on %.10s.\n"),
+        (uintmax_t)count->arrived, (uintmax_t)count->cards,
+        count->spare > 0 ? _("with a spare copy") : _("in one copy"),
+        sl_cli_format_local_time(count->time).text);
 }
 
 void sl_cli_json_count_abroad(struct sl_json_writer *writer, const struct sl_wrap_count *count)
@@ -66,6 +67,8 @@ void sl_cli_json_count_abroad(struct sl_json_writer *writer, const struct sl_wra
     sl_json_put_u64(writer, "cards", count->cards);
     sl_json_put_u64(writer, "arrived", count->arrived);
     sl_json_put_bool(writer, "own_cards_only", count->own_cards_only);
+    if (count->lacks_newest_set)
+        sl_json_put_bool(writer, "lacks_newest_set", true);
     sl_json_put_u64(writer, "spare", count->spare);
     sl_json_put_i64(writer, "time", count->time);
 }
@@ -88,12 +91,15 @@ static void ask_for_report(struct sl_cli_out *o, const struct sl_wrap *wrap)
                  wrap->disks_needed);
 }
 
+/* During a shoot there is no report yet, and the disks abroad come later. */
 static void ask_for_parcels(struct sl_cli_out *o, const struct sl_wrap *wrap)
 {
+    sl_cli_print(o, "%s", _("  send what is not abroad yet: safelight send --parcels DIR\n"));
+    if (!wrap->has_report)
+        return;
     sl_cli_print(
         o, "%s",
-        _("  send what is not abroad yet: safelight send --parcels DIR\n"
-          "  the receiver stores it, and runs for each disk: safelight keeper fill NAME\n"));
+        _("  the receiver stores it, and runs for each disk: safelight keeper fill NAME\n"));
     ask_for_report(o, wrap);
 }
 
@@ -101,7 +107,7 @@ static void ask_for_parcels(struct sl_cli_out *o, const struct sl_wrap *wrap)
 static void print_missing_cards(struct sl_cli_out *o, const struct sl_wrap *wrap)
 {
     struct name_list list = { "" };
-    bool is_any_waiting = false;
+    bool is_any_waiting = false, is_any_away = false;
 
     for (size_t i = 0, count = 0; i < wrap->roll_count && count <= MISSING_NAMED_MAX; i++)
         if (wrap->rolls[i].state != SL_WRAP_ROLL_GIVEN_UP)
@@ -128,14 +134,18 @@ static void print_missing_cards(struct sl_cli_out *o, const struct sl_wrap *wrap
                          _("  %s is unfinished; back its card up again, or give it up with the "
                            "film's key\n"),
                          name.text);
+        else if (roll->state == SL_WRAP_ROLL_NOT_REPORTED && roll->is_away)
+            is_any_away = true;
         else if (roll->state == SL_WRAP_ROLL_NOT_REPORTED && o->verbose)
             sl_cli_print(o, "  %s\n", name.text);
     }
     if (is_any_waiting)
         ask_for_parcels(o, wrap);
-    if (is_any_waiting && wrap->read != 0 && !wrap->count.own_cards_only)
+    if (is_any_away)
         sl_cli_print(o, "%s",
-                     _("  if no disk has a card any more: safelight repair --lost ROLL\n"));
+                     _("  some are only on disks that are not here; if those are gone, run: "
+                       "safelight keeper lost NAME\n"
+                       "  and then give each of these cards up: safelight repair --lost ROLL\n"));
 }
 
 static uint32_t print_other_films(struct sl_cli_out *o, const struct sl_wrap *wrap)
@@ -203,7 +213,7 @@ static const char *describe_no(enum sl_wrap_answer answer)
                  "  the receiver runs for each disk: safelight keeper fill NAME\n");
     case SL_WRAP_NO_KEY:
         return _("Keep your disks: no key known abroad opens every card.\n"
-                 "  give the receiver access: safelight grant\n");
+                 "  give the receiver access: safelight locker grant LOCKER CONTACT\n");
     case SL_WRAP_STALE:
         return _("Keep your disks: a message about the disks abroad is out of date, or a clock is "
                  "wrong.\n");
@@ -261,6 +271,8 @@ static void write_rolls(struct sl_json_writer *writer, const struct sl_wrap *wra
                                : roll->state == SL_WRAP_ROLL_IN_SPOOL    ? "in-spool"
                                : roll->state == SL_WRAP_ROLL_UNCONFIRMED ? "unconfirmed"
                                                                          : "not-reported");
+        if (!given_up)
+            sl_json_put_bool(writer, "away", roll->is_away);
         sl_json_end(writer);
     }
     sl_json_end(writer);
@@ -299,6 +311,7 @@ static void write_answer(struct sl_json_writer *writer, const struct sl_wrap *wr
     if (wrap->answer == SL_WRAP_NOT_WHOLE)
         return;
     sl_cli_json_count_abroad(writer, &wrap->count);
+    sl_json_put_bool(writer, "has_report", wrap->has_report);
     sl_json_put_bool(writer, "unplugged", wrap->unplugged);
     write_rolls(writer, wrap, false);
     write_rolls(writer, wrap, true);
@@ -359,10 +372,10 @@ void sl_cli_print_keepers_read(struct sl_cli_out *o, const struct sl_wrap_readin
                              _("one dead disk would lose footage; connect or add another disk of "
                                "the same set, and make the message again\n"));
     if (reading->other_sets != 0)
-        sl_cli_print_wrapped(
-            o,
-            _("other cards are on %s; make a message for each set of disks, and send them all\n"),
-            list_keepers(&reading->names, reading->other_sets).text);
+        sl_cli_print_wrapped(o,
+                             _("the film also has the disks %s; make a message for each set of "
+                               "disks, and send them all\n"),
+                             list_keepers(&reading->names, reading->other_sets).text);
     sl_cli_print_wrapped(o, "%s",
                          _("Send the message only if all of these are abroad. Only the sender can "
                            "see whether a card is missing.\n"));
