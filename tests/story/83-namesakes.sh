@@ -113,4 +113,33 @@ that "the_originals__follow" arrives
 that "  the_first_into_that_folder" has_both monday abroad/B001
 that "  the_second_into_its_own" test -f "abroad/B001~2/$clips/C0002.MP4"
 that "  with_its_proxy" cmp tuesday/M4ROOT/SUB/* "abroad/B001~2/$clips/Proxy/C0002.MP4"
+
+# A card that is not formatted continues on a second set, so two rolls have the same first clip.
+two_sets() {
+    mkdir disks/e disks/f disks/g disks/h drawer &&
+        as owner init long --need 1 --locker camera --no-passphrase \
+            --keeper "e=$work/disks/e,device=e" --keeper "f=$work/disks/f,device=f" &&
+        copy_key as owner &&
+        as owner keeper add --new-set "g=$work/disks/g,device=g" "h=$work/disks/h,device=h" \
+            --in-advance --out both.kit --new-no-passphrase && mv disks/[e-h] drawer &&
+        card early && with ef 0 as set offload early --to camera --roll C001 --kit both.kit &&
+        cp -a early late && clip "late/$clips/C0002.MP4" 1 && sleep 1 &&
+        with gh 0 as set offload late --to camera --roll C001 --kit both.kit
+}
+with() { # DISKS CODE COMMAND...
+    mv drawer/["$1"] disks && shift && leaves "$@"
+    passed=$?
+    mv disks/[e-h] drawer && return $passed
+}
+saves() { # WHAT FOLDER DISKS:CODE...
+    what=$1 film=$2 && shift 2
+    for step; do with "${step%:*}" "${step#*:}" as owner restore "$what" "$film" || return 1; done
+    has_clip early "$film/C001" && test ! -e "$film/C001/$clips/C0002.MP4" &&
+        cmp "late/$clips/C0002.MP4" "$film/C001~2/$clips/C0002.MP4"
+}
+that "the_story__has_one_card_on_two_sets" two_sets
+that "sets_that_list_only_their_own_roll__share_no_folder" saves --all apart e:6 g:6 eg:0
+that "a_closed_set__is_listed_by_the_next" with efgh 0 as owner keeper fill --close-set
+that "the_film__is_saved_from_the_newer_set_first" saves --all film g:6 e:6 g:0
+that "  and_so_is_a_locker_with_its_proxy_rolls" saves camera locker g:4 e:6 g:0
 the_end

@@ -85,6 +85,7 @@ sl_rc sl_folder_owner_add_roll(struct sl_name_index *files, const struct sl_rest
 struct walk {
     const struct sl_os *os;
     int dest;
+    size_t top_bytes; /* of the examined folder's path */
     const struct sl_name_index *files;
     struct sl_folder_content *content;
     struct sl_paged pending; /* the folders to visit: each has a length (size_t), then its path */
@@ -205,6 +206,7 @@ static sl_rc queue_folder(struct walk *w, const char *path, struct sl_err *err)
  * was stopped leaves them. */
 static sl_rc examine_entries(struct walk *w, const char *folder, struct sl_err *err)
 {
+    const bool has_manifests = strcasecmp(folder + w->top_bytes, "/ascmhl") == 0;
     size_t files = 0;
     const struct sl_os *os = w->os;
     struct sl_os_entry entry;
@@ -226,8 +228,10 @@ static sl_rc examine_entries(struct walk *w, const char *folder, struct sl_err *
             w->content->has_checksums |= strcasecmp(entry.name, "ascmhl") == 0;
             SL_TRY(queue_folder(w, path, err));
         } else if (S_ISREG(st.st_mode) && st.st_size > 0) {
+            const uint64_t known_before = w->known_bytes;
             files++;
             SL_TRY(examine_file(w, path, &st, err));
+            w->content->has_unknown_manifest |= has_manifests && w->known_bytes == known_before;
         }
     }
     return got < 0 ? fail_unless_forbidden(folder, err) : SL_OK;
@@ -253,9 +257,12 @@ sl_rc sl_folder_owner_examine(const struct sl_os *os, int dest, const char *path
                               const struct sl_name_index *files, struct sl_folder_content *ret,
                               struct sl_err *err)
 {
-    struct walk w = {
-        .os = os, .dest = dest, .files = files, .content = ret, .pending.pager = files->rows.pager
-    };
+    struct walk w = { .os = os,
+                      .dest = dest,
+                      .top_bytes = strlen(path),
+                      .files = files,
+                      .content = ret,
+                      .pending.pager = files->rows.pager };
 
     const sl_rc rc = walk_folders(&w, path, err);
     sl_paged_clear(&w.pending);

@@ -16,6 +16,7 @@ struct sl_folder_share {
 struct sl_folder_content {
     struct sl_folder_share *shares; /* the caller's array, by card, all zero at first */
     bool has_files, has_checksums;
+    bool has_unknown_manifest; /* its ascmhl folder has a file that is in none of the cards */
 };
 
 /* Returns an empty index of the cards' files. Build it after the last roll. */

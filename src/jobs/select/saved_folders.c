@@ -29,6 +29,7 @@ struct card { /* the rolls that share a folder */
     char usual[SL_SELECTION_FOLDER_TEXT], chosen[SL_SELECTION_FOLDER_TEXT];
     struct sl_folder_share share; /* in the chosen folder */
     bool is_due, is_listed;
+    bool is_whole;  /* it is due with all its files, among them its checksum manifests */
     bool has_proxy; /* in any of the folders */
 };
 
@@ -156,7 +157,11 @@ static sl_rc join_card(const struct chooser *c, struct namesakes *n, struct memb
         *card = (struct card){ .roll = roll, .is_listed = true };
         memcpy(card->usual, roll.name, sizeof roll.name);
     }
-    if (!is_due(c, m) || card->is_due)
+    if (!is_due(c, m))
+        return SL_OK;
+    card->is_whole |=
+        !c->selection->proxies && sl_selection_roll_at(c->selection, position_of(c, m)).all_files;
+    if (card->is_due)
         return SL_OK;
     SL_TRY(
         sl_selection_get_restore_args(c->sl, c->prod, c->selection, position_of(c, m), &item, err));
@@ -182,12 +187,22 @@ static bool has_better_claim(const struct card *card, struct sl_folder_share sha
     return share.bytes != other.bytes ? share.bytes > other.bytes : is_usual;
 }
 
-static struct card *find_owner(const struct namesakes *n, const char *folder)
+/* A card that was not formatted shares clips with its other rolls, which the connected keepers may
+ * not list. Only the checksum manifests then show whose folder it is. */
+static bool may_own_folder(const struct card *card, struct sl_folder_share share,
+                           const struct sl_folder_content *content)
+{
+    return share.bytes > 0 && (share.has_generated || !content->has_unknown_manifest ||
+                               !card->is_whole || !card->is_listed);
+}
+
+static struct card *find_owner(const struct namesakes *n, const struct sl_folder_content *content,
+                               const char *folder)
 {
     size_t best = NONE;
 
     for (size_t i = 0; i < n->card_count; i++)
-        if (n->shares[i].bytes > 0 &&
+        if (may_own_folder(&n->cards[i], n->shares[i], content) &&
             (best == NONE || has_better_claim(&n->cards[i], n->shares[i], folder, &n->cards[best],
                                               n->shares[best], folder)))
             best = i;
@@ -209,12 +224,12 @@ static sl_rc examine_folder(const struct chooser *c, struct namesakes *n,
     SL_TRY(sl_folder_owner_examine(os, c->dest.fd, folder->path, files, &content, err));
     for (size_t i = 0; i < n->card_count; i++)
         n->cards[i].has_proxy |= n->shares[i].has_proxy;
-    struct card *owner = find_owner(n, folder->path);
+    struct card *owner = find_owner(n, &content, folder->path);
     if (owner == NULL) {
         /* An ascmhl folder shows a namesake that the connected keepers do not list. That folder
          * is still empty if the namesake's restore was stopped. */
         const bool has_unlisted_card =
-            content.has_checksums && n->cards[0].is_listed && c->job->is_due != NULL;
+            content.has_checksums && n->cards[0].is_listed && n->cards[0].is_whole;
         folder->is_taken = content.has_files && (n->card_count > 1 || has_unlisted_card);
         return SL_OK;
     }
@@ -268,6 +283,19 @@ static bool take_if_free(const struct namesakes *n, struct card *card, const cha
         return false;
     (void)snprintf(card->chosen, sizeof card->chosen, "%s", path);
     return true;
+}
+
+/* An older set of disks does not list A001~2, whose folder may have clips of A001 and no checksum
+ * manifest: its restore was stopped, or it has proxy clips. */
+static bool may_be_in_later_rolls_folder(const struct namesakes *n, const struct card *card)
+{
+    const char *slash = strchr(card->chosen, '/');
+
+    for (const struct card *other = n->cards; other < n->cards + n->card_count; other++)
+        if (other->roll.locker == card->roll.locker &&
+            strcmp(other->roll.name, slash != NULL ? slash + 1 : card->chosen) == 0)
+            return false;
+    return card->is_whole && !card->share.has_generated;
 }
 
 static void take_another_folder(const struct chooser *c, const struct namesakes *n,
@@ -325,13 +353,14 @@ static sl_rc choose_for_namesakes(const struct chooser *c, struct namesakes *n, 
         return SL_OK;
     for (size_t i = 0; i < n->member_count; i++)
         SL_TRY(join_card(c, n, &n->members[i], err));
-    if (n->card_count == 1 && n->folder_count == 1 && c->job->is_due == NULL &&
+    if (n->card_count == 1 && n->folder_count == 1 && !n->cards[0].is_whole &&
         strcmp(n->cards[0].usual, n->folders[0].path) == 0)
         return SL_OK;
     SL_TRY(examine_folders(c, n, err));
     for (struct card *card = n->cards; card < n->cards + n->card_count; card++)
-        if (card->is_due && card->chosen[0] == '\0')
-            (void)take_if_free(n, card, card->usual);
+        if (card->is_due && (card->chosen[0] == '\0' || may_be_in_later_rolls_folder(n, card)) &&
+            take_if_free(n, card, card->usual))
+            card->share = (struct sl_folder_share){ 0 };
     for (struct card *card = n->cards; card < n->cards + n->card_count; card++)
         if (card->is_due && card->chosen[0] == '\0')
             take_another_folder(c, n, card);
