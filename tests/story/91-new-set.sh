@@ -56,6 +56,8 @@ that "  which_is_for_the_new_disks" fails 0 "writes to the keepers: d e f" as ma
 only de
 that "a_member__finds_the_set" as friend keeper choose d "$work/keepers/d"
 that "the_new_kit__backs_up" shoot copy.kit A002
+that "the_old_kit__names_the_new_one_in_status" says "new kit" as laptop status --kit "$kit.kit"
+that "  and_in_send" says "new kit" as laptop send --kit "$kit.kit"
 that "a_new_disk__lists_the_old_roll" says A001 as friend ls camera
 that "  and_names_its_disks" heard "connect 1 of: 'a', 'b', 'c'" # SHOOT-6
 that "restore__names_the_disks_of_a_roll" \

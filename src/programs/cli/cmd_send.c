@@ -206,6 +206,8 @@ static sl_rc run_send(struct sl_cli *c, struct sl_send job, struct sl_err *err)
         sl_cli_print_rotation_disks(&c->out, &rotation,
                                     updated.count > 0 ? find_updated_disks(&updated, &rotation)
                                                       : UINT32_MAX);
+    if (!has_server)
+        sl_cli_print_if_kit_may_be_old(c, &rotation);
     print_advice(c, &rotation);
     const bool only_updated = rc == SL_OK && updated.count > 0 && sent.objects + sent.waiting == 0;
     if (!only_updated && (!is_brief || sent.objects > 0 || (rc == SL_OK && has_server)))

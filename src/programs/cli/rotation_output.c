@@ -124,6 +124,15 @@ void sl_cli_print_rotation_disks(struct sl_cli_out *o, const struct sl_rotation 
         sl_cli_print_wrapped(o, "%s%s%s\n", first, current != 0 && away != 0 ? " " : "", second);
 }
 
+void sl_cli_print_if_kit_may_be_old(struct sl_cli *c, const struct sl_rotation *r)
+{
+    if (c->at.kit != NULL && disks_at(r, SL_DISK_CONNECTED) == 0 &&
+        disks_at(r, SL_DISK_ELSEWHERE) != 0)
+        sl_cli_print_wrapped(&c->out, "  %s\n",
+                             _("none of this kit's disks is plugged in: if you have a new set of "
+                               "disks, use the new kit that was made with it"));
+}
+
 static void print_raid(struct sl_cli_out *o, const struct sl_rotation *r)
 {
     const uint32_t elsewhere = disks_at(r, SL_DISK_ELSEWHERE), stored = disks_at(r, SL_DISK_STORED);

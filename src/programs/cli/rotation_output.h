@@ -19,6 +19,8 @@ void sl_cli_print_rotation(struct sl_cli *c, const struct sl_rotation *r);
 /* Prints one line: which of the disks in `candidates` are up to date, and which disks are away. */
 void sl_cli_print_rotation_disks(struct sl_cli_out *o, const struct sl_rotation *r,
                                  uint32_t candidates);
+/* A kit cannot recognise the disks of a later set. Says so if none of its own is connected. */
+void sl_cli_print_if_kit_may_be_old(struct sl_cli *c, const struct sl_rotation *r);
 /* Returns whether the keeper that a message is about is a disk that is not plugged in. */
 bool sl_cli_rotation_is_about_absent_disk(const struct sl_rotation *r,
                                           const struct sl_meaning *meaning);

@@ -272,6 +272,7 @@ void sl_cli_print_raid_outlook(struct sl_cli *c, const struct sl_status *status,
                                  ? _("a restore depends on the copy from parcels")
                                  : describe_remaining_safety(status, disks));
     print_unreachable_keepers(c, status, disks, in_full);
+    sl_cli_print_if_kit_may_be_old(c, &disks->rotation);
     print_if_too_many_are_away(c, status, &disks->rotation);
     sl_cli_print_rotation(c, &disks->rotation);
     suggest_next_steps(&sink, status, rolls);
