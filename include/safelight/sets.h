@@ -36,7 +36,7 @@ struct sl_set_report {
     /* If they are not, connect `plug_in` and call sl_set_close(). Any disk of `instead` can replace
      * `replaceable`, which is one of them. */
     uint32_t plug_in, replaceable, instead;
-    uint32_t no_room; /* older disks that did not take the closing entry */
+    uint32_t no_room; /* older disks that did not take the closing entry when last connected */
 };
 
 /* Administrator only: add a set, copy the journal entries to it, make its kit, and close the older

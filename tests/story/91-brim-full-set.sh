@@ -8,7 +8,7 @@
 . "$SL_SOURCE/tests/story/sets.sh"
 . "$SL_SOURCE/tests/story/result.sh"
 [ "$(id -u)" = 0 ] || no_story "mounting a small disk takes root"
-trap 'umount -l "$work"/keepers/[abg] 2>/dev/null; tidy' EXIT
+trap 'umount -l "$work"/keepers/[abg] "$work/held" 2>/dev/null; tidy' EXIT
 
 set_up() {
     first_set && as maker kit camera --out old.kit --new-no-passphrase && shoot old.kit A001 &&
@@ -46,6 +46,14 @@ that "a_new_set__is_added" \
 that "the_new_kit__backs_up" shoot new.kit A002
 that "nothing__waits_for_the_full_disks" as maker send
 that "the_old_set__stays_open" leaves 6 as maker keeper fill --close-set
+a_is_unplugged() { # COMMAND...
+    mkdir held && mount --bind keepers/a held && umount keepers/a && rm -r keepers/a || return 1
+    "$@"
+    passed=$?
+    mkdir keepers/a && mount --bind held keepers/a && umount held && return $passed
+}
+that "  and_a_full_disk_is_not_asked_for_again" a_is_unplugged \
+    yields 6 "j.no_room == ['a', 'b'] and j.plug_in == []" as maker keeper fill --close-set
 mount -o remount,size=16m keepers/a
 that "a_larger_disk__lets_it_close" as maker keeper fill --close-set
 fills() { # A copy on this RAM disk cannot be verified, so the exit code says nothing.

@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/sets.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 allow() { # TEXT: submits it, and saves its id
@@ -66,6 +67,8 @@ if [ "$(id -u)" != 0 ]; then
 fi
 only ade
 that "one_old_disk__does_not_close" fails 6 "Plug in together: 'b', 'd'" close_set
+that "  and_either_other_one_will_do" \
+    yields 6 "j.any_of == ['b', 'c']" as maker keeper fill --close-set
 only bd
 that "one_new_disk__does_not_close" fails 6 "Plug in together: 'd', 'e'" close_set
 only de

@@ -23,6 +23,8 @@
 #include "journal/disk_sets.h"
 #include "journal/unread.h"
 
+#define NO_ROOM_NOTE "no-room"
+
 void sl_set_run_clear(struct sl_set_run *run)
 {
     sl_journal_free(run->journal);
@@ -149,6 +151,23 @@ static sl_rc record_sources(const struct sl_set_run *run, uint32_t sources[SL_KE
     return SL_OK;
 }
 
+/* The disks of a set fill up together. If only the connected ones counted, the advice would send
+ * the user from one full disk to the next, and back. */
+static sl_rc record_full_disks(const struct sl_set_run *run, uint32_t old_disks,
+                               const uint32_t sources[SL_KEEPERS_MAX], struct sl_err *err)
+{
+    const uint32_t connected = sl_disk_sets_answering_keepers(run->journal);
+    const uint32_t before = sl_keeper_notes_load(&run->prod, NO_ROOM_NOTE);
+    uint32_t full =
+        old_disks & ((before & ~connected) | (connected & ~sl_unread_keepers(run->journal)));
+
+    for (size_t i = 0; i < run->prod.vault->keeper_count; i++)
+        full &= ~sources[i];
+    full &= ~find_redirecting_keepers(run);
+    run->report->no_room = full;
+    return full == before ? SL_OK : sl_keeper_notes_save(&run->prod, NO_ROOM_NOTE, full, err);
+}
+
 /* Returns the other keepers of the first of `sets` in which `keepers` are not more than half, or
  * 0. */
 static uint32_t find_keepers_still_needed(const struct sl_vault *v, uint32_t sets, uint32_t keepers)
@@ -240,11 +259,13 @@ sl_rc sl_close_set_advance(struct sl_set_run *run, struct sl_err *err)
     }
     while (sl_forward_to_keepers(run->sl, run->journal, old_disks))
         SL_TRY(sl_close_set_reload(run, err));
-    run->report->no_room =
-        old_disks & sl_disk_sets_answering_keepers(run->journal) & ~find_redirecting_keepers(run);
     SL_TRY(sl_close_set_copy_entries(run, err));
     SL_TRY(record_sources(run, sources, err));
-    if (!assess_copying(run, open, sources) || warn_if_news_may_be_lost(run))
+    SL_TRY(record_full_disks(run, old_disks, sources, err));
+    if (!assess_copying(run, open, sources))
+        return SL_OK;
+    run->report->no_room = 0; /* The other disks were enough. */
+    if (warn_if_news_may_be_lost(run))
         return SL_OK;
     SL_TRY(publish_stage(run, SL_CLOSING_DONE, err));
     run->report->closed = true;

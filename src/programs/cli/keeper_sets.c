@@ -53,6 +53,7 @@ static void write_report(struct sl_cli *c, const char *subcommand, const struct 
     sl_cli_needed_version_json(writer);
     sl_json_put_bool(writer, "closed", r->closed);
     write_names(writer, "plug_in", r, r->plug_in);
+    write_names(writer, "any_of", r, r->instead != 0 ? r->replaceable | r->instead : 0);
     write_names(writer, "no_room", r, r->no_room);
 }
 
