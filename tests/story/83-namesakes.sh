@@ -129,7 +129,7 @@ two_sets() {
 with() { # DISKS CODE COMMAND...
     mv drawer/["$1"] disks && shift && leaves "$@"
     passed=$?
-    mv disks/[e-h] drawer && return $passed
+    mv disks/[e-h] drawer && return "$passed"
 }
 saves() { # WHAT FOLDER DISKS:CODE...
     what=$1 film=$2 && shift 2

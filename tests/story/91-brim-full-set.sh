@@ -50,7 +50,7 @@ a_is_unplugged() { # COMMAND...
     mkdir held && mount --bind keepers/a held && umount keepers/a && rm -r keepers/a || return 1
     "$@"
     passed=$?
-    mkdir keepers/a && mount --bind held keepers/a && umount held && return $passed
+    mkdir keepers/a && mount --bind held keepers/a && umount held && return "$passed"
 }
 that "  and_a_full_disk_is_not_asked_for_again" a_is_unplugged \
     yields 6 "j.no_room == ['a', 'b'] and j.plug_in == []" as maker keeper fill --close-set
