@@ -93,6 +93,9 @@ def a_full_set_sends_the_crew_to_the_new_disks(page, top):
         (days.top / "new" / name).mkdir(parents=True)
     days.native("keeper", "add", "--new-set", "--out=new.kit", "--new-no-passphrase",
                 *(f"{disk.name}={disk},device={disk.name}" for disk in days.disks("new")))
+    page.open_kit(days, days.disks("new")[:2])
+    page.reads("open the new kit", "#banner[data-state=unknown-disks]")
+    look(page, "unknown-disks")
     page.open_kit(days, days.disks())
     page.reads("continues on new disks", "#banner[data-notice=full]")
     assert "Bring" not in page.text() and page.count("[data-task=room]") == 0, page.text()

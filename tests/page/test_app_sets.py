@@ -4,17 +4,22 @@
 
 usage: test_app_sets.py [CASE...]     with SAFELIGHT and SL_SOURCE
 """
+import contextlib
 import os
 import pathlib
 import re
+import shutil
+import subprocess
 import sys
 import tempfile
 
 import app
 from app_counts import start_counting, take_counts
+from app_film import save_to
 from app_production import World, files_in
 from app_screens import AppUser, run_cases
 from keeper_screens import name_new_disks
+from laptop import Skip
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
 CARD = {b"CLIP/C1.MXF": os.urandom(3000)}
@@ -177,7 +182,8 @@ def the_film_continues_on_new_disks(top):
         page.click("continue")
         page.click("close-set")
         page.at("close-set")
-        page.click("connect")
+        page.reads("together with one of these disks: b, c.")
+        page.click("continue")
         page.choose_folders(world.top / "b")
         page.click("continue")
         page.has("#health")
@@ -201,6 +207,85 @@ def the_film_continues_on_new_disks(top):
         page.place("footage")
         page.reads("may hold more rolls", "[data-kind=later-rolls-unlisted]")
         page.look("footage-old-set")
+
+
+def add_second_set(world):
+    for name in "de":
+        (world.top / name).mkdir()
+    world.native("keeper", "add", "--new-set", "--out=new.kit", "--new-no-passphrase",
+                 *(f"{name}={world.top / name},device={name}" for name in "de"))
+
+
+def swap_disk(page, world, button, old, new):
+    """One socket is free for it. Returns on the screen after the choice."""
+    (world.top / old).rename(world.top / f"{old}-away")
+    if (away := world.top / f"{new}-away").exists():
+        away.rename(world.top / new)
+    page.click(button)
+    page.choose_folders(world.top / new)
+    page.click("continue")
+
+
+@contextlib.contextmanager
+def full_to_the_brim(folder):
+    """The folder's keeper is then in `disk` below it, and a copy is in FOLDER-copy."""
+    copy = folder.rename(f"{folder}-copy")
+    (disk := folder / "disk").mkdir(parents=True)
+    if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=8m", "none", disk],
+                      capture_output=True, check=False).returncode != 0:
+        raise Skip("this machine lets nobody mount a folder for a test")
+    try:
+        shutil.copytree(copy, disk, dirs_exist_ok=True)
+        with contextlib.suppress(OSError):
+            (disk / "filler").write_bytes(bytes(8 << 20))
+        yield
+    finally:
+        subprocess.run(["umount", "-l", *folder.parent.glob(f"{folder.name}*/disk")], check=True)
+
+
+def full_disks_say_why_their_set_stays_open(top):
+    """The old disks take turns at one socket. A copy on a larger disk lets the set close."""
+    world = film_with_c_behind(top / "brim")
+    with full_to_the_brim(world.top / "a"), full_to_the_brim(world.top / "b"), AppUser() as page:
+        open_film(page, world, ["a/disk"])
+        page.place("keepers")
+        page.click("disks-full")
+        name_new_disks(page, "set-now", "d", "e")
+        new_disk(page, world, "d")
+        new_disk(page, world, "e")
+        page.reads("full or read-only: a.", ".wrong")
+        page.look("close-set-one-full")
+        swap_disk(page, world, "continue", "a", "b/disk")
+        page.reads("full or read-only: a, b.", ".wrong")
+        page.reads("to a larger disk")
+        page.look("close-set-full")
+        swap_disk(page, world, "continue", "b", "b-copy")
+        page.reads("plug in together: c, ")
+        swap_disk(page, world, "continue", "b-copy", "c")
+        page.at("set-kit")
+
+
+def a_card_on_two_sets_is_saved_set_by_set(top):
+    """It was not formatted between them, and the newer set comes first."""
+    world = film_with_c_behind(top / "twice")
+    add_second_set(world)
+    later = {**CARD, b"CLIP/C3.MXF": os.urandom(3000)}
+    world.native("offload", world.card("later", later), "--to=camera", "--roll=A001",
+                 "--without=a", "--without=b", "--without=c")
+    with AppUser() as page:
+        open_film(page, world, "d")
+        page.place("footage")
+        page.click("save-film")
+        save_to(page, world.top / "out")
+        page.reads("a, b", "[data-outcome=elsewhere]")
+        swap_disk(page, world, "more-keepers", "d", "a")
+        page.reads("may hold more rolls", "#at-film-saved")
+        page.look("film-saved-old-set")
+        swap_disk(page, world, "more-keepers", "a", "d")
+        page.reads("A001", "#at-film-saved [data-save=saved]")
+        page.gone("[data-kind=later-rolls-unlisted]")
+        page.look("film-saved-both-sets")
+    assert [files_in(world.top / "out" / name) for name in ("A001", "A001~2")] == [CARD, later]
 
 
 def a_replacement_names_the_disk_with_the_only_copy(top):
@@ -228,6 +313,7 @@ def main():
         return run_cases("app_sets", [
             home_is_usable_before_the_entries_are_listed,
             a_read_only_stick_remembers_a_disk_that_left, the_film_continues_on_new_disks,
+            full_disks_say_why_their_set_stays_open, a_card_on_two_sets_is_saved_set_by_set,
             a_replacement_names_the_disk_with_the_only_copy, *rules,
         ], pathlib.Path(top), short=[home_is_usable_before_the_entries_are_listed, *rules])
 

@@ -14,6 +14,8 @@ export interface Disk {
     name: string;
     card: boolean;
     keepers: number;
+    /** Only in the app, which also keeps a disk that was unplugged. */
+    keeperFolders?: { id?: string }[];
     card_type?: string;
     maker?: string;
     clips?: number;

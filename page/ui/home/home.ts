@@ -84,7 +84,7 @@ function abroadRow({ abroad }: Status) {
 
 function filmState(all: KeyStatus[], status: Status, routine: Routine | false) {
     return [unsentRevocationCard(status), raidReminder(status), abroadRow(status),
-        cardTable(all, routine && routine.state !== "unplugged"),
+        cardTable(all, routine && !["unplugged", "unknown-disks"].includes(routine.state)),
         warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked",
             "block-not-spread", ...explainedByLoss(status)),
         status.copies.keepers.some((one) => one.place === "away" && !one.server) &&

@@ -45,10 +45,12 @@ export const SET_JOBS = ["add-set", "prepare-set", "close-set"] as const;
 export type SetJob = typeof SET_JOBS[number];
 
 /** Lists of disks' names. A job that waits for more disks has them too. */
-interface ChangedSet {
+export interface ChangedSet {
     waiting?: string[];
     smaller?: string[];
     plug_in?: string[];
+    any_of?: string[];
+    no_room?: string[];
 }
 
 export interface KeepersAnswers extends Record<SetJob, ChangedSet> {

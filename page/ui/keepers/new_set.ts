@@ -24,7 +24,7 @@ import { type Disk, type Run, world } from "../core/world";
 import { eachField, makeCrewKit } from "../people/kit";
 import { codeCheck, explainFailure, tell } from "../people/parts";
 import { builtInWarnings, diskWarnings } from "../shoot/disk_trouble";
-import { type SetJob } from "./answers";
+import { type ChangedSet, type SetJob } from "./answers";
 import { confirmTeamWasAsked } from "./lost_news";
 import { confirmOrCancel, taskWithStatus } from "./parts";
 import { ENTRY_BYTES, keeperNameProblem, mayAddKeeper } from "./replace_disk";
@@ -132,34 +132,45 @@ export function closingText() {
     return _("Until then, votes and testimony still need the old disks. Backups do not wait.");
 }
 
+/** A full disk is copied only if no other disk will do. */
+function nextClosingStep({ plug_in: wanted = [], any_of: anyOf = [] }: ChangedSet) {
+    if (wanted.length === 0)
+        return big(_("Delete nothing. Copy everything from a full disk to a larger disk. Then plug in that copy instead, together with a new disk."));
+    return [big(anyOf.length === 0 ? say(_("To close it, plug in together: %s."), listed(wanted))
+        : say(_("To close it, plug in %s together with one of these disks: %s."),
+            listed(wanted.filter((name) => !anyOf.includes(name))), listed(anyOf))),
+    soft(_("Leave your key plugged in. If you need a socket, eject and unplug another disk."))];
+}
+
 /** Asks for the disks that the command names, until the set is closed or the user postpones it. */
 export async function closeFullSet(key: Key) {
     for (;;) {
         const answer = await runSetJob("close-set", {}, key);
         if (!answer || answer.exit === 0)
             return;
-        const { plug_in: wanted = [] } = answer;
-        if (wanted.length === 0 && warnedOf(answer, "news-lost")) { // AWAY-5
+        const { plug_in: wanted = [], no_room: full = [] } = answer;
+        if (wanted.length + full.length === 0 && warnedOf(answer, "news-lost")) { // AWAY-5
             if (await confirmTeamWasAsked(key))
                 continue;
             return;
         }
-        if (wanted.length === 0) {
+        if (wanted.length + full.length === 0) {
             await explainFailure(() => _("The full set is not closed yet"), answer);
             return;
         }
-        const next = await question<string>("close-set", (done) => [
+        const goesOn = await question<boolean>("close-set", (done) => [
             heading(_("The full set is not closed yet")),
-            big(say(_("To close it, plug in: %s."), listed(wanted))), soft(closingText()),
+            full.length > 0 && wrong(
+                say(_("The closing cannot be saved on a disk that is full or read-only: %s."),
+                    listed(full))),
+            nextClosingStep(answer), soft(closingText()),
             warning(_("Do not fetch a disk from its safe place for this. Close the set there, later.")),
-            actions(button("continue", _("Continue"), () => done("again"), "main"),
-                world.choosesDisks &&
-                    button("connect", _("Choose more keepers' disks"), () => done("choose")),
-                button("later", _("Later"), () => done("later")))]);
-        if (next === "later")
+            actions(button("continue",
+                world.choosesDisks ? _("Choose more keepers' disks") : _("Continue"),
+                () => done(true), "main"), button("later", _("Later"), () => done(false)))]);
+        if (!goesOn)
             return;
-        if (next === "choose")
-            await host.chooseKeepers(true);
+        await host.chooseKeepers(true);
     }
 }
 

@@ -17,7 +17,7 @@ export interface Alert extends Banner {
     attributes?: Attributes;
 }
 
-const ABOUT_THE_NEXT_CARD = ["unplugged", "empty"];
+const ABOUT_THE_NEXT_CARD = ["unplugged", "unknown-disks", "empty"];
 
 function asTask({ state, colour, sign = "alert", title, lines = [], tools }: Alert): Task {
     return { kind: state, sign: [sign, colour === "amber" ? "warn" : "act"], title, tool: tools,

@@ -11,11 +11,11 @@ import { goTo, navigation } from "../core/navigation";
 import { disksAt } from "../core/rotation";
 import { go } from "../core/screen";
 import { APART, listed, say } from "../core/text";
-import { world } from "../core/world";
+import { type Disk, world } from "../core/world";
 import { type Alert } from "./alerts";
 import { type CardRow, cardRows, dayName, isTripOverdue, rowsAtRisk } from "./card_rows";
 import { allDisksWarning, cardCount } from "./disk_facts";
-import { type KeyStatus } from "./other_kits";
+import { type KeyStatus, openKitButton } from "./other_kits";
 import { type Task } from "./task_list";
 
 export interface Routine extends Alert {
@@ -46,6 +46,19 @@ function lostCards(rows: CardRow[]): Finding | false {
         title: say(_("No complete backup was found of %s"),
             cardCount(new Set([...lost, ...partial]).size)),
         lines: [_("If you still have such a card, keep it, and back it up again.")] };
+}
+
+/** A kit cannot distinguish a later set from another film's disks. It names no file (P1). */
+function unknownDisks(all: KeyStatus[]): Finding | false {
+    const [{ key }] = all;
+    const own = all.flatMap(({ status }) => status.keepers).filter((one) => !one.far);
+    const isUnknown = (disk: Disk) => disk.keepers > 0 &&
+        !disk.keeperFolders?.some(({ id }) => own.some((one) => one.folder === id));
+    return key.kit && own.length > 0 && own.every((one) => one.away) &&
+        world.disks.some(isUnknown) && {
+        state: "unknown-disks", sign: "key", title: _("This kit does not know these disks"),
+        lines: [_("If they are the film's new disks, open the new kit. The administrator made it together with these disks.")],
+        tools: make("div col", {}, openKitButton(key), chooseDiskButton("choose-disk")) };
 }
 
 /** A dead disk looks like one that is away, so only its missing place on set gives it away. */
@@ -140,7 +153,8 @@ export function routineOf(all: KeyStatus[], tasks: Task[]): Routine {
     const risk = cardsAtRisk(rows, tasks.some(({ kind }) =>
         ["trip", "trip-waits", "store", "behind"].includes(kind)));
     const isDue = (one: Finding | false) => one && one.colour === undefined && one;
-    const disks = rows.length > 0 && missingDisks(all[0], rows);
+    const missing = rows.length > 0 && missingDisks(all[0], rows);
+    const disks = ((!missing || missing.state === "unplugged") && unknownDisks(all)) || missing;
     const found = lostCards(rows) || (disks && disks.colour !== "plain" && disks) || isDue(risk) ||
         weakCards(rows) || unknownCards(all) || disks || risk ||
         keptRoutine(rows, all[0], tasks);
