@@ -231,13 +231,13 @@ def full_to_the_brim(folder):
     """The folder's keeper is then in `disk` below it, and a copy is in FOLDER-copy."""
     copy = folder.rename(f"{folder}-copy")
     (disk := folder / "disk").mkdir(parents=True)
-    if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=8m", "none", disk],
+    if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=32m", "none", disk],
                       capture_output=True, check=False).returncode != 0:
         raise Skip("this machine lets nobody mount a folder for a test")
     try:
         shutil.copytree(copy, disk, dirs_exist_ok=True)
         with contextlib.suppress(OSError):
-            (disk / "filler").write_bytes(bytes(8 << 20))
+            (disk / "filler").write_bytes(bytes(32 << 20))
         yield
     finally:
         subprocess.run(["umount", "-l", *folder.parent.glob(f"{folder.name}*/disk")], check=True)
