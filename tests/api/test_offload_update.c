@@ -144,6 +144,61 @@ static void forgotten_roll__is_not_verified_with_a_damaged_entry_or_shard(void)
     CHECK_EQ(report_on_disk(2).verified, 2);
 }
 
+/* ---- SHOOT-16 ---- */
+
+static unsigned count_entries(unsigned keeper)
+{
+    const struct disk *d = &desk.m.disks[keeper];
+    unsigned count = 0;
+
+    for (unsigned i = desk.founded[keeper].count; i < d->count; i++)
+        count += !d->nodes[i].folder && d->nodes[i].seen->len == SL_STORED_ENTRY_BYTES ? 1 : 0;
+    return count;
+}
+
+static void check_next_evening_updates_the_disk(void)
+{
+    CHECK(count_entries(AWAY) < count_entries(0) && report_on_disk(AWAY).lacks > 0);
+    CHECK_EQ(offload_and_update(1, KEEPERS), SL_OK);
+    CHECK(update.outcome.rc == SL_OK && report_on_disk(AWAY).lacks == 0);
+    CHECK(count_entries(AWAY) == count_entries(0) && desk_shards(AWAY) == desk_shards(0));
+}
+
+static ssize_t misread_once(struct machine *m, const struct machine_file *f, off_t at, size_t got)
+{
+    const bool strikes =
+        desk.asked_for[SL_UNPLUG_BEGIN] > 0 && f->disk == &m->disks[CARD] && got > 60000;
+
+    m->reads = strikes ? desk_count_read : misread_once;
+    return strikes ? 5000 : desk_count_read(m, f, at, got);
+}
+
+static void misread_roll__reaches_the_returning_disk_after_it_was_replaced(void)
+{
+    evening_reset();
+    desk.m.reads = misread_once;
+    CHECK_EQ(offload_and_update(0, AWAY), SL_E_UNSAFE);
+    CHECK_EQ(offload_and_update(0, AWAY), SL_OK);
+    CHECK_EQ(desk_shards(0), 2);
+    check_next_evening_updates_the_disk();
+    CHECK_EQ(offload_and_update(2, KEEPERS), SL_OK);
+    CHECK(report_on_disk(AWAY).verified == 3 && report_on_disk(AWAY).cards.behind == 0);
+}
+
+static void killed_session__reaches_a_disk_that_already_has_the_roll(void)
+{
+    evening_reset();
+    desk.user.stops_at = PULL_CARD;
+    CHECK(offload_and_update(0, KEEPERS) != SL_OK);
+    desk.user.stops_at = 0;
+    desk.user.dies_at = PULL_CARD;
+    CHECK(offload_and_update(0, AWAY) != SL_OK);
+    desk.user.dies_at = 0;
+    check_next_evening_updates_the_disk();
+    CHECK_EQ(offload_and_update(0, KEEPERS), SL_OK);
+    CHECK_EQ(desk_shards(0), 2);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -154,6 +209,8 @@ int main(void)
         CASE(giving_up__starts_no_update),
         CASE(forgotten_roll__is_verified_by_the_next_unplugging),
         CASE(forgotten_roll__is_not_verified_with_a_damaged_entry_or_shard),
+        CASE(misread_roll__reaches_the_returning_disk_after_it_was_replaced),
+        CASE(killed_session__reaches_a_disk_that_already_has_the_roll),
     };
     const int status = check_run(cases, sizeof cases / sizeof *cases);
 

@@ -3,6 +3,7 @@
  * A write-only machine updates a disk that was away, and knows what each disk holds, whatever goes
  * wrong on the way. Keeper 1 is the disk that was away.
  */
+#include <safelight/fill.h>
 #include <safelight/plugged.h>
 #include <safelight/repair.h>
 #include <safelight/rotation.h>
@@ -15,6 +16,7 @@
 
 #define LISTS       "on-set/productions/film/packing"
 #define SUPPLEMENTS LISTS "/*/*.????????"
+#define ENTRIES(k)  "keepers/" #k "/*/s/*/*"
 #define SHARDS(k)   "keepers/" #k "/*/f/*/*"
 
 static struct world w;
@@ -372,6 +374,147 @@ static void update__resumes_after_any_disk_is_pulled_at_any_step(void)
     world_end(&w);
 }
 
+/* ---- SHOOT-16 ---- */
+
+static void offload_until_killed(void *)
+{
+    os.jump_ns = WORLD_PART_NS;
+    os.chosen = FAULT_WRITES & ~FAULT_BIT(CALL_OPEN);
+    os.dies_at = step;
+    offload_without_first("A001");
+}
+
+static void begin_without_offload(unsigned keepers, unsigned need)
+{
+    world_new(&w, keepers, need);
+    world_file(&w, "card/a.bin", 1, (size_t)need * SL_SHARD_BYTES);
+    (void)world_os_start(&os);
+    world_freeze(&w);
+}
+
+/* A kill can leave a disk that took part without an entry, which only a member can copy. */
+static void follow_advice(void)
+{
+    static struct sl_filled filled;
+    const struct sl_home_at at = world_at(&w, "abroad");
+
+    for (unsigned k = 0; k < w.keepers; k++) {
+        if ((rotation.fill >> k & 1) == 0)
+            continue;
+        struct sl *sl = world_start(&w, NULL);
+        const char *name = rotation.disks[k].name;
+        CHECK_EQ(world_finish(&w, sl, sl_keeper_fill_quick(sl, &at, name, false, &filled, &w.err)),
+                 SL_OK);
+    }
+    CHECK_EQ(run_send(NULL, true), SL_OK);
+    CHECK((rotation.update | rotation.fill | rotation.blocked) == 0 && !rotation.incomplete);
+    CHECK_EQ(rotation.disks[0].lacks, 0);
+}
+
+static void check_first_disk_lacks_nothing(void)
+{
+    static struct sl_status status;
+
+    CHECK(harm_files(ENTRIES(1), NONE) >= harm_files(ENTRIES(2), NONE));
+    CHECK_EQ(harm_files(ENTRIES(3), NONE), harm_files(ENTRIES(2), NONE));
+    (void)world_status(&w, NULL, &status);
+    CHECK(status.keepers[0].lacks_shards == 0 && status.keepers[0].lacks_slips == 0);
+    sl_status_clear(&status);
+}
+
+static void check_stopped_roll_is_copied(void)
+{
+    CHECK_EQ(run_send(NULL, true), SL_OK);
+    if (harm_files(ENTRIES(1), NONE) < harm_files(ENTRIES(2), NONE))
+        CHECK(rotation.disks[0].cards.behind > 0 && (rotation.update & 1) != 0);
+    CHECK_EQ(run_send(NULL, false), SL_OK);
+    CHECK_EQ(rotation.disks[0].lacks, 0);
+    const size_t first = harm_files(ENTRIES(1), NONE), second = harm_files(ENTRIES(2), NONE);
+    /* A finished roll's update may bring a last entry that the kill kept from the other disks. */
+    CHECK(first == second || (first > second && rotation.cards == 1 &&
+                              rotation.disks[1].lacks + rotation.disks[1].unknown > 0));
+}
+
+static void check_offload_resumes(void)
+{
+    CHECK_EQ(rotation.fill, 0);
+    offload_without_first("A001");
+    CHECK(strstr(w.heard, "starts again") == NULL);
+    CHECK_EQ(run_send(NULL, false), SL_OK);
+    CHECK(rotation.cards == 1 && rotation.disks[0].lacks == 0);
+    check_restores();
+}
+
+static void forget_offload(void)
+{
+    const struct sl_home_at at = world_on_set(&w);
+    struct sl *sl = world_start(&w, NULL);
+    unsigned dropped = 0;
+
+    (void)world_finish(&w, sl, sl_offload_forget(sl, &at, "A001", false, &dropped, &w.err));
+    CHECK(w.rc == SL_OK || w.rc == SL_E_MISSING);
+}
+
+static void killed_offload__is_copied_whether_it_is_resumed_or_forgotten(void)
+{
+    bool forgets = false;
+
+    begin_without_offload(4, 2);
+    for (step = sample_first(1, 59); world_apart(offload_until_killed, NULL) == WORLD_KILLED;
+         step += sample_step(11, 59), forgets = !forgets) {
+        if (forgets)
+            forget_offload();
+        check_stopped_roll_is_copied();
+        if (forgets)
+            follow_advice();
+        else
+            check_offload_resumes();
+        check_first_disk_lacks_nothing();
+        world_thaw(&w);
+    }
+    CHECK(step > 200);
+    world_end(&w);
+}
+
+static void kill_after_first_part(struct world_os *, int, const char *, int)
+{
+    if (harm_files(LISTS "/*/*.list", NONE) > 0 && harm_files(SHARDS(3), NONE) > 2)
+        _exit(WORLD_KILLED);
+}
+
+static void offload_first_part(void *)
+{
+    os.jump_ns = WORLD_PART_NS;
+    os.opening = kill_after_first_part;
+    offload_without_first("A001");
+}
+
+static void replaced_roll__is_copied_by_a_kit_or_else_by_a_member(void)
+{
+    begin_without_offload(3, 1);
+    world_file(&w, "card/b.bin", 2, (size_t)3 * SL_SHARD_BYTES);
+    CHECK_EQ(world_apart(offload_first_part, NULL), WORLD_KILLED);
+    CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
+    CHECK(world_said(&w, "starts again"));
+    world_freeze(&w);
+    world_hide(&w, 2, true);
+    world_hide(&w, 3, true);
+    CHECK_EQ(run_send(NULL, false), SL_OK);
+    CHECK(rotation.blocked == 1 && rotation.cards == 1);
+    world_thaw(&w);
+    check_stopped_roll_is_copied();
+    CHECK(harm_files(SUPPLEMENTS, NONE) == 0 && rotation.rolls == 1);
+    check_first_disk_lacks_nothing();
+    world_thaw(&w);
+
+    (void)harm_files(SUPPLEMENTS, REMOVE);
+    CHECK_EQ(run_send(NULL, false), SL_OK);
+    CHECK(rotation.fill == 1 && rotation.disks[0].lacks == 1);
+    follow_advice();
+    check_first_disk_lacks_nothing();
+    world_end(&w);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -386,6 +529,8 @@ int main(void)
         CASE(update__lets_a_backup_run_and_keeps_its_record),
         CASE(update__resumes_after_a_kill_at_any_step),
         CASE(update__resumes_after_any_disk_is_pulled_at_any_step),
+        CASE(killed_offload__is_copied_whether_it_is_resumed_or_forgotten),
+        CASE(replaced_roll__is_copied_by_a_kit_or_else_by_a_member),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

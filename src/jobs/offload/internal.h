@@ -439,7 +439,7 @@ struct sl_listed_shard *sl_offload_shard_in_packing_list(const struct offload *o
 void sl_offload_save_pending_packing_list(struct offload *o, const struct pending_part *p,
                                           const struct sl_encrypted_entry *entry);
 void sl_offload_commit_packing_list(struct offload *o);
-/* PLIST-9: call this after a session's opening entries, and after its last entry. */
+/* PLIST-9 says when to call this. */
 void sl_offload_record_entry_names(struct offload *o, bool has_ended);
 /* Records which keepers hold the finished roll (SHOOT-5). */
 void sl_offload_record_holders(struct offload *o);

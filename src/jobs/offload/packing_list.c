@@ -67,6 +67,10 @@ void sl_offload_open_packing_lists(struct offload *o)
     /* The previous run may have been killed just after it saved its state. */
     if (!o->state.complete)
         sl_offload_commit_packing_list(o);
+    else if (o->choice.absent != 0 &&
+             sl_update_note_absent_disks(o->args->home, o->args->vault, &o->state.roll,
+                                         o->choice.absent, &cause) != SL_OK)
+        sl_offload_warn_packing_list_not_saved(o, &cause);
 }
 
 struct sl_listed_shard *sl_offload_shard_in_packing_list(const struct offload *o,

@@ -84,6 +84,8 @@ static sl_rc emit_entry(struct offload *o, struct sl_entry_args args, const stru
     args.journal_body = sl_buf_view(&journal_body);
     SL_TRY(sl_session_writer_make_entry(o->session, &args, &entry, err));
     o->state.entries++;
+    if (o->absent.count > 0) /* After a kill, an update looks for this entry on the other disks. */
+        sl_offload_record_entry_names(o, false);
     sl_offload_save_supplements(o, &entry, NULL);
     keep_entry_until_read_back(o, &entry, false);
     SL_TRY(save_resume_state(o, &entry, err));

@@ -102,14 +102,6 @@ static sl_rc copy_part(struct update *u, const struct sl_listed_part *part,
     return SL_OK;
 }
 
-static bool is_listed(const struct sl_roll_parts *parts, const struct sl_id *id)
-{
-    for (size_t i = 0; i < parts->count; i++)
-        if (sl_id_equal(&parts->at[i].id, id))
-            return true;
-    return false;
-}
-
 /* These entries come first, because no part is trusted without its session's bundle. The supplement
  * of a part that has no list is from a killed run, and no keeper got that part. */
 static sl_rc copy_session_entries(struct update *u, const struct sl_roll_parts *parts,
@@ -122,7 +114,7 @@ static sl_rc copy_session_entries(struct update *u, const struct sl_roll_parts *
     for (size_t at = 0; at < ids.len; at += SL_ID_BYTES) {
         const struct sl_id *id = (const struct sl_id *)(ids.at + at);
         struct sl_supplement supplement;
-        if (is_listed(parts, id))
+        if (sl_roll_parts_find(parts, id) != NULL)
             continue;
         if (sl_packing_lists_load_supplement(u->index.lists, id, get_target_id(u), &supplement,
                                              NULL) != SL_OK)
@@ -150,7 +142,7 @@ static sl_rc copy_kept_entries(struct update *u, const struct sl_roll_parts *par
         struct sl_supplement kept;
         if (sl_packing_lists_load_supplement(u->index.lists, id, &owner, &kept, NULL) != SL_OK)
             return SL_OK;
-        if (kept.is_part && !is_listed(parts, id))
+        if (kept.is_part && sl_roll_parts_find(parts, id) == NULL)
             continue;
         SL_TRY(sl_update_copy_entry(u, &u->workers[0], &kept, err));
         read_parts += kept.is_part ? 1 : 0;
@@ -182,11 +174,40 @@ static sl_rc copy_roll_objects(struct update *u, struct copy_result *total, stru
     return SL_OK;
 }
 
+/* SHOOT-16. A supplement whose entry is on no disk remains, because the offload may still send that
+ * entry. So does that of a part whose shards cannot be rebuilt. */
+static sl_rc copy_stopped_roll(struct update *u, struct copy_result *total, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) ids = sl_buf_upto(SIZE_MAX / 2);
+    const struct sl_roll_parts *parts = &u->stopped.parts;
+    const bool has_shards = (u->stopped.holders >> u->target & 1) != 0 ||
+                            __builtin_popcount(u->sources) >= u->args->vault->need;
+
+    SL_TRY(sl_packing_lists_list_supplements(u->index.lists, get_target_id(u), &ids, err));
+    for (size_t at = 0; at < ids.len; at += SL_ID_BYTES) {
+        const struct sl_id *id = (const struct sl_id *)(ids.at + at);
+        struct sl_supplement supplement;
+        if ((has_shards && sl_roll_parts_find(parts, id) != NULL) ||
+            sl_packing_lists_load_supplement(u->index.lists, id, get_target_id(u), &supplement,
+                                             NULL) != SL_OK ||
+            !sl_stopped_roll_has_stored(&u->stopped, &u->disks, supplement.entry_name))
+            continue;
+        SL_TRY(sl_update_copy_entry(u, &u->workers[0], &supplement, err));
+        if (collect_results(u, total) && !supplement.is_part)
+            remove_supplement(u, id);
+    }
+    for (size_t i = 0; has_shards && i < parts->count; i++)
+        for (size_t at = 0; at < ids.len; at += SL_ID_BYTES)
+            if (sl_id_equal(&parts->at[i].id, (const struct sl_id *)(ids.at + at)))
+                SL_TRY(copy_part(u, &parts->at[i], total, err));
+    return SL_OK;
+}
+
 void sl_update_copy_roll(struct update *u, struct copy_result *ret)
 {
     struct sl_err cause = { 0 };
 
-    if (copy_roll_objects(u, ret, &cause) != SL_OK)
+    if ((u->is_stopped ? copy_stopped_roll : copy_roll_objects)(u, ret, &cause) != SL_OK)
         ret->failure = cause;
     (void)collect_results(u, ret);
 }

@@ -6,7 +6,7 @@
 
 #include "base/reporter.h"
 #include "pipeline/threads.h"
-#include "update/spot_check.h"
+#include "update/stopped_rolls.h"
 #include "update/update.h"
 
 /* One worker reads a source while another writes to the target, and a third reads back. */
@@ -45,6 +45,8 @@ struct update {
 
     /* The current roll and disk. */
     struct sl_indexed_roll *roll;
+    struct sl_stopped_roll stopped;
+    bool is_stopped; /* the work is that of SHOOT-16 */
     size_t target;
     uint32_t sources;
     bool reads_are_cached; /* Windows, a browser or FUSE: reading back proves nothing yet */

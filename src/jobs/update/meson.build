@@ -10,6 +10,7 @@ sources = files(
   'roll_parts.c',
   'spooled_rolls.c',
   'spot_check.c',
+  'stopped_rolls.c',
   'update.c',
   'whereabouts.c',
 )

@@ -9,11 +9,13 @@
 
 #include "format/field_writer.h"
 #include "home/kit_notices.h"
+#include "home/state.h"
 #include "keeper/read_warning.h"
 #include "keeper/room.h"
+#include "keeper/sets.h"
 #include "rotation/copy_table.h"
 #include "update/kept_entries.h"
-#include "update/spot_check.h"
+#include "update/stopped_rolls.h"
 #include "update/update.h"
 #include "update/whereabouts.h"
 
@@ -101,15 +103,21 @@ sl_rc sl_update_drop_roll(struct sl_home *h, const struct sl_vault *v, const str
     roll->is_dropped = true;
     SL_TRY(sl_roll_index_save(&index, err));
     sl_packing_lists_select(index.lists, &roll->folder);
-    for (size_t i = 0; i < v->keeper_count; i++) {
-        SL_AUTO_CLEAR(buf) ids = sl_buf_upto(SIZE_MAX / 2);
+    for (size_t i = 0; i < v->keeper_count; i++)
         sl_kept_entries_remove(index.lists, &v->keepers[i].id);
-        SL_TRY(sl_packing_lists_list_supplements(index.lists, &v->keepers[i].id, &ids, err));
-        for (size_t at = 0; at < ids.len; at += sizeof *id)
-            SL_TRY(sl_packing_lists_remove_supplement(
-                index.lists, (const struct sl_id *)(ids.at + at), &v->keepers[i].id, err));
-    }
     return SL_OK;
+}
+
+sl_rc sl_update_note_absent_disks(struct sl_home *h, const struct sl_vault *v,
+                                  const struct sl_id *id, uint32_t absent, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(roll_index) index = { 0 };
+    struct sl_indexed_roll *roll = NULL;
+
+    SL_TRY(lock_roll(h, v, id, &index, &roll, err));
+    for (size_t i = 0; i < v->keeper_count; i++)
+        roll->copies[i].is_pending |= (absent >> i & 1) != 0;
+    return sl_roll_index_save(&index, err);
 }
 
 static struct sl_copies_row describe_roll(const struct sl_vault *v,
@@ -192,6 +200,52 @@ static void describe_keepers(struct sl_home *h, const struct sl_open_disks *disk
         sl_whereabouts_find(disks->os, h, disks->vault, disks->connected | servers);
 }
 
+/* Without a list, the roll's id is unknown. After a failure, the offload counts as resumable. */
+static bool may_be_resumed(struct sl_home *h, const struct sl_vault *v,
+                           const struct sl_indexed_roll *roll)
+{
+    bool has_state = true;
+    unsigned states = 0;
+
+    if (roll->lists == 0)
+        return sl_state_count_resume_files(h, v, &states, NULL) != SL_OK || states > 0;
+    return sl_state_exists_for_roll(h, v, &roll->id, &has_state, NULL) != SL_OK || has_state;
+}
+
+/* SHOOT-16. A stopped offload is no card. It gets a row for each disk that it leaves behind, like
+ * proxy clips without a card. */
+static void add_stopped_roll(struct sl_home *h, struct sl_roll_index *index,
+                             const struct sl_indexed_roll *roll, const struct sl_open_disks *disks,
+                             struct sl_copy_table *table)
+{
+    SL_AUTO_CLEAR(stopped_roll) s = { 0 };
+
+    if (sl_stopped_roll_examine(h, index, roll, disks, &s, NULL) != SL_OK) {
+        table->incomplete = true;
+        return;
+    }
+    const uint32_t sources = s.holders | s.away;
+    for (size_t i = 0; i < table->keeper_count; i++) {
+        const uint32_t disk = s.lacking & 1u << i;
+        if (disk == 0)
+            continue;
+        /* A member's copy of the newest entry would get in the way of the resumed offload's own. */
+        const bool waits_for_card =
+            (disk & (s.left_out | s.updatable)) == 0 && may_be_resumed(h, disks->vault, roll);
+        struct sl_copies_row *row = &table->copies.rows[table->copies.row_count++];
+        *row = (struct sl_copies_row){
+            .roll = SL_COPIES_NO_ROW,
+            .set = sl_sets_number_of(&table->keepers[i]),
+            .is_proxy = true,
+            .copied = ((unsigned)__builtin_popcount(sources) < table->need ? UINT32_MAX : sources) &
+                      ~disk,
+            .lacking = waits_for_card ? 0 : disk,
+            .updatable = s.updatable & disk
+        };
+        memcpy(row->number, roll->number, sizeof row->number);
+    }
+}
+
 sl_rc sl_update_fill_table(struct sl_home *h, const struct sl_vault *v, uint32_t servers,
                            const struct sl_reporter *reporter, struct sl_copy_table *ret,
                            struct sl_err *err)
@@ -216,10 +270,11 @@ sl_rc sl_update_fill_table(struct sl_home *h, const struct sl_vault *v, uint32_t
         (void)sl_roll_index_save(&index, NULL);
     describe_keepers(h, &disks, servers, ret);
     ret->incomplete = !is_readable || index.top_damaged > 0;
-    ret->copies.rows = calloc(index.count + 1, sizeof *ret->copies.rows);
+    ret->copies.rows = calloc((v->keeper_count + 1) * index.count + 1, sizeof *ret->copies.rows);
     if (ret->copies.rows == NULL)
         return sl_fail_memory(err);
     for (size_t i = 0; i < index.count; i++) {
+        add_stopped_roll(h, &index, &index.rolls[i], &disks, ret);
         if (!sl_roll_index_counts(&index.rolls[i])) {
             ret->incomplete |= index.rolls[i].damaged > 0;
             continue;

@@ -119,7 +119,7 @@ static inline bool sl_holding_is_behind(enum sl_holding state)
     return state >= SL_HOLDING_LACKING && state <= SL_HOLDING_PARTIAL;
 }
 
-/* Returns whether reports and updates include the roll. */
+/* Returns whether reports include the roll. Any other roll is a stopped one (SHOOT-16). */
 static inline bool sl_roll_index_counts(const struct sl_indexed_roll *roll)
 {
     return (roll->is_noted || roll->is_finished) && !roll->is_dropped;

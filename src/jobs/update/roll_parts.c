@@ -85,10 +85,36 @@ sl_rc sl_roll_parts_read(struct sl_packing_lists *lists, const struct sl_id *fol
     return SL_OK;
 }
 
+static sl_rc add_uncommitted_part(void *ctx, const struct sl_id *id, struct sl_err *err)
+{
+    const struct reader *r = ctx;
+    const struct sl_listed_part part = { .id = *id, .folder = *r->folder, .is_uncommitted = true };
+
+    return append_part(r->parts, &part, err);
+}
+
+sl_rc sl_roll_parts_add_uncommitted(struct sl_packing_lists *lists, const struct sl_id *folder,
+                                    struct sl_roll_parts *parts, struct sl_err *err)
+{
+    struct reader r = { lists, parts, folder };
+
+    sl_packing_lists_select(lists, folder);
+    return sl_packing_lists_each_uncommitted_id(lists, add_uncommitted_part, &r, err);
+}
+
 void sl_roll_parts_clear(struct sl_roll_parts *parts)
 {
     free(parts->at);
     *parts = (struct sl_roll_parts){ 0 };
+}
+
+const struct sl_listed_part *sl_roll_parts_find(const struct sl_roll_parts *parts,
+                                                const struct sl_id *id)
+{
+    for (size_t i = 0; i < parts->count; i++)
+        if (sl_id_equal(&parts->at[i].id, id))
+            return &parts->at[i];
+    return NULL;
 }
 
 const struct sl_listed_part *sl_roll_parts_find_pack(const struct sl_roll_parts *parts,
@@ -110,7 +136,9 @@ sl_rc sl_roll_parts_load_list(struct sl_packing_lists *lists, const struct sl_li
                               struct sl_packing_list *ret, struct sl_err *err)
 {
     sl_packing_lists_select(lists, part->is_in_top ? NULL : &part->folder);
-    const sl_rc rc = sl_packing_lists_load(lists, &part->id, ret, err);
+    const sl_rc rc = part->is_uncommitted
+                         ? sl_packing_lists_load_uncommitted(lists, &part->id, ret, err)
+                         : sl_packing_lists_load(lists, &part->id, ret, err);
     sl_packing_lists_select(lists, &part->folder);
     return rc;
 }

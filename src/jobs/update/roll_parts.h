@@ -13,6 +13,7 @@ struct sl_listed_part {
     uint64_t first_pack, pack_count; /* the range of its packs within the roll */
     bool is_last;
     bool is_in_top; /* its list is of version 1, and so is not in the roll's folder */
+    bool is_uncommitted;
 };
 
 struct sl_roll_parts {
@@ -31,8 +32,14 @@ sl_rc sl_roll_parts_read_top(struct sl_packing_lists *lists, struct sl_roll_part
 sl_rc sl_roll_parts_read(struct sl_packing_lists *lists, const struct sl_id *folder,
                          const struct sl_roll_parts *top, struct sl_roll_parts *ret,
                          struct sl_err *err);
+/* Appends the parts whose lists are not committed. A killed offload may have stored them. */
+sl_rc sl_roll_parts_add_uncommitted(struct sl_packing_lists *lists, const struct sl_id *folder,
+                                    struct sl_roll_parts *parts, struct sl_err *err);
 void sl_roll_parts_clear(struct sl_roll_parts *parts);
 
+/* Returns the part whose list has this id, or NULL. */
+const struct sl_listed_part *sl_roll_parts_find(const struct sl_roll_parts *parts,
+                                                const struct sl_id *id);
 /* Returns the part that has a pack, which must be below parts->packs. */
 const struct sl_listed_part *sl_roll_parts_find_pack(const struct sl_roll_parts *parts,
                                                      uint64_t pack);

@@ -41,28 +41,66 @@ static uint32_t find_sources(const struct update *u, const struct sl_indexed_rol
     return sources & u->disks.connected & ~(1u << u->target);
 }
 
-static bool has_work(const struct update *u, const struct sl_indexed_roll *roll)
+/* Returns whether reading the target would verify its copy. */
+static bool can_verify(const struct update *u, const struct sl_indexed_copy *copy)
 {
-    const struct sl_indexed_copy *copy = &roll->copies[u->target];
     struct sl_keeper *k = u->disks.at[u->target];
 
-    if (k == NULL || !sl_roll_index_counts(roll) || !copy->is_pending || !roll->is_finished ||
-        roll->has_gaps)
-        return false;
-    if ((sl_samples_counterfeit_disks(u->args->vault) >> u->target & 1) != 0)
+    /* With two copies of the keeper's folder connected, a read verifies nothing. */
+    if (u->is_read_back)
+        return k->duplicate_path[0] == '\0';
+    return !u->args->dry_run && !u->args->os->cannot_bypass_cache &&
+           sl_spot_check_bypasses_cache(k, copy);
+}
+
+static bool has_work_on_finished_roll(const struct update *u, const struct sl_indexed_roll *roll)
+{
+    const struct sl_indexed_copy *copy = &roll->copies[u->target];
+
+    if (!sl_roll_index_counts(roll) || !copy->is_pending || !roll->is_finished || roll->has_gaps)
         return false;
     if (u->only_roll != NULL &&
         (!sl_id_equal(&roll->id, u->only_roll) || sl_holding_is_whole(copy->state) ||
          (u->only_read >> u->target & 1) != 0))
         return false;
-    /* With two copies of the keeper's folder connected, a read verifies nothing. */
-    if (u->is_read_back)
-        return sl_holding_is_whole(copy->state) && k->duplicate_path[0] == '\0';
     if (sl_holding_is_whole(copy->state))
-        return !u->args->dry_run && !u->args->os->cannot_bypass_cache &&
-               sl_spot_check_bypasses_cache(k, copy);
-    return copy->is_updatable && copy->state != SL_HOLDING_SPOOLED &&
+        return can_verify(u, copy);
+    return !u->is_read_back && copy->is_updatable && copy->state != SL_HOLDING_SPOOLED &&
            __builtin_popcount(find_sources(u, roll)) >= u->args->vault->need;
+}
+
+/* The report that follows says if the records cannot be read. */
+static bool has_work_on_stopped_roll(struct update *u, const struct sl_indexed_roll *roll)
+{
+    const struct sl_stopped_roll *s = &u->stopped;
+    const struct sl_vault *v = u->args->vault;
+    const uint32_t target = 1u << u->target;
+    struct sl_indexed_copy first = { 0 };
+
+    sl_stopped_roll_clear(&u->stopped);
+    if (u->only_roll != NULL ||
+        sl_stopped_roll_examine(u->args->home, &u->index, roll, &u->disks, &u->stopped, NULL) !=
+            SL_OK ||
+        (s->pending & target) == 0)
+        return false;
+    if ((s->lacking & target) != 0)
+        return !u->is_read_back && (s->updatable & target) != 0 &&
+               (__builtin_popcount(s->holders) >= v->need ||
+                __builtin_popcount(s->holders | s->away) < v->need);
+    for (size_t i = 0; i < s->names.keeper_count && s->names.rows.len > 0; i++)
+        if (sl_id_equal(&s->names.keepers[i], &v->keepers[u->target].id))
+            memcpy(first.names.entry, s->names.rows.at + i * SL_NAME_BYTES, SL_NAME_BYTES);
+    return !sl_roll_index_counts(roll) && can_verify(u, &first);
+}
+
+/* It also sets u->is_stopped. */
+static bool has_work(struct update *u, const struct sl_indexed_roll *roll)
+{
+    if (u->disks.at[u->target] == NULL ||
+        (sl_samples_counterfeit_disks(u->args->vault) >> u->target & 1) != 0)
+        return false;
+    u->is_stopped = !has_work_on_finished_roll(u, roll);
+    return !u->is_stopped || has_work_on_stopped_roll(u, roll);
 }
 
 static void count_work(struct update *u)
@@ -173,10 +211,27 @@ static void record_target(struct update *u, const struct copy_result *result)
         sl_kept_entries_remove(u->index.lists, &u->args->vault->keepers[u->target].id);
 }
 
-static void add_to_summary(const struct update *u, uint64_t bytes, struct sl_updated *summary)
+/* No state is trusted for a stopped roll, which may still grow. Only gaps are remembered. */
+static void record_stopped_target(struct update *u, const struct copy_result *result)
+{
+    struct sl_indexed_copy *copy = &u->roll->copies[u->target];
+
+    if (result->moved_damaged && !u->is_read_back)
+        warn_of_damage(u, u->target);
+    if (sl_roll_index_counts(u->roll))
+        return;
+    copy->state =
+        result->has_gaps || result->failure.rc != SL_OK ? SL_HOLDING_PARTIAL : SL_HOLDING_UNKNOWN;
+    save_copy(u, u->target);
+}
+
+static void add_to_summary(const struct update *u, uint64_t bytes, bool is_verified,
+                           struct sl_updated *summary)
 {
     struct sl_updated_disk *disk = summary->disks;
 
+    if (u->is_stopped && (u->stopped.lacking >> u->target & 1) == 0)
+        return;
     while (disk < summary->disks + summary->count &&
            strcmp(disk->name, get_alias(u, u->target)) != 0)
         disk++;
@@ -185,9 +240,9 @@ static void add_to_summary(const struct update *u, uint64_t bytes, struct sl_upd
         *disk = (struct sl_updated_disk){ .verified = true };
         (void)snprintf(disk->name, sizeof disk->name, "%s", get_alias(u, u->target));
     }
-    disk->rolls++;
+    disk->rolls += !u->is_stopped || u->stopped.parts.count > 0 ? 1 : 0;
     disk->bytes += bytes;
-    disk->verified &= !u->roll->copies[u->target].is_pending;
+    disk->verified &= is_verified;
 }
 
 static sl_rc fail_gaps(const struct update *u, const struct copy_result *result, struct sl_err *err)
@@ -247,7 +302,7 @@ static sl_rc update_roll(struct update *u, struct sl_updated *summary, struct sl
     u->reads_are_cached = (os->cannot_bypass_cache || space.in_browser ||
                            (space.fuse && sl_file_system_needs_unplugging(os, folder))) &&
                           copy->state != SL_HOLDING_DAMAGED;
-    u->sources = find_sources(u, u->roll);
+    u->sources = u->is_stopped ? u->stopped.holders & ~(1u << u->target) : find_sources(u, u->roll);
     if (!sl_holding_is_whole(copy->state)) {
         copy->state = SL_HOLDING_PARTIAL;
         save_copy(u, u->target);
@@ -257,12 +312,15 @@ static sl_rc update_roll(struct update *u, struct sl_updated *summary, struct sl
     if ((result.has_gaps || result.failure.rc != SL_OK) &&
         !sl_open_disks_still_has(&u->disks, u->target))
         return fail_unplugged(u, u->target, err);
-    record_target(u, &result);
+    if (u->is_stopped)
+        record_stopped_target(u, &result);
+    else
+        record_target(u, &result);
     if (result.failure.rc != SL_OK)
         return fail_target(u, &result.failure, err);
     if (result.has_gaps)
         return sources != SL_OK ? sources : fail_gaps(u, &result, err);
-    add_to_summary(u, result.bytes, summary);
+    add_to_summary(u, result.bytes, !result.is_unverified, summary);
     return SL_OK;
 }
 
@@ -275,7 +333,7 @@ static sl_rc update_disk(struct update *u, struct sl_updated *summary, struct sl
         if (!has_work(u, u->roll))
             continue;
         if (u->args->dry_run) {
-            add_to_summary(u, u->roll->packs * SL_SHARD_BYTES, summary);
+            add_to_summary(u, u->roll->packs * SL_SHARD_BYTES, false, summary);
             continue;
         }
         if (update_roll(u, summary, &cause) != SL_OK) {
@@ -326,6 +384,7 @@ static void update_clear(struct update *u)
         free(u->workers[i].buffer);
     }
     sl_mutex_free(u->mutex);
+    sl_stopped_roll_clear(&u->stopped);
     sl_open_disks_clear(&u->disks);
     sl_roll_index_clear(&u->index);
 }

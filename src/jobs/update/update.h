@@ -7,6 +7,7 @@
  *   roll_parts.c   reads the packing lists of one roll, in order
  *   roll_index.c   one file that summarises all rolls, and the state of each copy
  *   spot_check.c   compares the index with the connected disks and the spool
+ *   stopped_rolls.c finds the disks that lack what a stopped offload stored
  *   report.c       records an offload's result, and fills this key's table of copies
  *   whereabouts.c  decides whether each keeper is here, away or gone
  *   kept_entries.c lets a roll be verified after its guided offload was forgotten
@@ -54,7 +55,11 @@ sl_rc sl_update_clear_early_flag(struct sl_home *h, const struct sl_vault *v, co
 sl_rc sl_update_pair_proxies(struct sl_home *h, const struct sl_vault *v,
                              const struct sl_id *proxies, const char *card, struct sl_err *err);
 
-/* Stops reporting and updating a roll, because its card is offloaded again as a new roll. */
+/* Call this before a session adds entries to a complete roll without these disks. */
+sl_rc sl_update_note_absent_disks(struct sl_home *h, const struct sl_vault *v,
+                                  const struct sl_id *id, uint32_t absent, struct sl_err *err);
+
+/* Treats a roll as stopped (SHOOT-16), because its card is offloaded again as a new roll. */
 sl_rc sl_update_drop_roll(struct sl_home *h, const struct sl_vault *v, const struct sl_id *id,
                           struct sl_err *err);
 

@@ -399,6 +399,14 @@ sl_rc sl_packing_lists_each_committed_id(struct sl_packing_lists *lists, sl_pack
     return sl_filestore_list(lists->store, lists->folder, visit_name, &visitor, err);
 }
 
+sl_rc sl_packing_lists_each_uncommitted_id(struct sl_packing_lists *lists, sl_packing_list_fn *each,
+                                           void *ctx, struct sl_err *err)
+{
+    struct visitor visitor = { .suffix = PREPARED_SUFFIX, .each = each, .ctx = ctx };
+
+    return sl_filestore_list(lists->store, lists->folder, visit_name, &visitor, err);
+}
+
 static sl_rc append_id(void *ctx, const struct sl_id *id, struct sl_err *err)
 {
     return sl_buf_put(ctx, (struct sl_view){ id->bytes, SL_ID_BYTES }, err);
@@ -574,6 +582,19 @@ sl_rc sl_packing_lists_load(struct sl_packing_lists *lists, const struct sl_id *
 
     SL_TRY(load_file(lists, name_file(lists->folder, id, COMMITTED_SUFFIX), &lists->loaded, &plain,
                      err));
+    return sl_packing_list_parse(plain, ret, err);
+}
+
+sl_rc sl_packing_lists_load_uncommitted(struct sl_packing_lists *lists, const struct sl_id *id,
+                                        struct sl_packing_list *ret, struct sl_err *err)
+{
+    struct sl_view plain = { 0 };
+    const sl_rc rc = load_file(lists, name_file(lists->folder, id, PREPARED_SUFFIX), &lists->loaded,
+                               &plain, err);
+
+    if (rc == SL_E_MISSING) /* A running offload has just committed it. */
+        return sl_packing_lists_load(lists, id, ret, err);
+    SL_TRY(rc);
     return sl_packing_list_parse(plain, ret, err);
 }
 

@@ -88,7 +88,8 @@
  *   cleared in the index.
  * - **PLIST-2** A list MUST be stored as `ID.new` before its part's state is saved, and renamed to
  *   `ID.list` afterwards. The last list of a roll is renamed only once its entry is at the keepers
- *   or in the spool. A resumed offload completes the renaming. Readers ignore `.new` files.
+ *   or in the spool. A resumed offload completes the renaming. Readers ignore `.new` files,
+ *   except that an update uses one whose entry is on a connected disk (SHOOT-16).
  * - **PLIST-3** A list that cannot be written MUST cause a warning, and MUST NOT change the
  *   verdict. No list or supplement is written if that would leave less than 8 MiB free.
  * - **PLIST-4** A shard MUST be packed, decoded or stored only if it matches its checksum. For a
@@ -98,16 +99,16 @@
  *   has. Above about 1,000 shards, it samples two of a disk's 256 folders, and can miss up to about
  *   500 shards. For a courier, it lists the whole disk if the sample shows none.
  * - **PLIST-6** A supplement MUST be kept until its entry and its shards were read from their disk
- *   past the cache, or after an unplugging, unless another roll replaces its roll. An entry that a
+ *   past the cache, or after an unplugging, even if another roll replaces its roll. An entry that a
  *   member has already stored there has other bytes, and is accepted if it looks like an age file.
  * - **PLIST-7** An update MUST NOT delete or overwrite a damaged file. It moves the file into
  *   `damaged/` in the keeper's folder, to free its name.
  * - **PLIST-8** A missing or damaged index MUST be rebuilt from the lists; its proxy clips then
  *   count as cards. A report MUST say that it is incomplete if damaged lists may hide a roll.
  * - **PLIST-9** An offload MUST record the names of a roll's entries, after each session's
- *   opening and after its end. A sender opens the lists for them only if that file is missing,
- *   damaged or incomplete, and saves the result for a finished roll. Entries without a recorded
- *   name are still sent.
+ *   opening and after its end, and before each supplement that is not a part's. A sender opens the
+ *   lists for them only if that file is missing, damaged or incomplete, and saves the result for a
+ *   finished roll. Entries without a recorded name are still sent.
  * - **PLIST-10** A write-only key records its sessions without footage as "urgent": testimony, and
  *   the verdict of a repeated offload. The file MUST have exactly 512 rows, which are random at
  *   first. A new row displaces the oldest. Each offload of a card rewrites the file.
@@ -230,6 +231,11 @@ sl_rc sl_packing_lists_each_committed_id(struct sl_packing_lists *lists, sl_pack
 /* Reads one list. ret->shards is valid until the next call. SL_E_BROKEN: it is damaged. */
 sl_rc sl_packing_lists_load(struct sl_packing_lists *lists, const struct sl_id *id,
                             struct sl_packing_list *ret, struct sl_err *err);
+/* These do the same for the lists that are not committed (PLIST-2). */
+sl_rc sl_packing_lists_each_uncommitted_id(struct sl_packing_lists *lists, sl_packing_list_fn *each,
+                                           void *ctx, struct sl_err *err);
+sl_rc sl_packing_lists_load_uncommitted(struct sl_packing_lists *lists, const struct sl_id *id,
+                                        struct sl_packing_list *ret, struct sl_err *err);
 /* Calls `each` with every roll's folder, and counts the lists in the top folder. */
 sl_rc sl_packing_lists_each_folder(struct sl_packing_lists *lists, sl_packing_list_fn *each,
                                    void *ctx, uint64_t *top_lists, struct sl_err *err);
