@@ -146,8 +146,6 @@ def two_disks_are_filled_from_parcels(page, shoot):
         page.choose_folders(shoot.top / new)
         page.click("#separate")
         page.answer("new-keeper", keeper=new)
-        if new == "y":
-            page.click("asked")
         page.has("#keeper-job[data-state=complete]")
         page.click("read")
     for does in "keeper-a", "lose", "yes", "asked", "repair":

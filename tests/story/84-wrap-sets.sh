@@ -47,6 +47,7 @@ that "a_chat__may_have_all_messages" yields 0 \
 that "  but_no_piece_about_another_set" answers not-whole piece.txt
 
 only ''
+that "no_disk__is_no_yes" answers no-disk first.txt "j.abroad.cards == 2"
 mkdir late && head -c 3000 /dev/urandom >late/C1.wav
 exits 7 "a_card__is_copied_without_disks" as maker offload late --to camera --roll A003
 only ad
@@ -119,6 +120,9 @@ find keepers/b keepers/c -mindepth 3 -type f -delete
 that "emptied_disks__are_reported" reports bc empty.txt "j.arrived == []" 6
 that "  after_a_newer_report_on_the_other_set" reports ef newer.txt
 that "  which_is_entered_first" answers all-abroad newer.txt
-that "  and_take_back_only_their_set" answers cards-missing empty.txt \
+only ''
+that "bad_news__is_stored_without_a_disk" answers cards-missing empty.txt
+only ad
+that "  and_takes_back_only_its_set" answers cards-missing newer.txt \
     "[r.name for r in j.abroad.missing] == ['A001']"
 the_end

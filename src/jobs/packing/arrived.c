@@ -345,6 +345,8 @@ static sl_rc accept_text(struct sl_packing *run, struct sl_arrival_report *repor
     if (report->whole.count > 0)
         SL_TRY(sl_packing_list_compared_rolls(run, true, &report->compared, err));
     const bool is_whole = report->whole.count > 0 && !may_hide_worse_news(report);
+    if (!is_whole && run->no_keeper.rc != SL_OK)
+        return sl_fail_from(err, run->no_keeper.rc, &run->no_keeper);
     const sl_rc rc = is_whole ? accept_whole_messages(run, report, text, err)
                               : accept_loose_codes(run, report, text, err);
     const char *lost = run->result->lost_by_hand;
@@ -380,5 +382,7 @@ sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const 
     ret->has_result = true;
     if (report.request_error.rc != SL_OK)
         return sl_fail_from(err, SL_E_MISSING, &report.request_error);
+    if (report.request.count > 0 && run.no_keeper.rc != SL_OK)
+        return sl_fail_from(err, run.no_keeper.rc, &run.no_keeper);
     return report.request.count > 0 ? sl_packing_adopt_request(&run, &report.request, err) : SL_OK;
 }

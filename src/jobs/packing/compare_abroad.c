@@ -31,7 +31,6 @@ static uint32_t find_connected_disks(struct sl_packing *run)
 static void add_journal_facts(const struct sl_source *source, const struct sl_journal *j,
                               struct sl_wrap_facts *f)
 {
-    f->reads_journal = true;
     f->may_hide_roll |= source->newer.rc != SL_OK || j->home_partly_read || source->omits_undecided;
     for (size_t i = 0; i < j->keeper_count; i++) {
         if (j->keepers[i].unreachable)
@@ -111,7 +110,7 @@ static void describe_keepers(const struct sl_packing *run, const struct sl_wrap_
 }
 
 /* Returns the sets with a card that needs a new report. */
-static uint32_t describe_rolls(const struct sl_compared_rolls *rolls,
+static uint32_t describe_rolls(const struct sl_compared_rolls *rolls, bool has_disk,
                                struct sl_wrap_roll_facts *facts, struct sl_wrap *ret)
 {
     uint32_t unsettled_sets = 0;
@@ -121,7 +120,7 @@ static uint32_t describe_rolls(const struct sl_compared_rolls *rolls,
         struct sl_wrap_roll *to = &ret->rolls[ret->roll_count];
         facts[i] = roll->facts;
         to->state = sl_verdict_classify_roll_abroad(&roll->facts);
-        to->is_away = roll->is_away && roll->has_report && !roll->facts.has_code;
+        to->is_away = roll->is_away && roll->has_report && !roll->facts.has_code && has_disk;
         memcpy(to->number, roll->number, sizeof to->number);
         memcpy(to->name, roll->name, sizeof to->name);
         ret->roll_count += to->state >= SL_WRAP_ROLL_GIVEN_UP;
@@ -141,12 +140,14 @@ sl_rc sl_packing_answer_if_abroad(struct sl_packing *run, struct sl_compared_rol
     struct sl_wrap_facts f = { .is_message_whole = true,
                                .is_report = is_report,
                                .read_abroad = sl_standing_all_keepers(&run->record.messages, v),
-                               .compared_disks = find_connected_disks(run),
+                               .compared_disks =
+                                   run->no_keeper.rc == SL_OK ? find_connected_disks(run) : 0,
+                               .reads_journal = v->journal_identity != NULL,
                                .may_hide_roll = rolls->may_hide_roll,
                                .roll_count = rolls->count };
 
     wrap->count = sl_compared_rolls_count(rolls, &run->record, now);
-    wrap->count.own_cards_only = v->journal_identity == NULL;
+    wrap->count.own_cards_only = !f.reads_journal;
     if (j != NULL) {
         add_journal_facts(run->source, j, &f);
         f.lacks_recovery_record = find_record_left_behind(run, j, now, wrap);
@@ -156,7 +157,7 @@ sl_rc sl_packing_answer_if_abroad(struct sl_packing *run, struct sl_compared_rol
     SL_TRY(sl_check_alloc(wrap->rolls = calloc(f.roll_count + 1, sizeof *wrap->rolls), err));
     struct sl_wrap_roll_facts *facts = calloc(f.roll_count + 1, sizeof *facts);
     SL_TRY(sl_check_alloc(facts, err));
-    describe_keepers(run, &f, describe_rolls(rolls, facts, wrap), wrap);
+    describe_keepers(run, &f, describe_rolls(rolls, f.compared_disks != 0, facts, wrap), wrap);
     f.rolls = facts;
     const enum sl_wrap_answer answer = sl_verdict_decide_abroad(&f);
     free(facts);

@@ -122,13 +122,15 @@ sl_rc sl_compared_rolls_of_journal(const struct sl_production *prod, const struc
     SL_AUTO_FREE(journal) *recalled = NULL;
 
     *ret = (struct sl_compared_rolls){ 0 };
-    if (recall && lacks_entries(j))
+    if (j == NULL || (recall && lacks_entries(j))) {
         SL_TRY(sl_journal_load_all_ever_seen(prod->home, prod->vault, &prod->reporter, &recalled,
                                              err));
+        j = recalled;
+    }
     ret->lacks_newest_set = (sl_disk_sets_answering_keepers(j) &
                              sl_sets_members(j->vault->keepers, j->vault->keeper_count,
                                              sl_disk_sets_read(j).current)) == 0;
-    SL_TRY(add_rolls_of_journal(recalled != NULL ? recalled : j, ret, err));
+    SL_TRY(add_rolls_of_journal(j, ret, err));
     return recall ? add_own_rolls(prod, ret, err) : SL_OK;
 }
 

@@ -32,7 +32,7 @@ void sl_compared_rolls_clear(struct sl_compared_rolls *rolls);
 sl_rc sl_compared_rolls_of_lists(const struct sl_source *lists, struct sl_compared_rolls *ret,
                                  struct sl_err *err);
 /* Lists the journal's rolls. With `recall`, it adds those that the key folder has seen on disks
- * that are now away, and those in its spool. */
+ * that are now away, and those in its spool. `j` is NULL if no keeper answers. */
 sl_rc sl_compared_rolls_of_journal(const struct sl_production *prod, const struct sl_journal *j,
                                    bool recall, struct sl_compared_rolls *ret, struct sl_err *err);
 

@@ -27,8 +27,9 @@ sl_rc sl_packing_list_compared_rolls(const struct sl_packing *run, bool recall,
 {
     const struct sl_journal *j = sl_source_get_journal(run->source);
 
-    return j != NULL ? sl_compared_rolls_of_journal(&run->prod, j, recall, ret, err)
-                     : sl_compared_rolls_of_lists(run->source, ret, err);
+    if (j == NULL && run->no_keeper.rc == SL_OK)
+        return sl_compared_rolls_of_lists(run->source, ret, err);
+    return sl_compared_rolls_of_journal(&run->prod, j, recall, ret, err);
 }
 
 /* Other disks may be connected than when the messages were entered, and a report may have been
@@ -43,8 +44,22 @@ static sl_rc apply_standing_messages(struct sl_packing *run, struct sl_err *err)
                   "again\n"
                   "  to skip those rolls, enter the newest messages again"));
     SL_TRY(sl_packing_list_compared_rolls(run, false, &rolls, err));
-    return sl_compared_rolls_update_record(&rolls, 0, &run->record, &run->result->abroad.withdrawn,
-                                           err);
+    return sl_compared_rolls_update_record(&rolls, 0, &run->record, &(uint64_t){ 0 }, err);
+}
+
+/* A message with bad news must be stored even while every disk is at the safe place (WRAP-2). Its
+ * answer says what a gap in the journal means. */
+static sl_rc open_source(struct sl_packing *run, struct sl_err *err)
+{
+    const bool only_records = run->job->folder == NULL;
+    struct sl_err cause = { 0 };
+
+    run->prod.expects_missing_entries = only_records;
+    const sl_rc rc = sl_source_open_sendable_rolls(run->sl, &run->prod, &run->source, &cause);
+    if (rc != SL_E_RETRY || !only_records || run->prod.vault->journal_identity == NULL)
+        return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
+    run->no_keeper = cause;
+    return sl_source_open_from_packing_lists(run->sl, &run->prod, &run->source, err);
 }
 
 sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
@@ -65,7 +80,7 @@ sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
                 _("the record of earlier parcels is damaged: a new series begins, and every roll "
                   "is packed again\n"
                   "  to skip a roll that has arrived: safelight send --arrived CODE"));
-    SL_TRY(sl_source_open_sendable_rolls(sl, &run->prod, &run->source, err));
+    SL_TRY(open_source(run, err));
     SL_TRY(apply_standing_messages(run, err));
     result->rolls = calloc(run->source->roll_count + 1, sizeof *result->rolls);
     SL_TRY(sl_check_alloc(result->rolls, err));

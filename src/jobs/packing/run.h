@@ -125,6 +125,7 @@ struct sl_packing {
     struct sl_parcels_sent *result;
     struct sl_production prod;
     struct sl_source *source;
+    struct sl_err no_keeper; /* why a member's source has only the packing lists; SL_OK otherwise */
     struct sl_parcel_record record;
     struct sl_fd lock, folder;
     bool folder_exists;   /* if not, `folder` is its parent */

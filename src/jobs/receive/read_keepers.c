@@ -109,6 +109,9 @@ sl_rc sl_receive_read_keepers(struct sl_receive_run *run, struct sl_err *err)
     struct sl_unplugged_disks unplugged = { 0 };
     unsigned spare = SL_KEEPERS_MAX;
 
+    /* An older set need not have a later one's entries, and the sender notices any missing card. */
+    run->prod.expects_missing_entries =
+        sl_sets_newest(run->prod.vault->keepers, run->prod.vault->keeper_count) > 1;
     SL_TRY(sl_production_sync_journal(run->sl, &run->prod, false, &run->journal, err));
     if (is_guided)
         SL_TRY(unplug_and_reload(run, &unplugged, err));

@@ -174,7 +174,7 @@ static sl_rc load_all_entries(struct sl_journal *j, const struct sl_journal_stat
         j->keepers[i].handle = NULL;
         unreachable++;
     }
-    if (unreachable == j->keeper_count)
+    if (unreachable == j->keeper_count && !state->recalls)
         return fail_no_keeper_reachable(j, err);
     return SL_OK;
 }

@@ -216,7 +216,7 @@ sl_rc sl_journal_load_control_entries(struct sl_home *home, const struct sl_vaul
                                       struct sl_err *err);
 /* Works like sl_journal_load_with_home(), but adds the entries that the home has cached and no
  * reachable keeper lists. So it also has the rolls of disks that are away, with `held_by` == 0. It
- * saves nothing, and must not decide where anything is stored. */
+ * needs no keeper, saves nothing, and must not decide where anything is stored. */
 sl_rc sl_journal_load_all_ever_seen(struct sl_home *home, const struct sl_vault *v,
                                     const struct sl_reporter *reporter, struct sl_journal **ret,
                                     struct sl_err *err);
