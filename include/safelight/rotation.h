@@ -71,12 +71,15 @@ struct sl_rotation {
     struct sl_rotation_rolls cards_at_risk, cards_uncertain;
     uint32_t blank; /* lost only because a blank disk is in their place */
     /* The advice for somebody who knows that a newer kit has taken over from the set in use. */
-    struct sl_rotation_storing {
-        uint32_t take, store, update_there;
+    struct sl_rotation_trip {
+        uint32_t take, store, update_there, keep_apart;
+        bool needs_all;
     } if_full;
     /* The disks that the next backup needs leave no copy away from the set when they come. These
      * are `bring`, or after the loss of a disk any that must come although no trip brings them. */
     bool brings_all;
+    uint32_t keep_apart; /* keep these in another place, or the trip would gather a whole set */
+    bool needs_all;      /* the trip gathers a whole set at the safe place, and fewer will not do */
 };
 
 #endif

@@ -110,6 +110,91 @@ static void advice__recovers_from_forgotten_updates(void)
     }
 }
 
+/* Returns whether these disks alone can give a roll to one of `targets`. */
+static bool can_update(uint32_t targets, uint32_t present)
+{
+    for (size_t i = 0; i < table.copies.row_count; i++)
+        if (count(rolls[i].verified & present) >= table.need &&
+            (rolls[i].lacking & targets & present) != 0)
+            return true;
+    return false;
+}
+
+/* At worst, every disk that is away is at the safe place. Returns the disks that meet there. */
+static uint32_t check_meeting(const struct sl_rotation_trip *trip, uint32_t set, uint32_t on_set)
+{
+    const uint32_t met = set & (trip->take | ~on_set) & ~trip->keep_apart;
+
+    CHECK_EQ(trip->needs_all, (trip->take | trip->update_there) != 0 && met == set);
+    CHECK_EQ((trip->update_there & ~met) | (trip->take & trip->store), 0);
+    for (uint32_t disk = 1; disk <= set && trip->needs_all; disk <<= 1)
+        CHECK(can_update(trip->update_there, set) && !can_update(trip->update_there, set & ~disk));
+    return met;
+}
+
+/* Follows the advice for the first set until there is none. Returns the disks that stay on set. */
+static uint32_t follow_advice(uint32_t set, uint32_t on_set, uint32_t next_set_on_set)
+{
+    for (unsigned trips = 0; trips < 6; trips++) {
+        update(look(on_set | next_set_on_set).update, on_set);
+        const struct sl_rotation r = look(on_set | next_set_on_set);
+        const struct sl_rotation_trip trip = { r.take, r.store, r.update_there, r.keep_apart,
+                                               r.needs_all };
+        if (next_set_on_set == 0)
+            (void)check_meeting(&r.if_full, set, on_set);
+        if ((r.take | r.store | r.update_there | r.bring) == 0)
+            return on_set;
+        CHECK_EQ(((r.take | r.store) & ~on_set) | (r.bring & (on_set | r.keep_apart)), 0);
+        const uint32_t met = check_meeting(&trip, set, on_set);
+        CHECK(r.update_there == 0 || can_update(r.update_there, met));
+        update(r.update_there, met);
+        on_set = (on_set & ~(r.take | r.store)) | r.bring;
+        CHECK(on_set != set);
+    }
+    CHECK(!"the advice ends");
+    return on_set;
+}
+
+static void play_world(unsigned need, unsigned disks, const uint32_t holders[3], uint32_t on_set)
+{
+    const uint32_t set = (1u << disks) - 1;
+
+    for (unsigned sets = 1; sets <= 2; sets++) {
+        set_up(need, disks, sets);
+        table.closed_sets = sets == 2 ? 1u << 1 : 0;
+        for (unsigned i = 0; i < 3; i++)
+            back_up(holders[i]);
+        const uint32_t left = follow_advice(set, on_set, sets == 2 ? set << disks : 0);
+        CHECK_EQ(count_lost_in_raid(left), 0);
+        CHECK(sets == 1 || (left == 0 && !can_update(set, set)));
+    }
+}
+
+/* Plays every way in which the disks can hold three rolls (five disks: two), and can be on set or
+ * away. */
+static void advice__gathers_every_disk_only_if_it_must_and_says_so(void)
+{
+    for (unsigned need = 1; need <= 2; need++)
+        for (unsigned disks = need + 1; disks <= 5; disks++)
+            for (uint32_t world = 0; world < 1u << 4 * disks; world++) {
+                const uint32_t set = (1u << disks) - 1;
+                const uint32_t h[] = { world & set, world >> disks & set,
+                                       world >> 2 * disks & set };
+                if (h[0] <= h[1] && h[1] <= h[2] && count(h[0]) >= need && count(h[1]) >= need &&
+                    count(h[2]) >= need && (disks < 5 || h[1] == h[2]))
+                    play_world(need, disks, h, world >> 3 * disks);
+            }
+}
+
+static void advice__fetches_one_disk_to_a_disk_that_is_alone(void)
+{
+    set_up(1, 3, 1);
+    back_up(3);
+    back_up(2);
+    const struct sl_rotation r = look(2);
+    CHECK(r.bring == 4 && (r.take | r.update_there | r.keep_apart) == 0 && !r.brings_all);
+}
+
 static void advice__says_when_too_few_disks_remain(void)
 {
     set_up(2, 3, 1);
@@ -291,6 +376,8 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(advice__keeps_every_earlier_day_out_of_a_raid),
         CASE(advice__recovers_from_forgotten_updates),
+        CASE(advice__gathers_every_disk_only_if_it_must_and_says_so),
+        CASE(advice__fetches_one_disk_to_a_disk_that_is_alone),
         CASE(advice__says_when_too_few_disks_remain),
         CASE(advice__says_when_the_next_backup_brings_every_copy),
         CASE(advice__keeps_a_doubtful_disk_on_set),

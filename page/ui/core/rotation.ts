@@ -38,12 +38,16 @@ export interface Rotation {
     take: string[];
     store: string[];
     update_there: string[];
+    /** Keep these in another place, or the trip would gather a whole set. */
+    keep_apart: string[];
+    /** The trip gathers a whole set at the safe place, and fewer disks will not do. */
+    needs_all: boolean;
     bring: string[];
     /** With these disks here, no copy of the film is left elsewhere. */
     brings_all: boolean;
     disks_short: number;
     /** Replaces that advice if a newer kit has taken over from the set in use. */
-    if_full: Pick<Rotation, "take" | "store" | "update_there">;
+    if_full: Pick<Rotation, "take" | "store" | "update_there" | "keep_apart" | "needs_all">;
 }
 
 export interface Updated {

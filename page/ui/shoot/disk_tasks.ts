@@ -38,26 +38,45 @@ export function updateTasks(key: Key | undefined, rotation: Rotation): Task[] {
     }));
 }
 
-function tripTitle({ take, bring }: Rotation) {
+/** No disk of the set in use can leave until these have come, and are updated. */
+function mustBringFirst({ disks, take, bring, set }: Rotation) {
+    const inUse = disks.filter((disk) => disk.set === set).map((disk) => disk.name);
+    return inUse.some((name) => bring.includes(name)) && !inUse.some((name) => take.includes(name));
+}
+
+function tripTitle(rotation: Rotation) {
+    const { take, bring } = rotation;
+    if (take.length === 0 && mustBringFirst(rotation))
+        return say(_("Bring %s here tonight."), listed(bring));
     if (take.length === 0)
         return bring.length > 0 && say(_("For the next card, bring %s"), listed(bring));
     return bring.length === 0 ? say(_("Take %s away."), listed(take))
         : say(_("Take %s away. Bring %s back."), listed(take), listed(bring));
 }
 
+function sentences(...all: Content[]): Content {
+    return all.some(Boolean) && all.filter(Boolean).map((one) => [one, " "]);
+}
+
 export function tripTasks(rotation: Rotation): Task[] {
-    const { take, store, update_there: there, disks_short: short } = rotation;
+    const { take, store, update_there: there, keep_apart: apart, disks_short: short } = rotation;
     const doubtful = rotation.disks.filter((disk) => rotation.own_rolls_only &&
         disk.place === "connected" && disk.cards.unknown > 0).map((disk) => disk.name);
+    const gathering = [apart.length > 0 &&
+        say(_("Keep %s in another place, so that one raid cannot take every disk."), listed(apart)),
+    rotation.needs_all &&
+        _("This needs every disk in one place, where one raid takes them all. Separate them as soon as you can.")];
     const all: Task[] = [
         { kind: "doubtful", sign: ["disk", "warn"], title: doubtful.length > 0 &&
             say(_("Other cards may be missing on: %s"), listed(doubtful)),
         text: _("Before such a disk leaves, update it under Keepers, with the film's key.") },
-        { kind: "trip", sign: ["moon", "act"], title: tripTitle(rotation),
+        { kind: take.length === 0 && mustBringFirst(rotation) ? "bring" : "trip",
+            sign: ["moon", "act"], title: tripTitle(rotation),
             tool: host.hands?.carry(take, rotation.bring),
-            caution: rotation.bring.length > 0 && allDisksWarning(rotation),
+            caution: sentences(...there.length > 0 ? [] : gathering,
+                rotation.bring.length > 0 && allDisksWarning(rotation)),
             text: take.length > 0 && _("Choose a safe place, away from the set and this laptop.") },
-        { kind: "update-there", sign: ["disk", "act"],
+        { kind: "update-there", sign: ["disk", "act"], caution: sentences(...gathering),
             title: there.length > 0 && say(_("At the safe place, update %s"), listed(there)),
             text: _("Take this laptop and its key or kit along. Plug in the disks there, and open “Back up”.") },
         { kind: "store", sign: ["pin", "act"],
@@ -67,7 +86,8 @@ export function tripTasks(rotation: Rotation): Task[] {
             title: short > 0 && say(_("More disks needed: %s"), short),
             text: _("Too few then remain for the next backup. The administrator can add disks.") },
     ];
-    return all.filter((task) => task.title);
+    return [...all.filter((task) => task.title),
+        ...mustBringFirst(rotation) ? [waitingTrip()] : []];
 }
 
 /** Takes the place of the trip, so that nobody thinks that the evening is over. */

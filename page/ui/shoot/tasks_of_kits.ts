@@ -53,10 +53,23 @@ function union(a: string[], b: string[]) {
     return [...new Set([...a, ...b])];
 }
 
+function without(names: string[], unwanted: string[]) {
+    return names.filter((name) => !unwanted.includes(name));
+}
+
+/** Each kit may leave another disk out. The first choice holds, or all disks would meet. */
+function withUpdatesThere(trip: Rotation, other: Rotation["if_full"]): Rotation {
+    const wanted = [...trip.take, ...trip.update_there, ...trip.bring];
+    return { ...trip,
+        update_there: union(trip.update_there, without(other.update_there, trip.keep_apart)),
+        keep_apart: union(trip.keep_apart, without(other.keep_apart, wanted)),
+        needs_all: trip.needs_all || other.needs_all };
+}
+
 /** An older kit does not know that its set is full, and would have its disks brought back. */
 function withFullSet(trip: Rotation, { if_full: old }: Rotation): Rotation {
-    return { ...trip, take: union(trip.take, old.take), store: union(trip.store, old.store),
-        update_there: union(trip.update_there, old.update_there) };
+    return { ...withUpdatesThere(trip, old), store: union(trip.store, old.store),
+        take: union(trip.take, without(old.take, trip.keep_apart)) };
 }
 
 function withOtherKit(trip: Rotation, { rotation: other }: OtherKit): Rotation {
@@ -68,9 +81,8 @@ function withOtherKit(trip: Rotation, { rotation: other }: OtherKit): Rotation {
     if (disksOf(other) !== disksOf(trip))
         return trip;
     const { take, bring, brings_all: all } =
-        trip.take.length + trip.store.length > 0 ? trip : other;
-    return { ...trip, take, bring, brings_all: all,
-        update_there: union(trip.update_there, other.update_there) };
+        trip.take.length + trip.store.length + trip.bring.length > 0 ? trip : other;
+    return { ...withUpdatesThere(trip, other), take, bring, brings_all: all };
 }
 
 /** The unplugged disks of full sets. A new kit does not know them, but an older one does. */

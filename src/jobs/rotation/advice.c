@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Chooses the disks to update, to take away and to bring (SHOOT-6). After the evening's trip, k
- * copies of every roll are away from the set, and k + 1 disks are on it for the next backup.
+ * copies of every roll are away from the set, and k + 1 disks are on it for the next backup. No
+ * trip gathers every disk of a set in one place if fewer will do.
  */
 #include "rotation/internal.h"
 
@@ -36,6 +37,12 @@ static bool can_restore(const struct disk_set *s, const struct sl_copies_row *ro
                         uint32_t keepers)
 {
     return sl_rotation_count(keepers & (roll->verified | roll->copied)) >= s->table->need;
+}
+
+static bool may_restore(const struct disk_set *s, const struct sl_copies_row *roll,
+                        uint32_t keepers)
+{
+    return sl_rotation_count(keepers & ~roll->lacking) >= s->table->need;
 }
 
 /* Returns whether the disks alone cannot update each other, unless all of them are gathered. */
@@ -146,6 +153,75 @@ static uint32_t find_disks_to_wait_for(const struct disk_set *s, const struct sl
     return disks;
 }
 
+/* Returns the disks that can get a roll if only these meet. */
+static uint32_t find_updates_among(const struct disk_set *s, uint32_t disks)
+{
+    uint32_t updated = 0;
+
+    for (size_t i = 0; i < s->table->copies.row_count; i++) {
+        const struct sl_copies_row *roll = &s->table->copies.rows[i];
+        if (is_relevant(s, roll) && may_restore(s, roll, disks))
+            updated |= roll->lacking & disks;
+    }
+    return updated;
+}
+
+/* Returns the candidate without which the most of `behind` can be updated. Among equals, it is one
+ * that needs no update, and then one that is away. */
+static uint32_t pick_disk_to_keep_apart(const struct disk_set *s, uint32_t candidates,
+                                        uint32_t behind)
+{
+    uint32_t best = 0;
+    unsigned best_score = 0;
+
+    for (uint32_t left = candidates; left != 0; left &= left - 1) {
+        const uint32_t disk = left & -left;
+        const uint32_t updated = behind & find_updates_among(s, (s->here | s->away) & ~disk);
+        const unsigned score = 4 * sl_rotation_count(updated) +
+                               2 * sl_rotation_count(disk & ~behind) +
+                               sl_rotation_count(disk & s->away);
+        if (best == 0 || score > best_score) {
+            best = disk;
+            best_score = score;
+        }
+    }
+    return best;
+}
+
+/* The disks that are away may all be at the safe place, so a trip that takes the rest there leaves
+ * one disk out. Later advice updates that disk. A full one that is here is simply stored. */
+static void avoid_gathering(const struct disk_set *s, uint32_t bring, bool is_full,
+                            struct sl_rotation_trip *trip)
+{
+    const uint32_t disks = s->here | s->away;
+
+    if ((trip->take | trip->update_there) == 0 || (s->here & ~trip->take) != 0 ||
+        sl_rotation_count(disks) < 2)
+        return;
+    const uint32_t candidates = bring != 0 ? s->away & ~bring : disks & ~(trip->take & s->away);
+    const uint32_t apart = pick_disk_to_keep_apart(s, candidates, trip->update_there);
+    const uint32_t with_all = trip->update_there & find_updates_among(s, disks);
+    const uint32_t with_fewer = trip->update_there & find_updates_among(s, disks & ~apart);
+
+    if (apart == 0 || (with_all != 0 && with_fewer == 0)) {
+        trip->needs_all = sl_rotation_count(s->keepers & ~disks) < s->table->need;
+        return;
+    }
+    trip->update_there = with_all != 0 ? with_fewer : trip->update_there & ~apart;
+    trip->take &= is_full ? ~apart : UINT32_MAX;
+    trip->store |= is_full ? apart & s->here : 0;
+    trip->keep_apart = apart & ~trip->store;
+}
+
+static void add_trip(struct sl_rotation *r, const struct sl_rotation_trip *trip)
+{
+    r->take |= trip->take;
+    r->store |= trip->store;
+    r->update_there |= trip->update_there;
+    r->keep_apart |= trip->keep_apart;
+    r->needs_all |= trip->needs_all;
+}
+
 /* The routine takes 2k + 1 disks. With fewer, servers must stand in for some. If that is not enough
  * either, disks only leave: the rolls that exist come before the next backup. */
 static void advise_trip(const struct disk_set *s, struct sl_rotation *r)
@@ -164,11 +240,20 @@ static void advise_trip(const struct disk_set *s, struct sl_rotation *r)
     }
     if (take == 0 || (take & find_disks_to_wait_for(s, r)) != 0)
         return;
+    /* The last disks do not leave the set to join the others. Those that a backup lacks come first,
+     * and the next advice is an ordinary swap. */
+    const uint32_t lacking = can_swap ? pick_disks_to_bring(s, s->here | servers, r) : 0;
+    if (take == s->here && lacking != 0) {
+        r->bring |= lacking;
+        return;
+    }
     if ((take & (r->update | r->fill)) != 0)
         bring = 0; /* The disk that is away may hold what this one has no room for. */
-    r->take |= take;
+    struct sl_rotation_trip trip = { .take = take,
+                                     .update_there = find_updates_at_safe_place(s, take, bring) };
+    avoid_gathering(s, bring, false, &trip);
+    add_trip(r, &trip);
     r->bring |= bring;
-    r->update_there |= find_updates_at_safe_place(s, take, bring);
     const unsigned left = sl_rotation_count((s->keepers & ~take & ~s->away) | bring);
     r->disks_short = left > need ? 0 : need + 1 - left;
 }
@@ -178,12 +263,16 @@ static void advise_storing(const struct disk_set *s, struct sl_rotation *r)
 {
     if (find_disks_to_wait_for(s, r) != 0)
         return;
-    const uint32_t sources = (s->away & s->behind) != 0 ? pick_disks_to_take(s, s->table->need) : 0;
+    const bool needs_sources = (s->away & s->behind) != 0 ||
+                               (s->behind != 0 && sl_rotation_count(s->away) < s->table->need);
+    const uint32_t sources = needs_sources ? pick_disks_to_take(s, s->table->need) : 0;
     const uint32_t take = sources | (s->here & s->behind);
+    struct sl_rotation_trip trip = { .take = take,
+                                     .store = s->here & ~take,
+                                     .update_there = s->behind };
 
-    r->take |= take;
-    r->store |= s->here & ~take;
-    r->update_there |= s->behind;
+    avoid_gathering(s, 0, true, &trip);
+    add_trip(r, &trip);
 }
 
 void sl_rotation_advise(const struct sl_copy_table *table, unsigned set, bool is_full,
@@ -204,12 +293,6 @@ void sl_rotation_advise_starting(const struct sl_copy_table *table, unsigned set
     const struct disk_set s = describe_set(table, set);
 
     rotation->bring |= pick_disks_to_bring(&s, s.here, rotation);
-}
-
-static bool may_restore(const struct disk_set *s, const struct sl_copies_row *roll,
-                        uint32_t keepers)
-{
-    return sl_rotation_count(keepers & ~roll->lacking) >= s->table->need;
 }
 
 /* After a loss, no trip may be advised, but a backup still needs k + 1 disks. */
@@ -237,8 +320,8 @@ bool sl_rotation_brings_all(const struct sl_copy_table *table, const struct sl_r
 }
 
 /* The new set needs the sockets, so a complete disk may be on set without being plugged in. */
-struct sl_rotation_storing sl_rotation_advise_for_older_kit(const struct sl_copy_table *table,
-                                                            const struct sl_rotation *rotation)
+struct sl_rotation_trip sl_rotation_advise_for_older_kit(const struct sl_copy_table *table,
+                                                         const struct sl_rotation *rotation)
 {
     const struct disk_set s = describe_set(table, rotation->set);
     uint32_t behind = 0, sources = 0;
@@ -250,5 +333,10 @@ struct sl_rotation_storing sl_rotation_advise_for_older_kit(const struct sl_copy
             sources |=
                 (step < SL_KEEPERS_MAX ? s.here : s.away) & ~behind & 1u << step % SL_KEEPERS_MAX;
     const uint32_t take = sources | (s.here & behind);
-    return (struct sl_rotation_storing){ take, s.here & ~take, behind };
+    struct sl_rotation_trip trip = { .take = take,
+                                     .store = s.here & ~take,
+                                     .update_there = behind };
+
+    avoid_gathering(&s, 0, true, &trip);
+    return trip;
 }

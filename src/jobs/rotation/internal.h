@@ -23,5 +23,5 @@ void sl_rotation_advise_starting(const struct sl_copy_table *table, unsigned set
 /* Returns `brings_all` for the rest of the advice in *rotation. */
 bool sl_rotation_brings_all(const struct sl_copy_table *table, const struct sl_rotation *rotation);
 /* Returns how to put the set in use away. The counts in *rotation must be complete. */
-struct sl_rotation_storing sl_rotation_advise_for_older_kit(const struct sl_copy_table *table,
-                                                            const struct sl_rotation *rotation);
+struct sl_rotation_trip sl_rotation_advise_for_older_kit(const struct sl_copy_table *table,
+                                                         const struct sl_rotation *rotation);

@@ -84,6 +84,8 @@ void sl_cli_json_rotation(struct sl_json_writer *writer, const struct sl_rotatio
     write_names(writer, "take", r, r->take);
     write_names(writer, "store", r, r->store);
     write_names(writer, "update_there", r, r->update_there);
+    write_names(writer, "keep_apart", r, r->keep_apart);
+    sl_json_put_bool(writer, "needs_all", r->needs_all);
     write_names(writer, "bring", r, r->bring);
     sl_json_put_bool(writer, "brings_all", r->brings_all);
     sl_json_put_u64(writer, "disks_short", r->disks_short);
@@ -91,6 +93,8 @@ void sl_cli_json_rotation(struct sl_json_writer *writer, const struct sl_rotatio
     write_names(writer, "take", r, r->if_full.take);
     write_names(writer, "store", r, r->if_full.store);
     write_names(writer, "update_there", r, r->if_full.update_there);
+    write_names(writer, "keep_apart", r, r->if_full.keep_apart);
+    sl_json_put_bool(writer, "needs_all", r->if_full.needs_all);
     sl_json_end(writer);
     sl_json_end(writer);
 }

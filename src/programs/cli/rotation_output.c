@@ -214,6 +214,9 @@ static void print_trip(struct sl_cli_out *o, const struct sl_rotation *r, const 
                              list_disks(r, r->take).text, list_disks(r, r->bring).text);
     else if (r->take != 0)
         sl_cli_print_wrapped(o, _("Tonight: take %s away\n"), list_disks(r, r->take).text);
+    else if ((r->bring & disks_at(r, SL_DISK_ELSEWHERE)) != 0)
+        sl_cli_print_wrapped(o, _("Tonight: bring %s here, and then run: %s\n"),
+                             list_disks(r, r->bring).text, send);
     else if (r->bring != 0)
         sl_cli_print_wrapped(o, _("  for the next card, bring %s\n"), list_disks(r, r->bring).text);
     if (r->update_there != 0)
@@ -221,6 +224,15 @@ static void print_trip(struct sl_cli_out *o, const struct sl_rotation *r, const 
                              _("  at the safe place, update %s from the other disks there, with "
                                "this computer and key: %s\n"),
                              list_disks(r, r->update_there).text, send);
+    if (r->keep_apart != 0)
+        sl_cli_print_wrapped(o,
+                             _("  keep %s in another place, so that one raid cannot take every "
+                               "disk\n"),
+                             list_disks(r, r->keep_apart).text);
+    if (r->needs_all)
+        sl_cli_print_wrapped(o, "%s",
+                             _("  this needs every disk in one place, where one raid takes them "
+                               "all: separate them as soon as you can\n"));
     if (r->store != 0)
         sl_cli_print_wrapped(o,
                              _("  store these full disks in different places, if possible one "
