@@ -2,6 +2,7 @@
 //
 // The list below the result: first the cards, then the upload, and last the trip.
 
+import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { button } from "../core/controls";
 import { type Key } from "../core/keys";
@@ -143,9 +144,16 @@ function diskAndUploadTasks(tonight: Tonight, key?: Key) {
     return [...tasks.slice(0, at), uploadTask(tonight), { ...trip, text }, ...tasks.slice(at + 1)];
 }
 
+/** Takes the place of the last steps, so that nobody thinks that the list is complete. */
+function waitingTask({ isPending }: Tonight) {
+    if (offloads().some(isMakingProxies))
+        return step("wait", _("Wait for the proxy clips. The next steps then appear here"));
+    return isPending && step("wait", _("Leave all disks plugged in"),
+        _("More steps will appear here."), make("progress", { "aria-hidden": "true" }));
+}
+
 export function eveningTasks(tonight: Tonight, key?: Key) {
+    const waiting = waitingTask(tonight);
     return [...unsafeCardTasks(tonight, key), ...safeCardTasks(tonight, key),
-        ...offloads().some(isMakingProxies)
-            ? [step("wait", _("Wait for the proxy clips. The next steps then appear here"))]
-            : diskAndUploadTasks(tonight, key)];
+        ...waiting ? [waiting] : diskAndUploadTasks(tonight, key)];
 }

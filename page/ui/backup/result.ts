@@ -17,13 +17,13 @@ import { type Run } from "../core/world";
 import { sendAbroad } from "../parcels/send";
 import { shootingDaysAgo } from "../shoot/card_rows";
 import {
-    colourOf, confirmedSteps, isCurrent, isFolder, isGuided, isMakingProxies, notesOf, offloads,
-    rollOf, safeLine, timeOf,
+    colourOf, confirmedSteps, isBackingUp, isCurrent, isFolder, isGuided, isMakingProxies, notesOf,
+    offloads, rollOf, safeLine, timeOf,
 } from "../shoot/cards";
 import { roomText } from "../shoot/disk_facts";
 import { wholeRun } from "../shoot/evening";
 import { keeperResults, verifiedKeepers } from "../shoot/keeper_rows";
-import { stoppedTitle } from "../shoot/stopped";
+import { type StoppedBackup, stoppedTitle } from "../shoot/stopped";
 import { numberedTasks } from "../shoot/task_list";
 import { keysInUse, rotationAfter, storedDisks } from "../shoot/tasks_of_kits";
 import { startDueUpdate } from "../shoot/update";
@@ -84,10 +84,16 @@ function safeGroups(tonight: Tonight) {
     ].flatMap((group) => group ? [group] : []);
 }
 
-/** Nothing is green while another card is being copied, lest it be read for that card. */
+/**
+ * Nothing is green while another card is being copied, lest it be read for that card, or while a
+ * stopped backup may still make the banner red.
+ */
 function resultBanner(tonight: Tonight) {
-    const { shown, red, running } = tonight;
-    const stopped = tonight.stopped.filter(({ time }) => !shootingDaysAgo(time));
+    const { shown, red, running, film } = tonight;
+    const isToday = ({ time }: StoppedBackup) => !shootingDaysAgo(time);
+    const stopped = tonight.stopped.filter(isToday);
+    const mayTurnRed = [...film?.perhapsStopped ?? [], ...isBackingUp() ? film?.stopped ?? [] : []]
+        .some(isToday);
     const isShownRed = colourOf(shown.one) === "red";
     const unsafe = [
         red.length > 0 && [say(_("Do not format %s"), namesOf(red)),
@@ -97,7 +103,7 @@ function resultBanner(tonight: Tonight) {
     ].flatMap((group) => group ? [group] : []);
     const [[title, text], ...others] = [...unsafe, ...safeGroups(tonight)];
     const colour = unsafe.length > 0 ? "red" : declaredCards(tonight).length > 0 ? "amber"
-        : running.length > 0 ? "plain" : "green";
+        : running.length > 0 || mayTurnRed ? "plain" : "green";
     return banner({ colour, title, sign: colour === "plain" ? "check" : undefined, lines: [text,
         ...others.map((group) => make("span group", {}, make("b", {}, group[0]), group[1]))] },
     {}, colour === "red" ? "verdict" : "verdict safe");

@@ -21,6 +21,10 @@ export interface FilmFacts {
     /** Of the film's other kits. */
     otherRotations: Rotation[];
     hasUnreadKit: boolean;
+    /** They were noted before the newest backup had ended. */
+    isOutdated?: boolean;
+    /** Those from before that backup, as long as nothing tells which of them it has finished. */
+    perhapsStopped?: StoppedBackup[];
 }
 
 let last: { facts: FilmFacts, keyId: string, afterRun: number } | undefined;
@@ -46,6 +50,7 @@ export function filmFactsAfter(newest: Run): FilmFacts | undefined {
     if (last === undefined || last.afterRun >= newest.run)
         return last?.facts;
     const { facts, keyId } = last, times = resultOf<"offload">(newest)?.unfinished_times;
-    return { ...facts, stopped: times && [...times.map((time) => ({ time, keyId })),
-        ...facts.stopped?.filter((one) => one.keyId !== keyId) ?? []] };
+    return { ...facts, isOutdated: true, perhapsStopped: times ? [] : facts.stopped,
+        stopped: times && [...times.map((time) => ({ time, keyId })),
+            ...facts.stopped?.filter((one) => one.keyId !== keyId) ?? []] };
 }

@@ -27,6 +27,8 @@ export interface KeyStatus {
 const kits = sessionState(() => ({
     /** The open kit's status, after which the others were last read. */
     readAfter: undefined as Status | undefined,
+    /** The same, once they have answered. */
+    answeredAfter: undefined as Status | undefined,
     statuses: new Map<string, Status>(),
     /** The open kit's passphrase is tried once on each of the others. */
     tried: new Map<string, Promise<void>>(),
@@ -122,7 +124,11 @@ export function keysOfFilm(open: KeyStatus) {
     if (state.readAfter !== open.status && others.length > 0) {
         state.readAfter = open.status;
         state.statuses.set(open.key.id, open.status);
-        readKits(others, open.key.passphrase).then(draw);
+        readKits(others, open.key.passphrase).finally(() => {
+            if (state.readAfter === open.status)
+                state.answeredAfter = open.status;
+            draw();
+        });
     }
     const [first] = newestKits(open);
     return [first, ...[open, ...otherKitsOfFilm(open)].filter(({ key }) => key !== first.key)];
@@ -135,6 +141,15 @@ export async function keyForNextCard(key: Key) {
     await readKits([key, ...others].filter(({ id }) => !statuses.has(id)), key.passphrase);
     const status = statuses.get(key.id);
     return status?.exit === 0 ? chooseKitByDisks(newestKits({ key, status })) : key;
+}
+
+export function hasKitsBeside(key: Key) {
+    return kitsBeside(key).length > 0;
+}
+
+/** Whether keysOfFilm() still returns what the other kits said before the newest status. */
+export function isReadingKits() {
+    return kits().answeredAfter !== kits().readAfter;
 }
 
 /** Whether a kit beside this one may have work of its own for the disks. */
