@@ -26,6 +26,15 @@ WORDS = r"""((main) => main.innerText.split(/\s+/).filter((word) => /\p{L}/u.tes
     (main.querySelector("#card-table")?.innerText.split(/\s+/)
         .filter((word) => /\p{L}/u.test(word)).length ?? 0))(document.querySelector("main"))"""
 
+# Notes the banner's colour and the last step of every result that appears, however briefly.
+RECORD_RESULTS = """window.results = []; new MutationObserver(() => {
+    const verdict = document.querySelector(".verdict");
+    const last = document.querySelector("#tasks > :last-child");
+    if (verdict)
+        results.push(["red", "green", "plain"].find((one) => verdict.classList.contains(one)) +
+            " " + last?.dataset.task.replace(/^trip-waits$/, "wait"));
+}).observe(document.body, { childList: true, subtree: true }); 0"""
+
 
 class Days(Shoot):
     """It begins on the second morning: A001 was backed up yesterday, and blue has not left yet."""
@@ -133,7 +142,9 @@ def a_good_evening(page, top):
     page.clicks = 0
     page.open_kit(days, days.disks())
     assert page.updated_disks() == ["green"] and not page.filled()
+    page.run(RECORD_RESULTS)
     back_up(page, days, days.camera_card("A002"), days.sound_card())
+    assert set(page.run("results")) - {"green wait"} == {"green trip"}
     print(f"# clicks: {page.clicks}, words in the result: {page.run(WORDS)}")
     assert page.clicks <= 16 and page.run(WORDS) <= 75
     assert page.filled() == {"green"} and page.text(".verdict h2") == "Safe to format: A002, S001"
@@ -191,7 +202,9 @@ def an_unfinished_card(page, top):
     copy_card(page, days.camera_card("A002"))
     page.open_kit(days, days.disks())
     page.reads("whose backup stopped today", "#banner.red")
+    page.run(RECORD_RESULTS)
     back_up(page, days, days.camera_card("A003"))
+    assert set(page.run("results")) - {"plain wait", "red wait"} == {"red trip"}
     page.reads("whose backup stopped today", ".verdict.red h2")
     page.reads("Safe to format: A003", ".verdict .group")
     page.reads("Format only A003", "#tasks")
@@ -205,6 +218,25 @@ def an_unfinished_card(page, top):
         checked = subprocess.run([SAFELIGHT, "--json", "--home=KEY/safelight", "check", roll],
                                  cwd=days.top, capture_output=True, check=False)
         assert json.loads(checked.stdout)["rolls"][0]["safe"] == is_safe, checked
+
+
+def a_disk_that_is_alone_stays_until_another_has_come(page, top):
+    """Taking red to the safe place would gather all three disks there."""
+    (days := Days(top)).carry(["blue"], "safe")
+    page.open_kit(days, days.disks())
+    page.list_folder(card := days.camera_card("A002"))
+    name_card(page, card, "")
+    page.reads("Leave the others in their safe place", "#at-step-connect")
+    look(page, "alone-question")
+    answer_step(page, "connect", "no")
+    page.reads("Bring green here tonight", "#tasks [data-task=bring]")
+    assert not page.count("[data-task=trip], [data-task=update-there]"), page.text()
+    look(page, "alone-result")
+    days.carry(["green"], "set")
+    page.open_kit(days, days.disks())
+    back_up(page, days, card)
+    page.carry_disks(days)
+    assert lost_in_a_raid(page, days) == [] and len(days.disks()) == 2
 
 
 def a_failed_card_stays_on_home_after_it_was_put_aside(page, top):
@@ -287,6 +319,7 @@ def main():
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top, Assistant() as page:
         return run_cases("app_routine", [
             a_good_evening, a_forgotten_swap, an_unfinished_card, a_wiped_disk, a_dead_disk,
+            a_disk_that_is_alone_stays_until_another_has_come,
             a_failed_card_stays_on_home_after_it_was_put_aside,
             a_kit_does_not_vouch_for_a_locked_kit_beside_it, home_folds_the_old_days_of_150_cards,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,

@@ -48,7 +48,9 @@ function oneDriveQuestion() {
 }
 
 function missingDisks(one: Run, step: Step) {
-    return [questionPanel(_("Plug in the missing disks"),
+    return [questionPanel(_("Plug in more disks"),
+        make("p", {}, say(_("A safe card needs %s disks."), step.need + 1), " ",
+            _("Leave the others in their safe place.")),
         warning(say(_("Not connected or unreachable: %s."), listed(step.keepers))),
         world.choosesDisks && make("p", {},
             _("No free socket? Use a USB hub. The card and the stick with your kit or key must stay plugged in.")),
@@ -58,8 +60,7 @@ function missingDisks(one: Run, step: Step) {
         host.backup.diskChooser("main")),
     actions(replyButton(one, "yes", _("They are plugged in"), "yes"),
         replyButton(one, "no", _("Continue without them"), "no")),
-    soft(say(_("A safe card needs %s disks."), step.need + 1), " ",
-        _("This page cannot reach a keeper on a server. A Linux computer can fill it later."))];
+    soft(_("This page cannot reach a keeper on a server. A Linux computer can fill it later."))];
 }
 
 function wholeQuestion(one: Run, step: Step) {

@@ -17,9 +17,9 @@ export const KEEPERS_SENTENCES: Sentences = {
     "keeper-spooled": () =>
         [_("Data for %s is waiting on this computer. Send it when that keeper works again."), "keeper"],
     "recovery-not-at-keepers": () =>
-        [_("Your recovery phrase may not work yet with these keepers: %s. Connect them, and bring them up to date under Keepers."), "keepers"],
+        [_("Your recovery phrase may not work yet with these keepers: %s. Connect each beside an up-to-date keeper, and update it under Keepers."), "keepers"],
     "grant-not-at-keepers": () =>
-        [_("These keepers do not have one person's access yet: %s. Connect them, and bring them up to date under Keepers."), "keepers"],
+        [_("These keepers do not have one person's access yet: %s. Connect each beside an up-to-date keeper, and update it under Keepers."), "keepers"],
     "keepers-unconfirmed": () =>
         [_("Some keepers are unconfirmed. Say which are yours in Open questions, under People. Then try again.")],
     "undecided-not-copied": () =>

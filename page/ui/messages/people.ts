@@ -64,7 +64,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "too-few-accepted": () =>
         [_("Too few trustees have accepted, so the footage might never be readable. Wait until more have accepted.")],
     "acceptance-unknown": () =>
-        [_("Safelight cannot check that the trustees can unlock this footage. Connect all keepers.")],
+        [_("Safelight cannot check that the trustees can unlock this footage. Connect an up-to-date keeper.")],
     "film-compromised": () =>
         [_("The keys of this film cannot be relied on. Start again with new keys before the next card.")],
     "one-trustee-blocks": () =>
@@ -110,7 +110,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "second-key": () =>
         [_("%s has sent another key before. Call them, and ask which one is right."), "name"],
     "not-invited": () =>
-        [_("No valid invitation for this key was found. Connect all keepers, or get a new invitation.")],
+        [_("No valid invitation for this key was found. Connect an up-to-date keeper, or get a new invitation.")],
     "inviter-replaced": () =>
         [_("The person who invited you is no longer the administrator, but your share is valid.")],
     "vote-needed": () => [_("Only a vote of the trustees can replace this person. Tell them now.")],
@@ -151,7 +151,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "journal-copy-damaged": () =>
         [_("Your copy of the journal is damaged. Ask for a new journal file.")],
     "journal-file-outdated": () =>
-        [_("The journal file is incomplete or out of date. Ask for a new one, made with all keepers connected.")],
+        [_("The journal file is incomplete or out of date. Ask for a new one, made with up-to-date keepers.")],
     "only-saved-here": () =>
         [_("This is saved only here. The others learn of it when you send them a file.")],
     "nothing-to-send": () => [_("There is nothing to send now.")],

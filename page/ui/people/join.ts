@@ -183,7 +183,7 @@ async function acceptInvitation(stick: string, invitation: Blob,
             key.name)),
         joined.error_kind === "mail-incomplete" && warning([
             _("The journal file is incomplete, and was not opened."), " ",
-            _("Ask another person for a new journal file, made with all keepers connected.")]),
+            _("Ask another person for a new journal file, made with up-to-date keepers.")]),
         !isKeyFile && warning(_("Now delete the invitation, and the message that brought it.")),
         button("continue", _("Continue"), done, "main"), journalNotes(joined)]);
     return key;

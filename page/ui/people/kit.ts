@@ -166,5 +166,5 @@ export async function makeCrewKit(key: Key, given?: string, followsOldKit = fals
 
 export function tellNoLockerForKit() {
     return tell("kit-no-locker", () => [heading(_("The kit was not made")),
-        big(_("Make it with the key that last replaced a stolen key, and connect all keepers."))]);
+        big(_("Make it with the key that last replaced a stolen key, and connect an up-to-date keeper."))]);
 }

@@ -46,7 +46,7 @@ function acceptIncomplete(tried: JournalFile) {
     return question<boolean>("journal-incomplete", (done) => [
         heading(_("This file is incomplete")),
         big(say(_("Missing entries: %s. They may revoke a key, or pass a motion."), tried.missing)),
-        big(_("Ask another person for a new journal file, made with all keepers connected.")),
+        big(_("Ask another person for a new journal file, made with up-to-date keepers.")),
         button("no", _("No: cancel"), () => done(false), "main"),
         button("anyway", _("The others confirm that these entries are lost: continue"),
             () => done(true), "link")]);

@@ -36,7 +36,7 @@ export async function replaceUnusableLockers(key: Key): Promise<boolean> {
         heading(_("A new kit needs new keys")),
         warning(say(_("The keys for these parts of the film may be stolen: %s."),
             listed(names.map(lockerContents)))),
-        big(_("Connect all keepers. The old footage stays readable, and editors need new access for future cards.")),
+        big(_("Connect the keepers that are here. The old footage stays readable, and editors need new access for future cards.")),
         button("replace", _("Make keys for future cards"), () => done(true), "main"),
         back(done)]) === BACK)
         return false;

@@ -105,17 +105,16 @@ void sl_access_copies_warn(struct sl *sl, const struct sl_vault *v, uint32_t kin
     const char *name =
         __builtin_popcount(keepers) == 1 ? v->keepers[__builtin_ctz(keepers)].alias : "NAME";
     if (kind == SL_ENTRY_RECOVERY_RECORD)
-        sl_warn(
-            sl, SL_TAG("recovery-not-at-keepers", .keepers = names.text),
-            _("your recovery phrase may not work yet with these keepers, because your recovery "
-              "record was not seen there: %s\n"
-              "  connect each together with the other keepers, and run: safelight keeper fill %s"),
-            names.text, sl_shell_quoted(name).text);
+        sl_warn(sl, SL_TAG("recovery-not-at-keepers", .keepers = names.text),
+                _("your recovery phrase may not work yet with these keepers, because your recovery "
+                  "record was not seen there: %s\n"
+                  "  connect each beside an up-to-date keeper, and run: safelight keeper fill %s"),
+                names.text, sl_shell_quoted(name).text);
     else
         sl_warn(
             sl, SL_TAG("grant-not-at-keepers", .keepers = names.text),
             _("these keepers lack a grant, so they alone do not give its member the locker: %s\n"
-              "  connect each together with the other keepers, and run: safelight keeper fill %s"),
+              "  connect each beside an up-to-date keeper, and run: safelight keeper fill %s"),
             names.text, sl_shell_quoted(name).text);
 }
 

@@ -139,7 +139,7 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
             err, SL_E_REFUSED, SL_TAG("journal-file-outdated", .code = "mail-incomplete"),
             _("this file lacks journal entries that are known to exist (%ju), and they "
               "may revoke a key or pass a motion: nothing was saved\n"
-              "  ask another person for a new file, made with all keepers connected\n"
+              "  ask another person for a new file, made with up-to-date keepers\n"
               "  if the others confirm that these entries are lost, add --incomplete"),
             (uintmax_t)report.missing);
     }

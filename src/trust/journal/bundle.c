@@ -228,7 +228,7 @@ sl_rc sl_bundle_append_encrypted_for_own_key(const struct sl_bundle_args *args, 
             args->reporter, SL_TAG("journal-incomplete"),
             _("this key folder lacks the journal entries about its own key or a locker, "
               "so reading this work may need other keepers too\n"
-              "  when all keepers are connected, run: safelight repair"));
+              "  connect an up-to-date keeper, and run: safelight repair"));
     return SL_OK;
 }
 
