@@ -20,6 +20,7 @@ struct site {
     struct sl_tag_key tag_key;
     unsigned packs;
     uint8_t *slices[SITE_PACKS_MAX][SL_NEED_MAX]; /* the k data shards of each pack */
+    const char *home;                             /* that repairs; NULL: the administrator's */
     struct sl_repaired done;                      /* by the last repair */
 };
 
@@ -153,6 +154,31 @@ static inline void site_forge(const struct site *s, unsigned keeper, unsigned pa
     CHECK_EQ(folder_write(path, site_truth, SL_SHARD_BYTES), 0);
 }
 
+static inline const char *site_home(const struct site *s)
+{
+    return s->home != NULL ? s->home : "abroad";
+}
+
+/* Makes the key folder "caretaker", of a member who has no locker. */
+static inline void site_invite_caretaker(struct site *s)
+{
+    static struct sl_invited invited;
+    struct world *w = &s->w;
+    struct sl_person_shown shown;
+    struct sl_accepted accepted;
+    struct sl *sl = world_start(w, NULL);
+
+    const struct sl_person_new person = { world_at(w, "caretaker"), "Caretaker",
+                                          world_path(w, "caretaker.card") };
+    CHECK_EQ(sl_person_make(sl, &person, &shown, &w->err), SL_OK);
+    const struct sl_invite invite = { .at = world_at(w, "abroad"),
+                                      .card = world_path(w, "caretaker.card") };
+    CHECK_EQ(sl_invite_person(sl, &invite, &invited, &w->err), SL_OK);
+    const struct sl_accept accept = { .at = world_at(w, "caretaker"),
+                                      .invitation = world_path(w, "caretaker.invite") };
+    CHECK_EQ(world_finish(w, sl, sl_accept_invitation(sl, &accept, &accepted, &w->err)), SL_OK);
+}
+
 static inline sl_rc site_repair_as(struct site *s, const struct sl_os *os, const char *home,
                                    struct sl_repair job)
 {
@@ -165,12 +191,12 @@ static inline sl_rc site_repair_as(struct site *s, const struct sl_os *os, const
 
 static inline sl_rc site_repair(struct site *s)
 {
-    return site_repair_as(s, NULL, "abroad", (struct sl_repair){ 0 });
+    return site_repair_as(s, NULL, site_home(s), (struct sl_repair){ 0 });
 }
 
 static inline void site_mark_lost(struct site *s, unsigned keeper)
 {
-    const struct sl_home_at at = world_at(&s->w, "abroad");
+    const struct sl_home_at at = world_at(&s->w, site_home(s));
     struct sl *sl = world_start(&s->w, NULL);
 
     CHECK_EQ(

@@ -34,7 +34,7 @@ static sl_rc repair_within(uint64_t budget)
 
 static sl_rc fill(const char *keeper, struct sl_filled *ret)
 {
-    const struct sl_home_at at = world_at(&s.w, "abroad");
+    const struct sl_home_at at = world_at(&s.w, site_home(&s));
     struct sl *sl = world_start(&s.w, NULL);
 
     *ret = (struct sl_filled){ 0 };
@@ -271,22 +271,112 @@ static void restore__ends_a_dispute_if_every_keeper_answers_and_none_lies(void)
     site_end(&s);
 }
 
+static void rot_all_entries(unsigned keeper)
+{
+    for (size_t i = 0; i < s.keys.journal->entry_count; i++)
+        site_rot(entry_path(keeper, i));
+}
+
 /* REPAIR-4 */
-static void repair__waits_for_an_absent_keeper_if_no_spare_shard_confirms(void)
+static void repair__by_a_key_that_reads_needs_no_spare_copy(void)
+{
+    static struct sl_checked checked;
+
+    for (unsigned need = 1; need <= 2; need++) {
+        site_new(&s, need + 2, need, 2);
+        s.w.threads = true;
+        world_hide(&s.w, need + 2, true);
+        site_rot(site_path(&s, 1, 0, 0));
+        CHECK_EQ(unlink(site_path(&s, 1, 1, 0)), 0);
+        rot_all_entries(1);
+        CHECK_EQ(check_roll(false, &checked), SL_E_UNSAFE);
+        (void)site_repair_as(&s, NULL, "abroad", (struct sl_repair){ .dry_run = true });
+        CHECK(s.done.health.next == SL_STEP_REPAIR && s.done.keepers[0].rebuilt_shards == 2);
+        (void)site_repair(&s);
+        CHECK(s.done.health.level == SL_HEALTH_UNKNOWN && s.done.health.may_be_lost == 1);
+        CHECK_EQ(s.done.keepers[0].copied_entries, s.keys.journal->entry_count);
+        CHECK(site_judge(&s, 1, 0, 1) == COPY_TRUE && site_judge(&s, 1, 1, 0) == COPY_TRUE);
+        site_end(&s);
+    }
+}
+
+/* REPAIR-4: with k = 2, the forged bit is in the second half of the pack. */
+static void repair__by_a_key_that_reads_spreads_no_forged_shard(void)
 {
     struct sl_filled filled;
 
-    site_new(&s, 4, 2, 1);
-    CHECK_EQ(unlink(site_path(&s, 3, 0, 0)), 0);
-    world_hide(&s.w, 4, true);
-    CHECK_EQ(site_repair(&s), SL_E_UNSAFE);
-    CHECK(s.done.waiting_packs == 1 && s.done.written_bytes == 0 && s.done.keepers[3].away);
-    CHECK_EQ(fill("k3", &filled), SL_OK);
-    CHECK(world_said(&s.w, "no spare keeper could confirm"));
-    CHECK_EQ(unlink(site_path(&s, 3, 0, 0)), 0);
-    site_mark_lost(&s, 4);
+    for (unsigned need = 1; need <= 2; need++) {
+        site_new(&s, need + 2, need, 1);
+        world_hide(&s.w, need + 2, true);
+        site_forge(&s, need, 0, 0);
+        site_rot(site_path(&s, need + 1, 0, 0));
+        CHECK_EQ(site_repair(&s), SL_E_BROKEN);
+        CHECK(s.done.disputed_packs == 1 && s.done.health.level == SL_HEALTH_DISPUTED);
+        CHECK_EQ(fill(need == 1 ? "k2" : "k3", &filled), SL_E_BROKEN);
+        CHECK_EQ(site_judge(&s, need + 1, 0, 1), COPY_ABSENT);
+
+        world_hide(&s.w, need + 2, false);
+        CHECK_EQ(world_restore(&s.w, NULL, "camera/A001", "back", NULL), SL_OK);
+        site_mark_lost(&s, need);
+        CHECK_EQ(site_repair(&s), SL_OK);
+        CHECK_EQ(site_judge(&s, need + 1, 0, 1), COPY_TRUE);
+        site_end(&s);
+    }
+}
+
+/* REPAIR-4 */
+static void repair__by_a_key_that_reads_spreads_no_forged_part(void)
+{
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_stored_entry stored;
+    struct sl_entry_record record;
+    struct sl_session session;
+
+    site_new(&s, 3, 1, 1);
     CHECK_EQ(site_repair(&s), SL_OK);
-    CHECK_EQ(site_judge(&s, 3, 0, 0), COPY_TRUE);
+    const struct sl_journal_entry part = *insider_part(&s.keys);
+    CHECK_EQ(sl_journal_fetch_full_entry(s.keys.journal, &part, &plain, &stored, &record, &session,
+                                         NULL),
+             SL_OK);
+    plain.at[(size_t)(stored.body.at - plain.at) + stored.body.len - 1] ^= 1;
+    CHECK_EQ(sl_stored_entry_encrypt_with_key(&stored, &s.vault->journal_recipient, NULL,
+                                              site_buffer, NULL),
+             SL_OK);
+    CHECK_EQ(unlink(entry_path(2, part.index)), 0);
+    CHECK_EQ(folder_write(entry_path(2, part.index), site_buffer, SL_STORED_ENTRY_BYTES), 0);
+    site_rot(entry_path(1, part.index));
+    world_hide(&s.w, 3, true);
+    CHECK_EQ(site_repair(&s), SL_E_BROKEN);
+    CHECK(s.done.disputed_entries == 1 && s.done.written_bytes == 0);
+    site_end(&s);
+}
+
+/* REPAIR-4, REPAIR-7, REPAIR-11 */
+static void repair__by_any_other_key_waits_and_advises_a_fill_that_ends_the_damage(void)
+{
+    struct sl_filled filled;
+
+    site_new(&s, 3, 1, 1);
+    site_invite_caretaker(&s);
+    s.home = "caretaker";
+    CHECK_EQ(site_repair(&s), SL_OK);
+    world_hide(&s.w, 3, true);
+    site_rot(site_path(&s, 1, 0, 0));
+    rot_all_entries(1);
+    CHECK_EQ(site_repair(&s), SL_E_UNSAFE);
+    CHECK(s.done.waiting_packs == 1 && s.done.waiting_entries == 1 && s.done.keepers[2].away);
+    CHECK_EQ(site_judge(&s, 1, 0, 1), COPY_ABSENT);
+    CHECK(world_said(&s.w, "safelight keeper fill k1"));
+    CHECK(s.done.health.next == SL_STEP_FILL && strcmp(s.done.health.keeper, "k1") == 0);
+    CHECK_EQ(fill("k1", &filled), SL_OK);
+    CHECK(world_said(&s.w, "no spare keeper could confirm"));
+    CHECK_EQ(site_repair_as(&s, NULL, s.home, (struct sl_repair){ .dry_run = true }), SL_OK);
+    CHECK_EQ(s.done.health.distrusted, 0);
+
+    CHECK_EQ(unlink(site_path(&s, 1, 0, 1)), 0);
+    site_mark_lost(&s, 3);
+    CHECK_EQ(site_repair(&s), SL_OK);
+    CHECK_EQ(site_judge(&s, 1, 0, 1), COPY_TRUE);
     site_end(&s);
 }
 
@@ -584,7 +674,10 @@ int main(void)
         CASE(forgery__stays_disputed_when_the_witness_rots),
         CASE(forgery__is_never_a_source_after_its_dispute_has_ended),
         CASE(restore__ends_a_dispute_if_every_keeper_answers_and_none_lies),
-        CASE(repair__waits_for_an_absent_keeper_if_no_spare_shard_confirms),
+        CASE(repair__by_a_key_that_reads_needs_no_spare_copy),
+        CASE(repair__by_a_key_that_reads_spreads_no_forged_shard),
+        CASE(repair__by_a_key_that_reads_spreads_no_forged_part),
+        CASE(repair__by_any_other_key_waits_and_advises_a_fill_that_ends_the_damage),
         CASE(budget__verifies_each_pack_once_also_for_a_keeper_that_was_away),
         CASE(round__continues_where_a_long_run_was_killed),
         CASE(repair__names_a_keeper_that_is_away_for_months_and_fills_it_afterwards),

@@ -204,7 +204,10 @@ static void live(struct site *s, unsigned seed)
     for (unsigned year = 0; year < YEARS; year++) {
         for (unsigned events = 1 + below(&m, 5); events > 0; events--)
             happen(&m);
+        /* Only a key that cannot decrypt waits. It is not told of lost keepers. */
+        s->home = seed % 4 < 2 && m.keepers == s->w.keepers ? "caretaker" : NULL;
         repair(&m, false);
+        s->home = NULL;
     }
     end_well(&m);
 }
@@ -224,6 +227,7 @@ static void repair__writes_no_false_shard_in_random_worlds(void)
 
     for (unsigned need = 2; need <= 3; need++) {
         site_new(&s, need + 2, need, PACKS);
+        site_invite_caretaker(&s);
         world_freeze(&s.w);
         for (unsigned seed = first; seed < first + runs && check_failures == 0; seed++) {
             live(&s, 1000000 * need + seed);

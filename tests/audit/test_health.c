@@ -79,7 +79,7 @@ static void health__grades_a_pack_or_entry_by_its_copies(void)
         { "GGBM", false, SL_HEALTH_WEAK, SL_STEP_REPAIR, 0 },
         { "GGHg", false, SL_HEALTH_WEAK, SL_STEP_REPAIR, 0 },
         { "GMH", false, SL_HEALTH_WEAK, SL_STEP_REPAIR, -1 },
-        { "GGDg", false, SL_HEALTH_WEAK, SL_STEP_RECONNECT, 0 }, /* repair would wait (REPAIR-4) */
+        { "GGDg", false, SL_HEALTH_WEAK, SL_STEP_FILL, 0 }, /* repair would wait (REPAIR-4) */
         { "GGg", false, SL_HEALTH_WEAK, SL_STEP_RECONNECT, 0 },
         { "GDg", false, SL_HEALTH_WEAK, SL_STEP_RECONNECT, -1 },
         { "GUU", false, SL_HEALTH_WEAK, SL_STEP_SEND, -1 },
@@ -91,7 +91,7 @@ static void health__grades_a_pack_or_entry_by_its_copies(void)
         { "GGGX", false, SL_HEALTH_GOOD, SL_STEP_NONE, 1 },
         { "GDX", false, SL_HEALTH_DAMAGED, SL_STEP_SALVAGE, -1 },
         { "GGN", true, SL_HEALTH_GOOD, SL_STEP_NONE, 1 },
-        { "GDDg", true, SL_HEALTH_WEAK, SL_STEP_RECONNECT, -1 },
+        { "GDDg", true, SL_HEALTH_WEAK, SL_STEP_FILL, -1 },
         { "GGDg", true, SL_HEALTH_WEAK, SL_STEP_REPAIR, 0 },
         { "DMg", true, SL_HEALTH_WEAK, SL_STEP_RECONNECT, -2 },
         { "DMD", true, SL_HEALTH_DAMAGED, SL_STEP_SALVAGE, -2 },

@@ -25,6 +25,7 @@ export const KEEPERS_SENTENCES: Sentences = {
     "undecided-not-copied": () =>
         [_("Some unconfirmed work was not copied. See Open questions, under People. Then try again.")],
     "keeper-missing": () => [_("%s lacks some data. Bring it up to date under Keepers."), "keeper"],
+    "keeper-needs-update": () => [_("Bring the keeper %s up to date."), "keeper"],
     "keeper-damaged": () => [_("%s has damaged data. Repair it under Keepers."), "keeper"],
     "keeper-worn-out": () => [_("%s damages data again and again. Replace it."), "keeper"],
     "keeper-not-repaired": () => [_("%s could not be repaired."), "keeper"],

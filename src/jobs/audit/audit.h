@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Operations that need only the journal key: verifying that keepers hold what they should
- * (check.c), and filling a newly added keeper from the others (fill.c). No locker is ever unlocked:
+ * (check.c), and filling a newly added keeper from the others (fill.c). Neither unlocks a locker:
  * the journal key gives the session keys, tags are deterministic, and any k slices determine all
  * the others.
  */

@@ -155,6 +155,10 @@ static sl_rc ensure_shard_at_new_keeper(struct audit *audit, struct audit_worker
         SL_TRY(store_at_new_keeper(audit, worker, &check->pack.name_key, SL_OBJECT_SHARD,
                                    check->pack.number, number, &result->state, err));
         result->finished |= result->state == SL_COPY_ALTERED; /* so the damage is remembered */
+        if (sl_copy_matches(result->state))
+            sl_findings_set_damaged(
+                audit->args->journal->findings, SL_FOUND_DAMAGED_SHARD, audit->fill_index,
+                sl_item_id_make(check->pack.session.session, check->pack.number), false);
         return SL_OK;
     }
     bytes[audit->fill_index] = worker->shard_buffer;
@@ -217,16 +221,21 @@ static bool is_entry_due(const struct audit *audit, const struct sl_journal_entr
            !sl_disk_sets_session_has_roll(j, e->session);
 }
 
-/* A quick fill does not read the parts that the keeper lists: there are hundreds for each card. */
-static bool can_skip_listed_entry(const struct audit *audit, const struct sl_journal_entry *e)
+static bool was_entry_found_damaged(const struct audit *audit, const struct sl_journal_entry *e)
 {
     const struct sl_journal *j = audit->args->journal;
     const uint32_t damaged = sl_findings_affected_keepers(j->findings, SL_FOUND_DAMAGED_ENTRY,
                                                           sl_survey_entry_item_id(j, e));
 
+    return sl_keeper_in_set(damaged, audit->fill_index);
+}
+
+/* A quick fill does not read the parts that the keeper lists: there are hundreds for each card. */
+static bool can_skip_listed_entry(const struct audit *audit, const struct sl_journal_entry *e)
+{
     return e->kind == SL_ENTRY_PART && sl_fill_plan_trusts_records(audit) &&
-           ((e->held_by & ~damaged) >> audit->fill_index & 1) != 0 &&
-           !sl_entry_copy_is_misplaced(j, e, audit->fill_index);
+           sl_keeper_in_set(e->held_by, audit->fill_index) && !was_entry_found_damaged(audit, e) &&
+           !sl_entry_copy_is_misplaced(audit->args->journal, e, audit->fill_index);
 }
 
 static sl_rc put_entry_at_new_keeper(struct audit *audit, const struct sl_journal_entry *e,
@@ -274,6 +283,10 @@ static sl_rc mark_entry_if_new_keeper_lacks_it(struct audit *audit,
                           audit->args->vault->keepers[audit->fill_index].alias, cause.text);
     if (lookup_rc == SL_OK) {
         audit->filled->had_slips++;
+        /* Another key folder may have repaired it. Only a proof ends the damage (REPAIR-7). */
+        if (!audit->dry_run && was_entry_found_damaged(audit, e))
+            (void)sl_audit_verify_entry_copy(audit, e, audit->fill_index, &j->buffers,
+                                             &(struct sl_entry_copy){ 0 });
     } else if (audit->dry_run) {
         audit->filled->slips++;
         audit->filled->bytes += SL_STORED_ENTRY_BYTES;
@@ -308,9 +321,9 @@ static sl_rc copy_entry_to_keeper(struct audit *audit, void *ctx,
     }
     SL_TRY(rc);
     SL_TRY(put_entry_at_new_keeper(audit, &copies->entry, &state, err));
+    sl_findings_set_damaged(j->findings, SL_FOUND_DAMAGED_ENTRY, audit->fill_index,
+                            sl_survey_entry_item_id(j, &copies->entry), state == SL_COPY_ALTERED);
     if (state == SL_COPY_ALTERED) {
-        sl_findings_set_damaged(j->findings, SL_FOUND_DAMAGED_ENTRY, audit->fill_index,
-                                sl_survey_entry_item_id(j, &copies->entry), true);
         audit->worn_out = true;
         return SL_OK;
     }

@@ -94,14 +94,14 @@ static uint32_t find_awaited_keepers(const struct sl_health_keepers *k,
     return k->unreachable & ~k->lost & (c->is_entry ? ~k->put_away : c->eligible);
 }
 
-/* Without an extra copy that confirms the others, repair waits until every keeper has answered
- * (REPAIR-4). It reads no shard at a keeper that is marked lost. */
+/* Without an extra copy that confirms the others, repair waits until every keeper has answered,
+ * unless it `decrypts` them (REPAIR-4). It reads no shard at a keeper that is marked lost. */
 static bool repair_would_copy(const struct sl_health_keepers *k, const struct sl_health_copies *c,
-                              uint32_t readable)
+                              uint32_t readable, bool decrypts)
 {
     const uint32_t sources = readable & ~k->lost;
 
-    if (find_awaited_keepers(k, c) == 0 || c->has_other_source)
+    if (find_awaited_keepers(k, c) == 0 || c->has_other_source || decrypts)
         return has_enough_copies_to_restore(c, c->is_entry ? readable : sources);
     return count_distinct_copies(c, sources) > (c->is_entry ? 1 : c->need);
 }
@@ -120,16 +120,16 @@ static void choose_step_for_weak_grade(const struct sl_health_keepers *k,
         g->restorable ? keepers_adding_a_disk(k, c, good, present) : present & c->spooled;
     const uint32_t writable = targets & ~k->blocked,
                    fixable = targets & k->blocked & ~k->out_of_names;
-    /* While a keeper is unreachable, do not advise filling a keeper with a damaged copy: the
-     * unreachable one should confirm the other copies first. */
-    const uint32_t fillable = unreachable != 0 ? writable & ~c->listed & ~c->damaged : writable;
+    const uint32_t fillable = unreachable != 0 ? writable & (~c->listed | c->damaged) : writable;
+    /* A disk that is only behind is filled, because a repair would read every disk for hours. */
+    const bool decrypts = c->decryptable && (writable & (c->listed | c->damaged)) != 0;
     const bool repair_may_find_copies =
         (fillable | fixable) == 0 && !g->restorable &&
         has_enough_copies_to_restore(c, readable | (c->unsure & ~c->unsent));
 
     g->spooled = (targets & c->spooled) != 0;
-    if ((writable & c->spooled) != 0 || (writable != 0 && repair_would_copy(k, c, readable)) ||
-        repair_may_find_copies) {
+    if ((writable & c->spooled) != 0 ||
+        (writable != 0 && repair_would_copy(k, c, readable, decrypts)) || repair_may_find_copies) {
         set_next_step(g, SL_STEP_REPAIR, 0);
     } else if (fillable != 0) {
         set_next_step(g, SL_STEP_FILL, fillable);

@@ -30,6 +30,7 @@ struct sl_health_copies {  /* of one pack or entry */
     bool is_entry;         /* any one copy is enough to read it */
     bool has_other_source; /* a bundle or the key folder has a copy of the entry */
     bool disputed;
+    bool decryptable; /* this key folder can check it for a forgery without a spare copy */
     unsigned need;
     uint32_t eligible;   /* keepers that can have a copy */
     uint32_t listed;     /* reachable keepers that list a copy */

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "audit/authenticate.h"
 #include "format/setup.h"
 #include "journal/disk_sets.h"
 #include "journal/entry_copy.h"
@@ -34,6 +35,7 @@ struct grade_counter {
     struct sl_survey_roll found;
     uint32_t assumed; /* unplugged disks that count as last seen, besides the stored ones */
     bool is_proxy;    /* the roll holds proxy clips */
+    bool is_readable; /* this key folder has the key of the roll's locker */
     /* keepers for which no part of the roll can still wait on another machine */
     uint32_t delivered;
     /* `unreadable` counts the entries that no reachable keeper returns, and `lost` those that no
@@ -55,7 +57,7 @@ static bool copies_are_equal(const struct sl_health_copies *a, const struct sl_h
            a->forged == b->forged && a->unsent == b->unsent && a->remembered == b->remembered &&
            a->unsure == b->unsure && a->has_other_source == b->has_other_source &&
            a->spooled == b->spooled && a->unverified == b->unverified &&
-           memcmp(a->shard, b->shard, sizeof a->shard) == 0;
+           a->decryptable == b->decryptable && memcmp(a->shard, b->shard, sizeof a->shard) == 0;
 }
 
 static uint64_t add_saturating(uint64_t a, uint64_t b)
@@ -165,6 +167,7 @@ static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
     /* A guided offload does not read its roll of proxy clips back. The card's own roll can replace
      * those clips, so only their damage or absence lowers the film's health. */
     struct sl_health_copies copies = { .need = session.need,
+                                       .decryptable = c->is_readable,
                                        .remembered = remembered_holders(c),
                                        .unverified = c->is_proxy ? 0 : ~c->verified };
     uint32_t assigned_keepers = 0;
@@ -244,6 +247,7 @@ static void grade_session_entries(struct grade_counter *c, size_t index)
                 sl_findings_affected_keepers(j->findings, SL_FOUND_DAMAGED_ENTRY, item);
         copies.has_other_source = (copies.listed & ~copies.damaged) == 0 &&
                                   (misplaced != 0 || sl_remembered_has_entry(j, &e));
+        copies.decryptable = sl_authenticate_reads_entry(&e);
         copies.disputed = sl_findings_is_entry_disputed(j->findings, item);
         tally_copies(c, &copies, 1);
     }
@@ -296,6 +300,7 @@ static sl_rc grade_roll(struct grade_counter *c, const struct sl_roll *roll, str
     c->tally = (struct sl_health_tally){ 0 };
     c->roll = (struct sl_roll_health){ .packs = packs.packs + packs.lost };
     c->is_proxy = (roll->qualification_flags & SL_QUALIFIED_PROXIES) != 0;
+    c->is_readable = roll->locker >= 0 && sl_vault_owns_locker_key(j->vault, roll->locker);
     load_verified_keepers(c, roll);
     for (size_t i = 0; i < packs.at.count; i++)
         grade_pack_run(c, sl_pack_run_at(&packs, i));

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'authenticate.c',
   'check.c',
   'check_entries.c',
   'check_journal.c',

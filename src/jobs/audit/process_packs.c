@@ -276,14 +276,24 @@ sl_rc sl_audit_verify_pack(struct audit *audit, struct audit_worker *worker,
         sl_fetcher_release_shards(audit->fetcher, &check->fetched);
         SL_TRY(verify_pack_shards(audit, worker, check, err));
     }
-    check->disputed |= was_disputed && !is_dispute_settled(audit, check, pack);
-    sl_findings_set_pack_disputed(findings, pack, check->disputed);
-    for (size_t i = 0; check->disputed && i < audit->args->vault->keeper_count; i++)
+    if (check->disputed || (was_disputed && !is_dispute_settled(audit, check, pack)))
+        sl_audit_mark_pack_disputed(audit, check);
+    else
+        sl_findings_set_pack_disputed(findings, pack, false);
+    return SL_OK;
+}
+
+void sl_audit_mark_pack_disputed(struct audit *audit, struct pack_check *check)
+{
+    check->disputed = true;
+    sl_findings_set_pack_disputed(audit->args->journal->findings,
+                                  sl_item_id_make(check->pack.session.session, check->pack.number),
+                                  true);
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++)
         if (check->fetched.results[i].contradicts ||
             sl_shard_result_is_valid(&check->fetched.results[i]))
             check->fetched.results[i] =
                 (struct sl_shard_result){ .asked = true, .state = SL_COPY_UNREACHABLE };
-    return SL_OK;
 }
 
 unsigned sl_audit_count_agreeing_shards(const struct audit *audit, const struct pack_check *check)

@@ -165,6 +165,27 @@ static void fill_repair_result_totals(const struct repair *r)
     }
 }
 
+/* The unreachable keeper may have to stay away for years, so the advice does not need it. */
+static void warn_of_unconfirmed_data(const struct repair *r)
+{
+    uint32_t waiting = r->waiting;
+
+    for (size_t i = 0; i < r->map.rows.count; i++) {
+        const struct pack_row row = sl_repair_map_row(&r->map, i);
+        waiting |= row.state == PACK_UNCONFIRMED ? row.needed : 0;
+    }
+    for (size_t i = 0; i < r->ret->keeper_count; i++) {
+        const char *alias = r->ret->keepers[i].alias;
+        if (sl_keeper_in_set(waiting & sl_repair_writable_mask(r), i))
+            sl_reporter_warn(
+                r->audit.args->reporter, SL_TAG("keeper-needs-update", .keeper = alias),
+                _("keeper '%s' is not repaired yet: while another keeper is away, this key cannot "
+                  "check the remaining copies for a forgery\n"
+                  "  to copy them without that check, run: safelight keeper fill %s"),
+                alias, sl_shell_quoted(alias).text);
+    }
+}
+
 static sl_rc run_repair(struct repair *r, struct sl_err *err)
 {
     mark_unusable_keepers(r);
@@ -192,6 +213,7 @@ static sl_rc run_repair(struct repair *r, struct sl_err *err)
     }
     fill_repair_result_totals(r);
     record_verified_keepers(r);
+    warn_of_unconfirmed_data(r);
     return sl_journal_io_status(r->audit.args->journal, err);
 }
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Repairs a production with the journal key alone (repair.c).
+ * Repairs a production (repair.c). The journal key is enough for that.
  */
 #pragma once
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Verifies journal entries, and replaces the copies that are missing or damaged. As with shards,
- * nothing is copied until the other keepers' copies were compared. No entry is read twice in one
- * run, which matters because the journal's listings do not show what this run has stored.
+ * nothing is copied until the other keepers' copies were compared or decrypted. No entry is read
+ * twice in one run, which matters because the journal's listings do not show what this run has stored.
  */
+#include "audit/authenticate.h"
 #include "audit/entry_round.h"
 #include "audit/health_survey.h"
 #include "audit/repair_run.h"
@@ -52,6 +53,26 @@ static sl_rc replace_faulty_copies(struct repair *r, const struct sl_entry_copie
     return SL_OK;
 }
 
+/* No second copy confirms the entry, and a keeper that may disagree is unreachable (REPAIR-4). */
+static sl_rc repair_from_single_copy(struct repair *r, const struct sl_entry_copies *copies,
+                                     uint32_t faulty, struct sl_err *err)
+{
+    struct sl_journal *j = r->audit.args->journal;
+    enum sl_authenticity found = SL_AUTHENTICITY_UNKNOWN;
+
+    SL_TRY(sl_authenticate_entry(j, &copies->entry, &found, err));
+    if (found == SL_AUTHENTIC)
+        return replace_faulty_copies(r, copies, faulty, err);
+    if (found == SL_FORGED)
+        sl_findings_set_entry_disputed(r->findings, sl_survey_entry_item_id(j, &copies->entry),
+                                       true);
+    if (!copies->trusted)
+        return SL_OK;
+    *(found == SL_FORGED ? &r->ret->disputed_entries : &r->ret->waiting_entries) += 1;
+    r->waiting |= found == SL_FORGED ? 0 : faulty;
+    return SL_OK;
+}
+
 static sl_rc repair_entry(struct repair *r, const struct sl_entry_copies *copies,
                           struct sl_err *err)
 {
@@ -72,7 +93,7 @@ static sl_rc repair_entry(struct repair *r, const struct sl_entry_copies *copies
         r->ret->lost_entries += trusted;
     else if (faulty != 0 && __builtin_popcount(copies->good) == 1 &&
              (copies->unreachable & r->active) != 0)
-        r->ret->waiting_entries += trusted;
+        return repair_from_single_copy(r, copies, faulty, err);
     else
         return replace_faulty_copies(r, copies, faulty, err);
     return SL_OK;

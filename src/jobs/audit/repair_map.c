@@ -5,6 +5,7 @@
  */
 #include <string.h>
 
+#include "audit/authenticate.h"
 #include "audit/repair_run.h"
 #include "keeper/other_copies.h"
 #include "keeper/sets.h"
@@ -160,13 +161,13 @@ static sl_rc list_shards_of_all_keepers(struct repair *r, struct listings *l, st
 
 static sl_rc add_pack_row_from_listings(struct repair *r, const struct listings *l,
                                         const struct sl_journal_session *s, uint64_t number,
-                                        struct sl_err *err)
+                                        bool readable, struct sl_err *err)
 {
     const struct sl_vault *v = r->audit.args->vault;
     const struct sl_item_id pack = sl_item_id_make(s->summary.session, number);
     const uint32_t damaged =
         sl_findings_affected_keepers(r->findings, SL_FOUND_DAMAGED_SHARD, pack);
-    struct pack_row row = { .need = (uint8_t)s->summary.need };
+    struct pack_row row = { .need = (uint8_t)s->summary.need, .readable = readable };
 
     for (size_t i = 0; i < v->keeper_count; i++) {
         enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
@@ -201,8 +202,7 @@ static sl_rc add_pack_row_from_listings(struct repair *r, const struct listings 
         row.state = PACK_DISPUTED;
     else if (row.good < row.need)
         row.state = PACK_TOO_FEW_SHARDS;
-    else if (row.good == row.need && row.needed != 0 &&
-             (row.members & ~sl_repair_reachable_mask(r)) != 0)
+    else if (row.needed != 0 && row.good < sl_repair_sources_needed(r, &row))
         row.state = PACK_UNCONFIRMED;
     return sl_table_add(&r->map.rows, &row, err);
 }
@@ -216,12 +216,13 @@ static sl_rc build_pack_map(struct repair *r, struct listings *l, struct sl_err 
     for (size_t i = 0; i < r->map.spans.count; i++) {
         struct pack_span span = span_at(&r->map, i);
         const struct sl_journal_session s = sl_journal_session_at(args->journal, span.session);
+        const bool readable = sl_authenticate_reads_session(args->journal, span.session);
         SL_TRY(sl_journal_io_status(args->journal, err));
         SL_TRY(sl_reporter_check_cancelled(args->reporter, err));
         span.row = r->map.rows.count;
         sl_table_set(&r->map.spans, i, &span);
         for (uint64_t n = 0; n < span.count; n++)
-            SL_TRY(add_pack_row_from_listings(r, l, &s, span.first.number + n, err));
+            SL_TRY(add_pack_row_from_listings(r, l, &s, span.first.number + n, readable, err));
     }
     return SL_OK;
 }

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Verifies packs as `check` does, and rebuilds the shards that are missing or damaged. Valid tags
- * do not show that a shard is true, so a shard is written only after the others were compared
- * (REPAIR-4). No pack is read twice in one run.
+ * do not show that a shard is true, so a shard is written only after the others were compared or
+ * decrypted (REPAIR-4). No pack is read twice in one run.
  */
+#include "audit/authenticate.h"
 #include "audit/repair_run.h"
 
 static struct sl_item_id pack_item_id(const struct pack_check *check)
@@ -72,6 +73,19 @@ static enum pack_state classify_pack(const struct audit *audit, const struct pac
                : PACK_UNCONFIRMED;
 }
 
+static sl_rc confirm_by_decrypting(struct audit *audit, struct pack_check *check,
+                                   struct pack_row *row, struct sl_err *err)
+{
+    enum sl_authenticity found = SL_AUTHENTICITY_UNKNOWN;
+
+    SL_TRY(sl_authenticate_pack(audit, check, &found, err));
+    if (found == SL_FORGED)
+        sl_audit_mark_pack_disputed(audit, check);
+    if (found != SL_AUTHENTICITY_UNKNOWN)
+        row->state = found == SL_FORGED ? PACK_DISPUTED : PACK_OK;
+    return SL_OK;
+}
+
 static sl_rc repair_pack(struct audit *audit, struct audit_worker *worker, struct pack_check *check,
                          struct sl_err *err)
 {
@@ -84,6 +98,9 @@ static sl_rc repair_pack(struct audit *audit, struct audit_worker *worker, struc
     const uint32_t faulty = find_faulty_keepers(r, check, &row);
     const uint64_t shards_read = (uint64_t)__builtin_popcount(row.answered & row.listed);
     row.state = (uint8_t)classify_pack(audit, check, faulty);
+    row.needed = faulty;
+    if (row.state == PACK_UNCONFIRMED && row.readable)
+        SL_TRY(confirm_by_decrypting(audit, check, &row, err));
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         const struct sl_shard_result *result = &check->fetched.results[i];
         if (row.state == PACK_OK && sl_keeper_in_set(faulty & sl_repair_writable_mask(r), i))
@@ -125,7 +142,7 @@ static sl_rc repair_queued_packs(struct repair *r, struct sl_err *err)
  * were found damaged are read again too, because the cause may have been a faulty cable. */
 static bool is_worth_repairing(const struct repair *r, const struct pack_row *row)
 {
-    const int enough = row->need + ((row->members & ~sl_repair_reachable_mask(r)) != 0 ? 1 : 0);
+    const int enough = sl_repair_sources_needed(r, row);
 
     return row->state == PACK_DISPUTED ||
            ((row->needed & sl_repair_writable_mask(r)) != 0 &&

@@ -24,6 +24,7 @@ struct pack_row {
     uint8_t need;      /* k */
     uint8_t state;     /* enum pack_state; predicted from the listings until the pack is read */
     bool read;         /* by this run */
+    bool readable;     /* this key folder can decrypt it */
     bool put_away; /* no disk of its set is connected, so it is no fault that shards are lacking */
     uint32_t members; /* the keepers of its set that are not lost */
 };
@@ -54,6 +55,7 @@ struct repair {
     /* Atomic: keepers that did not answer, and keepers that store nothing more in this run. */
     uint32_t unreachable, blocked;
     uint32_t out_of_names, cached; /* atomic: see struct sl_repaired_keeper */
+    uint32_t waiting;              /* keepers that need an entry which cannot be confirmed */
     struct pack_map map;
     struct sl_table entry_read;   /* for each entry: whether this run has read its copies */
     struct sl_table entry_needed; /* for each entry: keepers known beforehand to need a copy */
@@ -82,6 +84,14 @@ static inline uint32_t sl_repair_writable_mask(const struct repair *r)
 static inline void sl_repair_atomic_add(uint64_t *counter, uint64_t amount)
 {
     __atomic_fetch_add(counter, amount, __ATOMIC_RELAXED);
+}
+
+/* Returns how many agreeing shards a pack needs before a shard may be written (REPAIR-4). */
+static inline int sl_repair_sources_needed(const struct repair *r, const struct pack_row *row)
+{
+    const bool awaits_keeper = (row->members & ~sl_repair_reachable_mask(r)) != 0;
+
+    return row->need + (awaits_keeper && !row->readable ? 1 : 0);
 }
 
 /* ---- repair_map.c ---- */

@@ -24,8 +24,8 @@ const char *sl_cmd_repair_help(void)
              "       safelight repair --lost ROLL [--dry-run]\n"
              "       safelight repair --lost-entries [--dry-run]\n"
              "\n"
-             "No footage is decrypted, and nothing at a keeper is overwritten or deleted. If\n"
-             "the keepers disagree about a pack, it is reported and never copied.\n"
+             "Nothing at a keeper is overwritten or deleted. If the keepers disagree about a\n"
+             "pack, it is reported and never copied.\n"
              "\n"
              "  --budget SIZE   stop verifying after reading this much, such as 500M or 20G;\n"
              "                  with 0, only rebuild what is known to be missing or damaged\n"
@@ -126,15 +126,6 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
                         "repair"),
                 sl_cli_escape(k->alias).text);
     }
-    if (r->waiting_packs + r->waiting_entries > 0)
-        sl_cli_warn(
-            o, SL_TAG("too-few-reachable"),
-            _("not rebuilt yet: %s, because too few keepers answer to rule out a forgery of the "
-              "remaining copies\n"
-              "  connect the unreachable keepers or mark them as lost, then run repair again\n"
-              "  if the keepers must stay apart, copy without that check: safelight keeper fill "
-              "NAME"),
-            sl_amount_format_items(r->waiting_packs, r->waiting_entries).text);
     /* If the health is good, any data that cannot be rebuilt belongs to rolls that the user gave
      * up, and needs no warning. */
     if (r->unbuilt_packs + r->lost_entries > 0 && r->health.level != SL_HEALTH_GOOD)
