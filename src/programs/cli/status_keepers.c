@@ -160,9 +160,8 @@ void sl_status_keepers_print(struct sl_cli_out *o, const struct sl_status *s,
             sl_cli_print_wrapped(
                 o, "%s", _("    the last attempt to repair it from this key folder failed\n"));
         else if ((health->distrusted >> i & 1) != 0)
-            sl_cli_print_wrapped(
-                o, "%s",
-                _("    some of its data was found damaged or disputed: run safelight repair\n"));
+            sl_cli_print_wrapped(o, "%s",
+                                 _("    some of its data was found damaged or disputed\n"));
     }
 }
 

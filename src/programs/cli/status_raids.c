@@ -117,7 +117,7 @@ static void suggest_next_steps(const struct step_sink *sink, const struct sl_sta
 {
     const struct sl_status_disks *disks = sl_status_get_disks(rolls);
     const struct sl_health *health = sl_status_health(rolls);
-    /* `keeper fill` does not repair damage, and would fail where the last attempt did. */
+    /* Damage needs a repair, unless that would wait. Both would fail where the last attempt did. */
     const uint32_t distrusted = health != NULL ? health->distrusted : 0,
                    blocked = health != NULL ? sl_status_health_detail(rolls)->blocked : 0;
     const uint32_t without_source =
@@ -133,10 +133,13 @@ static void suggest_next_steps(const struct step_sink *sink, const struct sl_sta
         has_spooled_data |= (status->here >> i & 1) != 0 && status->lines[i].waiting > 0;
     if (disks->rotation.update != 0 ? !sink->omits_update : has_spooled_data)
         suggest_command(sink, "send", "", NULL);
-    if ((distrusted & ~blocked & status->here) != 0)
+    const uint32_t damaged = distrusted & ~blocked & status->here;
+    if (damaged != 0 && health->next != SL_STEP_FILL)
         suggest_command(sink, "repair", "", NULL);
+    const uint32_t to_fill =
+        fillable | (damaged != 0 && health->next == SL_STEP_FILL ? damaged : 0);
     for (unsigned i = 0; i < status->keeper_count && status->can_read; i++)
-        if ((fillable >> i & 1) != 0 && status->lines[i].waiting == 0)
+        if ((to_fill >> i & 1) != 0 && status->lines[i].waiting == 0)
             suggest_command(sink, "keeper fill ", sl_shell_quoted(status->keepers[i].alias).text,
                             NULL);
     if (disks->has_set_to_close)
@@ -274,7 +277,13 @@ void sl_cli_print_raid_outlook(struct sl_cli *c, const struct sl_status *status,
     print_unreachable_keepers(c, status, disks, in_full);
     sl_cli_print_if_kit_may_be_old(c, &disks->rotation);
     print_if_too_many_are_away(c, status, &disks->rotation);
-    sl_cli_print_rotation(c, &disks->rotation);
+    /* The rotation counts a damaged copy as missing, but that disk's row already has its state. */
+    struct sl_rotation rotation = disks->rotation;
+    if (sl_status_health(rolls) != NULL) {
+        rotation.fill &= ~sl_status_health(rolls)->distrusted;
+        rotation.blocked &= ~sl_status_health(rolls)->distrusted;
+    }
+    sl_cli_print_rotation(c, &rotation);
     suggest_next_steps(&sink, status, rolls);
 }
 
