@@ -24,10 +24,15 @@ exits 2 country__cannot_add_another_label abroad keeper move k3 --country Norway
 that country__is_removed abroad keeper move k3 --country=-
 exits 1 "  and_no_longer_listed" in_norway
 plug 3 && unplug 2
-exits 7 repair__waits_without_a_spare_copy abroad repair
-that status__advises_a_fill_instead health_is weak fill
+that status__advises_a_fill_for_a_disk_that_is_behind health_is weak fill
 that "  which_works" follow_advice
 that "  and_ends_the_danger" health_is good none
+for file in $(shards 3); do chmod u+w "$file" && flip "$file" 5000; done
+exits 7 check__finds_damage_beside_one_good_disk abroad check
+that status__advises_a_repair health_is weak repair
+that "  and_gives_the_disk_one_state" leaves 0 abroad status
+exits 1 "  which_is_not_behind" grep -E "behind|keeper fill" .heard
+that "  and_the_repair_works" follow_advice
 unplug 3
 exits 7 a_member__offloads_with_one_disk abroad offload A002 --to camera --roll A002
 plug 2 3

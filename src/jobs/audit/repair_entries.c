@@ -2,7 +2,8 @@
  *
  * Verifies journal entries, and replaces the copies that are missing or damaged. As with shards,
  * nothing is copied until the other keepers' copies were compared or decrypted. No entry is read
- * twice in one run, which matters because the journal's listings do not show what this run has stored.
+ * twice in one run, which matters because the journal's listings do not show what this run has
+ * stored.
  */
 #include "audit/authenticate.h"
 #include "audit/entry_round.h"
