@@ -6,6 +6,7 @@ usage: test_app_keepers.py [CASE...]     with SAFELIGHT and SL_SOURCE
 """
 import os
 import pathlib
+import re
 import shutil
 import sys
 import tempfile
@@ -79,6 +80,48 @@ def an_old_backup_is_repaired_behind_the_lock(top):
     restores_without(world, "b")
 
 
+def a_disk_is_repaired_beside_one_good_disk(top):
+    """The administrator's key repairs it, and a member without the locker is offered Update."""
+    world = World(top / "apart", FILM, need=1)
+    world.native("person", "new", "--home=ed", "--no-passphrase", "--name=ed", "--out=ed.card")
+    world.native("invite", "ed.card")
+    world.native("person", "accept", "--home=ed", "ed.invite", "--yes")
+    world.offload("A001", CARD)
+    (world.top / "c").rename(world.top / "abroad")
+
+    def rot():
+        for shard in world.top.glob("a/*/f/*/*"):
+            shard.write_bytes(bytes(shard.stat().st_size))
+
+    rot()
+    with AppUser() as page:
+        open_keepers(page, world, "ed", disks="ab")
+        page.click("repair")
+        page.reads("Bring the keeper a up to date.", "#keeper-job")
+        page.reads("damaged", "[data-keeper=a]")
+        page.has("[data-keeper=a] [data-does=update-a]")
+        assert not re.search("cannot be rebuilt|behind", page.text())
+        page.look("keepers-needs-update")
+        page.place("home")
+        page.reads("The disk a is damaged", "[data-task=behind]")
+        page.look("home-damaged")
+        page.place("keepers")
+        page.click("then-update-a")
+        page.reads("The disk is up to date", "#keeper-job")
+        page.has("#health")
+        assert not re.search("damaged|behind", page.text("#keeper-columns"))
+        assert page.count("[data-task=behind]") == 0
+        page.look("keepers-damage-updated")
+    rot()
+    with AppUser() as page:
+        open_keepers(page, world, disks="ab")
+        page.click("repair")
+        page.reads("Data was rebuilt at: a.", "#keeper-job")
+        page.reads("Some copies are elsewhere", "#health")
+        page.look("keepers-repaired-apart")
+    restores_without(world, "b")
+
+
 def a_dead_disk_is_replaced(top):
     """Following the advice ends in good health, and offers to replace the kit."""
     world = World(top / "dead", FILM)
@@ -108,6 +151,9 @@ def a_dead_disk_is_replaced(top):
         page.reads("Nothing needed a repair.")
         page.has("#health[data-level=good]")
         page.click("read")
+        page.reads("must be replaced: set.", "#keeper-job")
+        page.has("#health")
+        assert "not verified" not in page.text("#keeper-job")
         page.click("new-kit")
         assert page.screen() != "keepers"
     world.native("keeper", "move", "<i>آبی", world.top / "out")  # It is not a mounted disk.
@@ -212,7 +258,7 @@ def main():
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top:
         return run_cases("app_keepers", [
             an_old_backup_is_repaired_behind_the_lock, a_dead_disk_is_replaced,
-            an_erased_disk_stops_counting,
+            a_disk_is_repaired_beside_one_good_disk, an_erased_disk_stops_counting,
             a_member_updates_a_disk_that_was_away, a_kit_sends_its_spool_and_shows_no_names, *rules,
         ], pathlib.Path(top), short=[an_old_backup_is_repaired_behind_the_lock, *rules])
 

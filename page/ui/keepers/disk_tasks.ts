@@ -7,12 +7,14 @@ import { button } from "../core/controls";
 import { type Key } from "../core/keys";
 import { goTo } from "../core/navigation";
 import { type Status } from "../core/status";
+import { say } from "../core/text";
 import { keysOfFilm } from "../shoot/other_kits";
 import { type Task } from "../shoot/task_list";
 import { tasksOfKeys } from "../shoot/tasks_of_kits";
 import { addDiskSet, closeFullSet, closingText, disksAlreadyAdded } from "./new_set";
 import { taskButton } from "./parts";
-import { disksOfSet } from "./rows";
+import { disksOfSet, hasDamage } from "./rows";
+import { repairButton } from "./update_disk";
 
 /** What the administrator has postponed while adding a set. */
 function setTasks(status: Status): Task[] {
@@ -26,8 +28,16 @@ function setTasks(status: Status): Task[] {
         tool: taskButton("close-set", _("Close the set"), closeFullSet) }];
 }
 
+/** The rotation counts a damaged copy as a missing one, but a disk has one state on a screen. */
+function withDamage(status: Status, task: Task): Task {
+    const keeper = status.keepers.find((one) => one.name === task.disk);
+    return keeper && hasDamage(status, keeper) ? { kind: task.kind, sign: ["disk", "bad"],
+        title: say(_("The disk %s is damaged"), keeper.name),
+        tool: status.can_read ? repairButton(status, keeper) : task.tool } : task;
+}
+
 /** Until the status is fresh, no disk is sent away: it may lack a roll that is not known yet. */
 export function tasksOfFilm(key: Key, status: Status, fresh: boolean): Task[] {
     return [...fresh && status.rotation && status.administrator ? setTasks(status) : [],
-        ...tasksOfKeys(keysOfFilm({ key, status }), fresh)];
+        ...tasksOfKeys(keysOfFilm({ key, status }), fresh).map((task) => withDamage(status, task))];
 }

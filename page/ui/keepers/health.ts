@@ -9,7 +9,12 @@ import { dateOf, say } from "../core/text";
 
 /** Home advises keeping disks in another place, so no screen may then ask to bring them back. */
 export function lacksOnlyAbsentDisks({ health }: Status) {
-    return health?.next === "reconnect" && health.copies_elsewhere === true;
+    if (health?.next !== "reconnect")
+        return false;
+    // Every connected disk is verified then.
+    return health.level === "unknown"
+        ? health.unreachable.every((one) => one.name !== health.keeper || one.elsewhere)
+        : health.copies_elsewhere === true;
 }
 
 export function absentDisksText() {

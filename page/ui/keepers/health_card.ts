@@ -21,8 +21,8 @@ import {
 import { connectButton, otherKeyButton, taskButton } from "./parts";
 import { addKeeper, replaceKeeper } from "./replace_disk";
 import { activeKeepers } from "./rows";
-import { verifyFilm } from "./runs";
-import { fillKeeper, updateDisk } from "./update_disk";
+import { fillKeeper, verifyFilm } from "./runs";
+import { updateDisk } from "./update_disk";
 
 const LEVEL_SIGNS: Record<HealthLevel, [Icon, Tone]> = {
     good: ["shield", ""], unknown: ["clock", "act"], weak: ["alert", "warn"],

@@ -22,7 +22,7 @@ import {
 } from "./parts";
 import { replaceKeeper } from "./replace_disk";
 import { isServer, keeperBadge, keeperFacts, keeperIcon } from "./rows";
-import { fillKeeper } from "./update_disk";
+import { fillKeeper } from "./runs";
 
 export async function markLost(key: Key, keeper: ListedKeeper) {
     const view = () => [heading(say(_("Is %s gone for ever?"), keeper.name)),

@@ -40,8 +40,10 @@ import {
     activeKeepers, hasDamage, isServer, keeperIcon, keeperRow, keeperRows, keepersOfSet, lacksData,
     setNumbers,
 } from "./rows";
-import { isKeeperJobRunning, keeperRuns, runCard, sendWaiting, verifyFilm } from "./runs";
-import { canUpdate, fillKeeper, updateDisk } from "./update_disk";
+import {
+    fillKeeper, isKeeperJobRunning, keeperRuns, runCard, sendWaiting, verifyFilm,
+} from "./runs";
+import { canUpdate, repairButton, updateDisk } from "./update_disk";
 
 /** A keeper's row shows these warnings as its state. */
 const SHOWN_IN_ROWS = ["keeper-unreachable", "keeper-missing", "keeper-damaged"];
@@ -55,7 +57,7 @@ function cureButton(status: Status, keeper: Keeper) {
     if (keeper.lost || !status.health)
         return false;
     if (hasDamage(status, keeper))
-        return button("repair-" + name, _("Repair"), () => goTo("keepers", verifyFilm), "link");
+        return repairButton(status, keeper, "link");
     if (status.rotation?.update.includes(name)) // The tasks above offer that.
         return false;
     return lacksData(status, keeper) && button("update-" + name, _("Update"),
@@ -166,7 +168,7 @@ export async function showKeepers(key: Key): Promise<void> {
         const live = sharedStatus(key, !idle);
         const status = live.status?.exit === 0 ? live.status : undefined;
         const current = idle && live.fresh;
-        return [keepersHead(key, status), job && runCard(job),
+        return [keepersHead(key, status), job && runCard(job, current ? status : undefined),
             idle && stateCards(live, !job),
             status && [idle && taskPanel(tasksOfFilm(key, status, live.fresh)),
                 make("div keeper-columns", { id: "keeper-columns" },

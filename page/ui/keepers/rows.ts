@@ -67,10 +67,13 @@ export function lacksData(status: Status, keeper: Keeper) {
         keeper.lacks_slips + keeper.behind + (rotationDisk(status, keeper)?.cards.behind ?? 0) > 0;
 }
 
-export function hasDamage(status: Status, keeper: Keeper) {
+export function damagedRolls(status: Status, keeper: Keeper) {
     const index = status.keepers.indexOf(keeper);
-    return keeper.lied_shards + keeper.lied_slips > 0 ||
-        status.rolls.some(({ health }) => !health.given_up && health.damaged[index] > 0);
+    return status.rolls.filter(({ health }) => !health.given_up && health.damaged[index] > 0);
+}
+
+export function hasDamage(status: Status, keeper: Keeper) {
+    return keeper.lied_shards + keeper.lied_slips + damagedRolls(status, keeper).length > 0;
 }
 
 /** A disk may be mounted somewhere else than at setup, so its device is compared first. */
@@ -99,8 +102,8 @@ function connectionText(status: Status, keeper: Keeper) {
 }
 
 export function keeperFacts(status: Status, keeper: Keeper) {
-    const verified = whereaboutsOf(status, keeper)?.place === "gone" ? 0
-        : rotationDisk(status, keeper)?.verified_at ?? 0;
+    const verified = whereaboutsOf(status, keeper)?.place === "gone" || hasDamage(status, keeper)
+        ? 0 : rotationDisk(status, keeper)?.verified_at ?? 0;
     return facts(connectionText(status, keeper), keeper.country && named(keeper.country),
         keeper.operator && named(keeper.operator),
         verified > 0 && say(_("verified on %s"), dateOf(verified)),

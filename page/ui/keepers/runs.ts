@@ -13,11 +13,13 @@ import { type Key } from "../core/keys";
 import { failedWith, problemOf } from "../core/messages";
 import { goTo, mayChangeKeepers } from "../core/navigation";
 import { big, progressRow, small, soft, warning } from "../core/parts";
+import { pathOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft, whoStopped } from "../core/progress";
 import { BACK, moment, within } from "../core/screen";
+import { type Keeper, type Status } from "../core/status";
 import { facts, listed, percent, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
+import { warningNotes, warningsAbout } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { makeCrewKit } from "../people/kit";
 import { explainFailure } from "../people/parts";
@@ -26,6 +28,7 @@ import { isUpdating } from "../shoot/update";
 import { type Filled, type Repaired, SET_JOBS } from "./answers";
 import { obstacleAdvice } from "./health";
 import { taskButton } from "./parts";
+import { rotationDisk } from "./rows";
 
 const LONG_JOBS = ["repair", "add-keeper", "add-server", "fill-keeper", "send", ...SET_JOBS];
 
@@ -75,6 +78,10 @@ export async function startKeeperJob(job: JobName, fields: JobFields, key: Key) 
     return begun;
 }
 
+export function fillKeeper(key: Key, keeper: Pick<Keeper, "name">) {
+    return startKeeperJob("fill-keeper", { keeper: pathOf(keeper, "name") }, key);
+}
+
 export async function verifyFilm(key: Key) {
     if (await host.chooseKeepers() !== BACK)
         await startKeeperJob("repair", {}, key);
@@ -104,23 +111,30 @@ interface JobOutcome {
     complete: boolean;
     /** The kinds of warnings that `text` covers. */
     explained?: string[];
+    /** The buttons for the next step. */
+    next?: Content[];
 }
 
-function repairOutcome(answer: Repaired): JobOutcome {
+function repairOutcome(answer: Answer & Repaired): JobOutcome {
     const keepers = answer.keepers.filter((one) => !one.lost);
     const names = (some: typeof keepers) => listed(some.map((one) => one.name));
     const rebuilt = keepers.filter((one) => one.rebuilt_shards + one.copied_entries > 0);
     const blocked = keepers.filter((one) => one.obstacle !== "none");
     const away = keepers.filter((one) => one.away);
-    const left = answer.unbuilt_packs + answer.lost_entries + answer.waiting_packs +
-        answer.waiting_entries;
-    const complete = answer.health?.level === "good" && blocked.length + left === 0;
+    const waiting = keepers.filter(({ name }) =>
+        warningsAbout(answer, name).some(({ kind }) => kind === "keeper-needs-update"));
+    const left = answer.unbuilt_packs + answer.lost_entries;
+    const complete = answer.health?.level === "good" &&
+        blocked.length + left + answer.waiting_packs + answer.waiting_entries === 0;
     const explained = ["keeper-unreachable", "keeper-cached", "keeper-not-writable",
-        "keeper-worn-out"];
-    return { title: _("The verification has ended"), complete, explained, text: [
+        "keeper-worn-out", "keeper-needs-update"];
+    const next = waiting.map((one, i) => taskButton("then-update-" + one.name,
+        say(_("Update %s"), one.name), (key) => fillKeeper(key, one), i === 0 ? "main" : ""));
+    return { title: _("The verification has ended"), complete, explained, next, text: [
         big(rebuilt.length > 0 ? say(_("Data was rebuilt at: %s."), names(rebuilt))
             : complete ? _("Nothing needed a repair.") : _("Nothing was rebuilt."),
         left > 0 && [" ", _("Some data cannot be rebuilt from the connected keepers.")]),
+        waiting.map((one) => big(say(_("Bring the keeper %s up to date."), one.name))),
         away.length > 0 && big(say(_("Not connected, and so not verified: %s."), names(away))),
         blocked.map((one) => warning(obstacleAdvice(one.obstacle, one.name))),
         keepers.some((one) => one.cached) && small(
@@ -129,7 +143,14 @@ function repairOutcome(answer: Repaired): JobOutcome {
             soft(_("Eject the disk before you unplug it. Otherwise files may be incomplete."))] };
 }
 
-function outcomeOf(one: Run, answer: Answer & Filled): JobOutcome {
+/** A result that names outdated kits outlasts the verification of the keeper that it added. */
+function isVerifiedSince(one: Run, status?: Status) {
+    const added = one.errand === "add-keeper" && status?.keepers.slice(-1)[0];
+    const cards = status && added ? rotationDisk(status, added)?.cards : undefined;
+    return cards !== undefined && cards.verified > 0 && cards.copied === 0;
+}
+
+function outcomeOf(one: Run, answer: Answer & Filled, status?: Status): JobOutcome {
     const repaired = resultOf<"repair">(one);
     if (one.errand === "repair" && repaired?.health)
         return repairOutcome(repaired);
@@ -156,12 +177,15 @@ function outcomeOf(one: Run, answer: Answer & Filled): JobOutcome {
         return { complete: false, explained: ["keeper-unreachable", "keeper-cached"],
             title: _("The new disk may still lack some rolls"),
             text: soft(_("Eject the disk before you unplug it. Otherwise files may be incomplete.")) };
-    return { complete: true, explained: ["keeper-unreachable", "keeper-cached"],
+    const isVerified = unverified && isVerifiedSince(one, status);
+    return { complete: true,
+        explained: ["keeper-unreachable", "keeper-cached",
+            ...isVerified ? ["keeper-unverified"] : []],
         title: isUpdate ? _("The disk is up to date with the connected keepers")
             : _("The new keeper is filled"),
         text: [one.errand !== "add-server" &&
             big(_("Eject the disk before you unplug it. Otherwise files may be incomplete.")),
-        unverified && warning(
+        unverified && !isVerified && warning(
             _("The new copy is not verified yet. Keep the other disks. Plug this one in again, and verify it."))] };
 }
 
@@ -170,23 +194,25 @@ async function replaceKit(key: Key) {
         await makeCrewKit(key, undefined, true);
 }
 
-export function runCard(one: Run) {
+/** @param status a fresh one */
+export function runCard(one: Run, status?: Status) {
     const answer = resultOf<"add-keeper">(one);
     if (answer === undefined)
         return stateCard({ id: "keeper-job", "data-state": "running" }, {
             sign: ["clock", "act"], title: _("Leave all disks plugged in"), marked: true,
             text: [keeperJobProgress(one), actions(stopButton(one)), warningNotes(one)] });
-    return resultCard(one, answer);
+    return resultCard(one, answer, status);
 }
 
-export function resultCard(one: Run, answer: Answer & Filled) {
+export function resultCard(one: Run, answer: Answer & Filled, status?: Status) {
     const { kits = [] } = answer;
-    const { title, text, complete, explained = [] } = outcomeOf(one, answer);
+    const { title, text, complete, explained = [], next = [] } = outcomeOf(one, answer, status);
     return stateCard({ id: "keeper-job", "data-state": complete ? "complete" : "incomplete" }, {
         sign: complete ? ["check", "act"] : ["alert", "warn"], title, marked: true,
         text: [text, outdatedKitsWarning(kits),
             warningNotes(answer.warning_messages ? answer : one, ...explained)],
         buttons: [kits.length > 0 && taskButton("new-kit", _("Make a new kit"), replaceKit, "main"),
-            button("read", _("OK"), () => dismissRun(one), kits.length > 0 ? "" : "main")],
+            next, button("read", _("OK"), () => dismissRun(one),
+                kits.length + next.length > 0 ? "" : "main")],
     });
 }

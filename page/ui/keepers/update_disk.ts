@@ -10,7 +10,6 @@ import { type Key } from "../core/keys";
 import { problemOf } from "../core/messages";
 import { goTo } from "../core/navigation";
 import { big, heading, soft, warning } from "../core/parts";
-import { pathOf } from "../core/paths";
 import { go, show } from "../core/screen";
 import { lookingForRolls, sharedStatus } from "../core/shared_status";
 import { type Keeper, type Status } from "../core/status";
@@ -18,18 +17,30 @@ import { say } from "../core/text";
 import { world } from "../core/world";
 import { unmountedDisks } from "../shoot/disk_trouble";
 import { taskButton } from "./parts";
-import { activeKeepers, keeperRows, keepersOfSet, rotationDisk } from "./rows";
-import { isKeeperJobRunning, startKeeperJob } from "./runs";
-
-export function fillKeeper(key: Key, keeper: Keeper) {
-    return startKeeperJob("fill-keeper", { keeper: pathOf(keeper, "name") }, key);
-}
+import { activeKeepers, damagedRolls, keeperRows, keepersOfSet, rotationDisk } from "./rows";
+import { fillKeeper, isKeeperJobRunning, verifyFilm } from "./runs";
 
 /** Whether enough other keepers of its set are connected to fill it from them, or parcels. */
 export function canUpdate(status: Status, keeper: Keeper) {
     const set = keepersOfSet(status, rotationDisk(status, keeper)?.set || undefined);
     return !keeper.away &&
         (status.received_copy || set.filter((one) => !one.away).length > status.need);
+}
+
+/** Without a spare copy, a repair waits for an absent keeper or decrypts the roll (REPAIR-4). */
+function wouldRepairWait(status: Status, keeper: Keeper) {
+    const set = keepersOfSet(status, rotationDisk(status, keeper)?.set || undefined);
+    const sources = set.filter((one) => !one.away && one !== keeper);
+    return (status.health?.next === "fill" && status.health.keeper === keeper.name) ||
+        (set.some((one) => one.away) && sources.length === status.need &&
+            damagedRolls(status, keeper).some((roll) => !roll.readable));
+}
+
+/** For a connected keeper that has damaged data. */
+export function repairButton(status: Status, keeper: Keeper, kind = "") {
+    return wouldRepairWait(status, keeper)
+        ? taskButton("update-" + keeper.name, _("Update"), (key) => fillKeeper(key, keeper), kind)
+        : button("repair-" + keeper.name, _("Repair"), () => goTo("keepers", verifyFilm), kind);
 }
 
 function updateChoices(status: Status) {

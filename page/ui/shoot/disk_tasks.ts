@@ -26,7 +26,7 @@ async function fillAsMember() {
 export function updateTasks(key: Key | undefined, rotation: Rotation): Task[] {
     const { update, fill } = rotation;
     return disksBehind(rotation).map(({ name, cards }) => ({
-        kind: "behind", sign: ["disk", update.includes(name) ? "act" : "warn"],
+        kind: "behind", disk: name, sign: ["disk", update.includes(name) ? "act" : "warn"],
         title: say(_("%s is behind (cards missing: %s)"), name, cards.behind),
         ...update.includes(name) ? { tool: updateButton(key, name) }
         : fill.includes(name) ? {

@@ -10,6 +10,8 @@ import { row, tile, type Tone, warning } from "../core/parts";
 export interface Task {
     /** Identifies the task for tests. */
     kind: string;
+    /** The disk that is behind. */
+    disk?: string;
     sign: [Icon, Tone];
     title: Content;
     text?: Content;
