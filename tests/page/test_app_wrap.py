@@ -181,9 +181,10 @@ def a_late_recovery_record_and_a_second_film_keep_the_disk(page, shoot):
     page.look("abroad-counts-lost")
     page.click("undo-loss")
     answers(page, "all-abroad")
-    (top / "other").mkdir()
+    for place in "other", "a/short":
+        (top / place).mkdir(parents=True)
     shoot.native("init", "short", "--home=short", "--need=1", "--locker=camera", "--no-passphrase",
-                 f"--keeper=a={top / 'a'},device=a", f"--keeper=o={top / 'other'},device=o")
+                 f"--keeper=a={top}/a/short,device=a", f"--keeper=o={top}/other,device=o")
     enter(page, shoot, "home", message)
     page.reads("it also holds another film", "#abroad")
     assert "destroy" not in page.text("#abroad")

@@ -34,6 +34,8 @@ that "an_old_disk__does_not_pass_for_the_film" says "1 of 1 cards seen so far" \
 only d
 that "the_other_set__is_asked_for" answers cards-missing first.txt \
     "j.abroad.report_again == ['e', 'f']"
+that "  and_is_not_packed" says "enter a message about the other set" \
+    as maker send --arrived first.txt
 that "two_reports__add_up" answers all-abroad second.txt "j.abroad.read == ['b', 'c', 'e', 'f']"
 only a
 that "  also_beside_the_old_disk" answers all-abroad second.txt "j.abroad.cards == 2"
@@ -97,7 +99,7 @@ only ''
 mkdir night && head -c 3000 /dev/urandom >night/C1.wav
 exits 7 "a_kit__spools_a_card_in_this_key_folder" \
     as both offload night --kit two.kit --to camera --roll A004
-only ad
+only a
 that "  which_is_no_yes" yields 0 "j.abroad.answer == 'kit-spool'" \
     as both --production film send --arrived record.txt
 
@@ -115,6 +117,11 @@ that "  so_its_report_is_refused" yields 5 "said('message-counts-lost', keeper='
 that "  until_the_mark_is_removed" as maker keeper lost --undo b
 that "  and_then_counts" answers all-abroad again.txt
 
+ahead() { only bc && faketime -f +10h "$SAFELIGHT" --home homes/friend receive --report "$@"; }
+that "a_clock__is_ahead" ahead --out ahead.txt
+only ad && cp -R homes/maker homes/misled
+that "  and_its_report_counts" as misled send --arrived ahead.txt
+
 only bc
 find keepers/b keepers/c -mindepth 3 -type f -delete
 that "emptied_disks__are_reported" reports bc empty.txt "j.arrived == []" 6
@@ -125,4 +132,7 @@ that "bad_news__is_stored_without_a_disk" answers cards-missing empty.txt
 only ad
 that "  and_takes_back_only_its_set" answers cards-missing newer.txt \
     "[r.name for r in j.abroad.missing] == ['A001']"
+only ad
+that "bad_news__seems_older" yields 3 "said('message-old')" as misled send --arrived empty.txt
+that "  but_ends_the_yes" yields 0 "j.abroad.answer == 'stale'" as misled send --arrived newer.txt
 the_end

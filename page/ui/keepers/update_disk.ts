@@ -46,9 +46,12 @@ export function repairButton(status: Status, keeper: Keeper, kind = "") {
 function updateChoices(status: Status) {
     const update = (keeper: Keeper) => canUpdate(status, keeper) &&
         taskButton("update-" + keeper.name, _("Update"), (key) => fillKeeper(key, keeper));
+    const hasSets = status.keepers.some((one) => (rotationDisk(status, one)?.set ?? 0) > 1);
     return [
-        big(say(_("Plug in the disk that was away, and %s of the disks with the newest cards."),
-            status.need)),
+        big(say(hasSets
+            ? _("Plug in the disk that was away, and %s of the other disks of the same set.")
+            : _("Plug in the disk that was away, and %s of the disks with the newest cards."),
+        status.need)),
         !activeKeepers(status).some((keeper) => canUpdate(status, keeper)) &&
             warning(_("Too few keepers are connected")),
         make("div list", {}, keeperRows(status, update)),

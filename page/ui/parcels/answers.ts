@@ -78,6 +78,7 @@ export interface Comparison extends AbroadCount {
     not_compared: string[];
     read: string[];
     report_again: string[];
+    has_trustees: boolean;
     disks_needed: number;
     person?: string;
     other_films: { keeper: string, film?: string }[];

@@ -2,6 +2,7 @@
 //
 // The sender enters the receiver's message. The program finds its codes and the editor's request.
 
+import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { type AnswerOf } from "../core/answers";
 import { actions, back, button, field, fileButton, form, submit, typed } from "../core/controls";
@@ -48,7 +49,8 @@ function askCodes(key: Key, refusal?: Entered) {
     const undoButton = ({ message, answer }: Entered, done: (accepted: Entered) => void) => {
         const keeper = String(answer.error_message?.values?.keeper);
         return failedWith(answer, "message-counts-lost") && actions(button("undo-loss",
-            say(_("“%s” is safe abroad"), keeper), () => verify(message, done, keeper)));
+            make("span", {}, say(_("“%s” is safe abroad"), keeper)),
+            () => verify(message, done, keeper)));
     };
     return question<Entered | Back>("parcels-codes", (done) => form("codes-form",
         () => busy || verify(new Blob([typed("codes")]), done),

@@ -10,6 +10,7 @@ import { type Key } from "../core/keys";
 import { requireMemberKey } from "../core/open_key";
 import { big, listPanel, row, soft, tile, warning } from "../core/parts";
 import { type AbroadCount } from "../core/status";
+import { personName } from "../core/terms";
 import { dateOf, facts, listed, named, say } from "../core/text";
 import { world } from "../core/world";
 import { giveUpUnfinishedRoll } from "../keepers/give_up";
@@ -62,7 +63,8 @@ function obstacleOf({ answer, person }: Comparison, choose: Choose): [Content, C
         return [_("A kit's card still waits on this computer. Open that kit, and click “Send waiting data”.")];
     case "no-recovery-record":
         return [person
-            ? say(_("The recovery phrase of %s needs a record that is not abroad yet."), person)
+            ? say(_("The recovery phrase of %s needs a record that is not abroad yet."),
+                personName(person))
             : _("Your recovery phrase needs a record that is not abroad yet.")];
     case "parcels-only":
         return [_("This message is about parcels. Enter the receiver's newest message about the disks.")];

@@ -10,7 +10,11 @@ import { numberedSteps } from "./parts";
 
 type Step = [Content, Content];
 
-function accessStep(): Step {
+/** A key that cannot read gives no access. */
+function accessStep({ has_trustees: hasTrustees }: Comparison): Step {
+    if (hasTrustees)
+        return [_("Have enough trustees accept their invitations"),
+            _("With these disks plugged in, add their replies. The trustees can then give the receiver access.")];
     return [_("Give the receiver access"),
         _("With these disks plugged in, click “Give access” under People.")];
 }
@@ -28,7 +32,7 @@ function updateStep(): Step {
 
 function moreDisksStep({ disks_needed: needed }: Comparison): Step {
     return [say(_("Get %s disks of each set abroad"), needed),
-        _("Carry updated disks there. Or the administrator's key adds new disks there.")];
+        _("Carry updated disks there. Or the administrator clicks “Replace a keeper” there, for each disk.")];
 }
 
 function reportStep({ report_again: disks }: Comparison): Step {
@@ -37,17 +41,26 @@ function reportStep({ report_again: disks }: Comparison): Step {
         disks.length > 0 && say(_("Disks: %s"), listed(disks)))];
 }
 
+function otherSetStep({ disks_needed: needed }: Comparison, disks: string[]): Step {
+    return [_("Enter the message about the other set too"),
+        say(_("The receiver makes it from %s of these disks, once they are abroad: %s."), needed, listed(disks))];
+}
+
 /** During a shoot there is no report yet, and the disks abroad come later. */
 function stepsOf(abroad: Comparison): Step[] {
     const byParcels = [parcelsStep(abroad),
         ...abroad.has_report ? [updateStep(), reportStep(abroad)] : []];
+    const unreported = abroad.report_again.filter((disk) => abroad.not_compared.includes(disk));
     switch (abroad.answer) {
     case "cards-missing":
-        return abroad.missing.some((roll) => roll.reason === "not-reported") ? byParcels : [];
+        if (abroad.missing.every((roll) => roll.reason !== "not-reported"))
+            return [];
+        return abroad.has_report && unreported.length > 0
+            ? [otherSetStep(abroad, unreported)] : byParcels;
     case "one-copy":
         return [moreDisksStep(abroad), updateStep(), reportStep(abroad)];
     case "no-key":
-        return [accessStep(), ...byParcels];
+        return [accessStep(abroad), ...byParcels];
     case "no-recovery-record":
         return byParcels;
     case "stale":

@@ -40,6 +40,23 @@ static void add_journal_facts(const struct sl_source *source, const struct sl_jo
     }
 }
 
+/* A kit's records cannot be read here. What waits only for disks that have left is on a disk that
+ * has stayed, and is compared there. */
+static sl_rc find_card_in_kit_spool(const struct sl_packing *run, struct sl_wrap_facts *f,
+                                    struct sl_err *err)
+{
+    const struct sl_vault *v = run->prod.vault;
+    uint32_t waiting = 0;
+
+    SL_TRY(sl_other_kits_find_spooled_footage(run->prod.home, v, &waiting, err));
+    f->has_kit_spool = (waiting & f->compared_disks) != 0;
+    for (unsigned set = 1; set <= SL_SETS_MAX; set++) {
+        const uint32_t disks = sl_sets_disks(v->keepers, v->keeper_count, 1u << set) & ~v->lost;
+        f->has_kit_spool |= disks != 0 && (disks & ~waiting) == 0;
+    }
+    return SL_OK;
+}
+
 /* The report must be as good as a card's. */
 static bool is_recovery_record_abroad(const struct sl_packing *run, const uint8_t *person,
                                       int64_t now)
@@ -96,6 +113,7 @@ static void describe_keepers(const struct sl_packing *run, const struct sl_wrap_
     for (size_t i = 0; i < v->keeper_count; i++)
         ret->not_compared |= sl_keeper_is_server_url(v->keepers[i].url) ? 0 : 1u << i;
     ret->not_compared &= ~(ret->compared | ret->read | v->lost);
+    ret->has_trustees = v->quorum_bytes > 0;
     ret->disks_needed = v->need + 1u;
     for (size_t i = 0; i < run->record.messages.count; i++) {
         reported_sets |= run->record.messages.at[i].slots;
@@ -151,8 +169,7 @@ sl_rc sl_packing_answer_if_abroad(struct sl_packing *run, struct sl_compared_rol
     if (j != NULL) {
         add_journal_facts(run->source, j, &f);
         f.lacks_recovery_record = find_record_left_behind(run, j, now, wrap);
-        SL_TRY(sl_other_kits_have_spooled_footage(run->prod.home, v, f.compared_disks,
-                                                  &f.has_kit_spool, err));
+        SL_TRY(find_card_in_kit_spool(run, &f, err));
     }
     SL_TRY(sl_check_alloc(wrap->rolls = calloc(f.roll_count + 1, sizeof *wrap->rolls), err));
     struct sl_wrap_roll_facts *facts = calloc(f.roll_count + 1, sizeof *facts);

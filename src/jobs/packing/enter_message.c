@@ -43,6 +43,12 @@ static void heed_bad_news(struct sl_standing *s, uint32_t slots, const struct sl
             sl_closing_count_code(sl_buf_view(&m->codes), roll->code) == 0)
             bad_sets |= 1u << roll->set & slots;
     sl_standing_doubt(s, bad_sets & ~(1u << SL_STANDING_PARCELS), m->closing.time_ms - 1);
+    /* A standing report from a clock that was ahead may only seem to be newer. */
+    for (unsigned set = 1; set <= SL_SETS_MAX; set++) {
+        const struct sl_standing_message *report = sl_standing_find(s, set);
+        if ((bad_sets >> set & 1) != 0 && report != NULL && report->made_by_ms < m->closing.time_ms)
+            sl_standing_doubt(s, 1u << set, report->closing.time_ms);
+    }
 }
 
 static sl_rc refuse_if_old_or_lost(const struct sl_packing *run, const struct sl_closing *closing,
@@ -83,7 +89,7 @@ sl_rc sl_packing_enter_message(struct sl_packing *run, const struct sl_whole_mes
     }
     if (here == 0 && (counted == 0 || !was_doubted(standing, slots, m->closing.time_ms))) {
         *entered_slots |= slots;
-        return sl_standing_add(standing, slots, m, err);
+        return sl_standing_add(standing, slots, m, now * 1000, err);
     }
     /* Unplugging the disk must not make the message true. */
     sl_standing_doubt(standing, slots, m->closing.time_ms);

@@ -153,6 +153,12 @@ sl_rc sl_source_fail_too_few_shards(const struct sl_source *s, size_t roll, unsi
                                      disks > 0 ? ", " : "", v->keepers[i].alias);
         disks++;
     }
+    if (disks >= lacking && (unreachable_keepers & s->abroad) != 0 && v->journal_identity != NULL)
+        return sl_fail_as(err, SL_E_RETRY,
+                          SL_TAG("roll-needs-disks", .roll = s->rolls[roll].number),
+                          _("the connected disks hold too little of roll %s\n"
+                            "  pack it with the kit and the computer that backed it up"),
+                          s->rolls[roll].number);
     if (disks >= lacking)
         return sl_fail_as(err, SL_E_RETRY,
                           SL_TAG("roll-needs-disks", .roll = s->rolls[roll].number),

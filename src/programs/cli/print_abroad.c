@@ -107,6 +107,7 @@ static void ask_for_parcels(struct sl_cli_out *o, const struct sl_wrap *wrap)
 static void print_missing_cards(struct sl_cli_out *o, const struct sl_wrap *wrap)
 {
     struct name_list list = { "" };
+    const uint32_t unreported = wrap->report_again & wrap->not_compared;
     bool is_any_waiting = false, is_any_away = false;
 
     for (size_t i = 0, count = 0; i < wrap->roll_count && count <= MISSING_NAMED_MAX; i++)
@@ -126,20 +127,25 @@ static void print_missing_cards(struct sl_cli_out *o, const struct sl_wrap *wrap
                 name.text);
         else if (roll->state == SL_WRAP_ROLL_UNFINISHED && !wrap->count.own_cards_only)
             sl_cli_print(o,
-                         _("  %s is unfinished; back its card up again, or give it up: safelight "
-                           "repair --lost %s\n"),
+                         _("  %s is unfinished; back its card up again if you have it, and give "
+                           "this roll up: safelight repair --lost %s\n"),
                          name.text, roll->number);
         else if (roll->state == SL_WRAP_ROLL_UNFINISHED)
             sl_cli_print(o,
-                         _("  %s is unfinished; back its card up again, or give it up with the "
-                           "film's key\n"),
+                         _("  %s is unfinished; back its card up again if you have it, and give "
+                           "this roll up with the film's key\n"),
                          name.text);
         else if (roll->state == SL_WRAP_ROLL_NOT_REPORTED && roll->is_away)
             is_any_away = true;
         else if (roll->state == SL_WRAP_ROLL_NOT_REPORTED && o->verbose)
             sl_cli_print(o, "  %s\n", name.text);
     }
-    if (is_any_waiting)
+    if (is_any_waiting && wrap->has_report && unreported != 0)
+        sl_cli_print(o,
+                     _("  enter a message about the other set too, from %u of these disks: %s\n"
+                       "  once they are abroad, the receiver runs: safelight receive --report\n"),
+                     wrap->disks_needed, list_keepers(&wrap->names, unreported).text);
+    else if (is_any_waiting)
         ask_for_parcels(o, wrap);
     if (is_any_away)
         sl_cli_print(o, "%s",
@@ -208,12 +214,10 @@ static const char *describe_no(enum sl_wrap_answer answer)
             "  ask the receiver for the whole message as a file\n");
     case SL_WRAP_ONE_COPY:
         return _("Keep your disks: one dead disk abroad would lose footage.\n"
-                 "  carry another disk abroad, or the administrator adds one there: safelight "
-                 "keeper add\n"
+                 "  carry another disk of the set abroad, or the administrator replaces one there: "
+                 "safelight keeper add NAME=PLACE --replaces OLD\n"
                  "  the receiver runs for each disk: safelight keeper fill NAME\n");
-    case SL_WRAP_NO_KEY:
-        return _("Keep your disks: no key known abroad opens every card.\n"
-                 "  give the receiver access: safelight locker grant LOCKER CONTACT\n");
+    case SL_WRAP_NO_KEY: return _("Keep your disks: no key known abroad opens every card.\n");
     case SL_WRAP_STALE:
         return _("Keep your disks: a message about the disks abroad is out of date, or a clock is "
                  "wrong.\n");
@@ -224,7 +228,7 @@ static const char *describe_no(enum sl_wrap_answer answer)
         return _("Keep your disks: plug them in, and enter this message again.\n");
     case SL_WRAP_KIT_SPOOL:
         return _("Keep your disks: a kit's card still waits on this computer.\n"
-                 "  run this, and enter the message again: safelight send --kit FILE\n");
+                 "  plug in its disks, and run: safelight send --kit FILE\n");
     case SL_WRAP_PARCELS_ONLY:
         return _("Keep your disks: this message is about parcels.\n"
                  "  enter the receiver's newest message about the disks\n");
@@ -247,7 +251,14 @@ static void print_no(struct sl_cli_out *o, const struct sl_wrap *wrap)
         sl_cli_print_wrapped(o,
                              _("Keep your disks: the recovery phrase of '%s' needs its recovery "
                                "record, which is not abroad.\n"),
-                             sl_cli_escape(wrap->person).text);
+                             sl_cli_escape(sl_message_person(wrap->person)).text);
+    if (wrap->answer == SL_WRAP_NO_KEY)
+        sl_cli_print(
+            o, "%s",
+            wrap->has_trustees
+                ? _("  have enough trustees accept, who can then give the receiver access: "
+                    "safelight acks\n")
+                : _("  give the receiver access: safelight locker grant LOCKER CONTACT\n"));
     if (wrap->answer == SL_WRAP_NO_KEY || wrap->answer == SL_WRAP_NO_RECOVERY_RECORD)
         ask_for_parcels(o, wrap);
     else if (wrap->answer == SL_WRAP_ONE_COPY || wrap->answer == SL_WRAP_STALE)
@@ -319,6 +330,7 @@ static void write_answer(struct sl_json_writer *writer, const struct sl_wrap *wr
     write_keepers(writer, "not_compared", &wrap->names, wrap->not_compared);
     write_keepers(writer, "read", &wrap->names, wrap->read);
     write_keepers(writer, "report_again", &wrap->names, wrap->report_again);
+    sl_json_put_bool(writer, "has_trustees", wrap->has_trustees);
     sl_json_put_u64(writer, "disks_needed", wrap->disks_needed);
     if (wrap->answer == SL_WRAP_NO_RECOVERY_RECORD && wrap->person[0] != '\0')
         sl_cli_json_message(writer, "person", wrap->person);

@@ -69,7 +69,7 @@ struct spool_search {
     const struct sl_vault *vault;
     uint32_t keepers;
     char shards[SL_HOME_SUBPATH_MAX]; /* the folder of one kit's shards for one keeper */
-    bool found;
+    bool found;                       /* there */
 };
 
 static sl_rc examine_folder_of_shards(void *ctx, const struct sl_os_entry *entry,
@@ -93,23 +93,23 @@ static sl_rc examine_kit_spool(void *ctx, const struct sl_os_entry *entry, struc
     if (sl_id_parse(sl_view_of(entry->name), &id, NULL) != SL_OK)
         return SL_OK;
     for (size_t i = 0; i < search->vault->keeper_count; i++) {
-        if ((search->keepers >> i & 1) == 0)
-            continue;
+        search->found = false;
         sl_id_text(&search->vault->keepers[i].id, keeper);
         (void)snprintf(search->shards, sizeof search->shards, "kits/%.32s/spool/%s/f", entry->name,
                        keeper);
         SL_TRY(sl_filestore_list(search->home->store, search->shards, examine_folder_of_shards,
                                  search, err));
+        search->keepers |= search->found ? 1u << i : 0;
     }
     return SL_OK;
 }
 
-sl_rc sl_other_kits_have_spooled_footage(struct sl_home *h, const struct sl_vault *v,
-                                         uint32_t keepers, bool *ret, struct sl_err *err)
+sl_rc sl_other_kits_find_spooled_footage(struct sl_home *h, const struct sl_vault *v, uint32_t *ret,
+                                         struct sl_err *err)
 {
-    struct spool_search search = { .home = h, .vault = v, .keepers = keepers };
+    struct spool_search search = { .home = h, .vault = v };
 
     SL_TRY(sl_filestore_list(h->store, "kits", examine_kit_spool, &search, err));
-    *ret = search.found;
+    *ret = search.keepers;
     return SL_OK;
 }

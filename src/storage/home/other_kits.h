@@ -13,6 +13,6 @@ struct sl_other_kits {
 
 sl_rc sl_other_kits_find(struct sl_home *h, const struct sl_vault *v, struct sl_other_kits *ret,
                          struct sl_err *err);
-/* Finds out whether another kit's spool has a shard for one of these keepers (bit i: keeper i). */
-sl_rc sl_other_kits_have_spooled_footage(struct sl_home *h, const struct sl_vault *v,
-                                         uint32_t keepers, bool *ret, struct sl_err *err);
+/* Finds the keepers for which another kit's spool has a shard (bit i: keeper i). */
+sl_rc sl_other_kits_find_spooled_footage(struct sl_home *h, const struct sl_vault *v, uint32_t *ret,
+                                         struct sl_err *err);

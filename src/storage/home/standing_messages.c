@@ -72,17 +72,23 @@ static void empty_slots(struct sl_standing *s, uint32_t slots)
 }
 
 sl_rc sl_standing_add(struct sl_standing *s, uint32_t slots, const struct sl_whole_message *message,
-                      struct sl_err *err)
+                      int64_t now_ms, struct sl_err *err)
 {
     struct sl_buf codes = sl_buf_upto(message->codes.len);
+    const int64_t time_ms = message->closing.time_ms;
+    int64_t made_by_ms = time_ms < now_ms ? time_ms : now_ms;
 
+    for (size_t i = 0; i < s->count; i++)
+        if (s->at[i].closing.time_ms == time_ms && s->at[i].made_by_ms < made_by_ms)
+            made_by_ms = s->at[i].made_by_ms;
     SL_TRY(sl_buf_put(&codes, sl_buf_view(&message->codes), err));
     empty_slots(s, slots);
-    s->at[s->count++] =
-        (struct sl_standing_message){ .slots = slots, .closing = message->closing, .codes = codes };
+    s->at[s->count++] = (struct sl_standing_message){
+        .slots = slots, .made_by_ms = made_by_ms, .closing = message->closing, .codes = codes
+    };
     /* Only a doubt from a wrong clock can be as late as a message that was accepted. */
     for (unsigned slot = 0; slot < SL_STANDING_SLOTS; slot++)
-        if ((slots >> slot & 1) != 0 && s->doubted_ms[slot] >= message->closing.time_ms)
+        if ((slots >> slot & 1) != 0 && s->doubted_ms[slot] >= time_ms)
             s->doubted_ms[slot] = 0;
     return SL_OK;
 }

@@ -14,6 +14,7 @@
  *   1       the number of messages
  *           for each:
  *   4, 1    its slots; 1 if it lacks its codes
+ *   8       `made_by_ms`
  *   2, ...  a length, and the fields of its closing line (docs/format/arrival-code.md)
  *   12 each its codes, sorted
  *
@@ -33,8 +34,9 @@
 #define SL_STANDING_ALL_SLOTS ((1u << SL_STANDING_SLOTS) - 1u)
 
 struct sl_standing_message {
-    uint32_t slots;   /* in which it is the newest */
-    bool lacks_codes; /* its rolls are those that the record of parcels has as typed */
+    uint32_t slots;     /* in which it is the newest */
+    bool lacks_codes;   /* its rolls are those that the record of parcels has as typed */
+    int64_t made_by_ms; /* its time, or when it was first entered if that is earlier */
     struct sl_closing closing;
     struct sl_buf codes; /* as for sl_closing_format() */
 };
@@ -62,7 +64,7 @@ const struct sl_standing_message *sl_standing_find(const struct sl_standing *s, 
 
 /* Puts a copy of the message into its slots, in the place of what stood there. */
 sl_rc sl_standing_add(struct sl_standing *s, uint32_t slots, const struct sl_whole_message *message,
-                      struct sl_err *err);
+                      int64_t now_ms, struct sl_err *err);
 void sl_standing_doubt(struct sl_standing *s, uint32_t slots, int64_t time_ms);
 void sl_standing_remove_code(struct sl_standing *s, const char code[SL_ARRIVAL_CODE_TEXT]);
 

@@ -21,6 +21,7 @@ static sl_rc encode_message(const struct sl_standing_message *m, struct sl_write
     SL_TRY(sl_closing_encode(&m->closing, m->codes.len / SL_ARRIVAL_CODE_TEXT, &fields, w->err));
     sl_writer_u32(w, m->slots);
     sl_writer_u8(w, m->lacks_codes);
+    sl_writer_u64(w, (uint64_t)m->made_by_ms);
     sl_writer_u16(w, (uint16_t)fields.len);
     sl_writer_view(w, sl_buf_view(&fields));
     sl_writer_view(w, sl_buf_view(&m->codes));
@@ -66,7 +67,7 @@ static void decode_single_message(struct sl_cur *c, const struct sl_vault *v,
 {
     struct sl_standing_message *m = &ret->at[0];
 
-    m->closing.time_ms = read_time(c);
+    m->made_by_ms = m->closing.time_ms = read_time(c);
     const int64_t refused_ms = read_time(c);
     m->closing.spare = sl_cur_u8(c);
     const uint32_t keepers = sl_cur_u32(c);
@@ -95,6 +96,7 @@ static sl_rc decode_message(struct sl_cur *c, uint32_t *free_slots, struct sl_st
     struct sl_standing_message *m = &ret->at[ret->count++];
     m->slots = slots;
     m->lacks_codes = sl_cur_u8(c) != 0;
+    m->made_by_ms = read_time(c);
     if (!sl_closing_decode(sl_cur_take(c, sl_cur_u16(c)), &m->closing, &code_count) ||
         code_count > FILE_OF_MESSAGES.max_bytes / SL_ARRIVAL_CODE_TEXT)
         return fail_invalid(err);
