@@ -89,4 +89,6 @@ that "the_new_set_alone__exports" lacks reader late
 only ag
 that "a_new_disk__joins_the_current_set_whatever_is_connected" \
     says "joins set 2" as maker keeper add "$(disk g)" --dry-run # AWAY-5
+only c
+that "a_full_set's_disk__is_enough_for_a_new_locker" as maker locker new sound # LATER-6
 the_end

@@ -21,7 +21,9 @@ static struct sl_later_locker_copies count_locker_copies(const struct sl_journal
         const bool missing =
             ((j->vault->lost | sl_set_state_resting_disks(j->vault) | holders) >> i & 1) == 0;
         copies.missing += missing ? 1 : 0;
-        copies.unsent |= missing && sl_journal_keeper_answered(&j->keepers[i]);
+        /* A disk of a full set is not waited for, but it may be the only one at hand. */
+        const bool is_wanted = missing || (holders == 0 && (j->vault->lost >> i & 1) == 0);
+        copies.unsent |= is_wanted && sl_journal_keeper_answered(&j->keepers[i]);
     }
     return copies;
 }
