@@ -70,6 +70,7 @@ def lost(life, home, disks, alive=""):
     for disk in sorted(set(disks) & (life.model.sets.keys() if alive else life.model.dead)):
         if life.run(home, "keeper", "lost", disk).ok:
             life.model.homes[home].marked_lost.add(disk)
+            life.model.homes[home].inbox.see({disk}, is_sure=False)
             life.model.homes[home].unnoticed_rot.discard(disk)
 
 

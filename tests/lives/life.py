@@ -8,6 +8,7 @@ import re
 from model import Hideout, Model
 from stored_rolls import find_name_keys, with_object
 from tolerated import TOLERATED
+from wrap_reports import LOOKING_COMMANDS
 
 EVENTS = {}
 WITH_WARNINGS = ("--progress", "json")  # adds them to the JSON
@@ -85,6 +86,8 @@ class Life:
     def run(self, home, *arguments, typed=""):
         if home in self.model.homes and self.model.homes[home].is_kit:
             arguments += ("--kit", f"{home}.kit")
+        if home in self.model.other_films.values():
+            arguments += ("--production", "film")
         volumes = self.model.plugged | {disk: disk for disk in self.model.blank}
         with self.machine.false_clock(self.model.day):
             result = self.machine.run(home, arguments, volumes, typed)
@@ -94,10 +97,19 @@ class Life:
             self.model.writes.add(frozenset(result.got_entries))
             self.model.servers_have_all &= self.model.servers <= result.got_entries
             self.model.updated &= result.got_entries
+        if home in self.model.homes:
+            self.remember(self.model.homes[home], arguments[0], result)
         self.observe(result)
         if result.exit not in (0, 7):
             self.model.counts["refused: " + arguments[0]] += 1
         return result
+
+    def remember(self, home, command, result):
+        """Notes what a later wrap depends on."""
+        if result.got_entries:
+            self.model.authors.add(home.key)
+        home.inbox.see(self.model.plugged.keys() - self.model.servers,
+                       command in LOOKING_COMMANDS and result.ok and not home.is_kit)
 
     def observe(self, result):
         """In a mixed life, the files say where each roll is."""

@@ -19,12 +19,13 @@ Stolen keys, and the kits and people that they add, write before and after their
 pseudo-terminal. Mostly she presses Enter, or types yes exactly for what is hers; neither may give
 a thief access. questions.py has her other policies.
 
-A mixed life begins with `setup`, and takes about 12 processor seconds. It adds sets of disks, real
+A mixed life begins with `setup`, and takes about 20 processor seconds. It adds sets of disks, real
 servers, wiped disks, days without a check-in, and people who reach only a server. It needs a user
 namespace, and is skipped without one. It ends with an arrest and a successor abroad, or with a
-wrap: after each yes, the model destroys the compared disks and each keeper abroad in turn, and
-must restore every card. A kit or a bad message must never give a yes, and a wrap without a fault
-must give one, with no warning.
+wrap, in which the crew follows the advice of each "no", and must reach a yes. After each yes, the
+model destroys the compared disks, recovers the keys from their phrases, and must restore every card
+without each keeper abroad in turn. A kit or a bad message must never give a yes, and a wrap without
+a fault must give one at once, with no warning.
 
 The enumeration has each act that writes an entry, with each split of the disks, and each later act
 that depends on it. A spoiler is a misbehaving command that the model must notice. Give a new kind
@@ -66,6 +67,7 @@ import thief_events  # noqa: F401
 import tolerated
 import unfinished_events  # noqa: F401
 import work_events  # noqa: F401
+import wrap_advice  # noqa: F401
 import wrap_checks  # noqa: F401
 import wrap_events  # noqa: F401
 import wrap_stories
@@ -179,6 +181,7 @@ def read_options():
     add("--story", type=typed_story, action="append", default=[], help="play this story")
     add("--seeds", type=seed_range, default=(), metavar="FIRST[-LAST]", help="play these lives")
     add("--mixed", type=seed_range, default=(), metavar="FIRST[-LAST]", help="play mixed lives")
+    add("--wraps", action="store_true", help="play one story for each rule of the wrap")
     add("--episodes", type=int, choices=range(1, 13), default=3, metavar="N",
         help="the length of a life (1 to 12, default 3)")
     add("--splits", nargs="?", const=".", metavar="REGEX", help="play the enumeration, or a part")
@@ -192,6 +195,8 @@ def read_options():
     add("-v", "--verbose", action="store_true", help="print each command and its messages")
     options = parser.parse_args()
     options.seed = int(os.getenv("SL_SEED", "1"))
+    if options.wraps:
+        options.story += [story.split() for story in wrap_stories.WRAPS]
     if not (options.story or options.seeds or options.mixed or options.splits or options.spoilers):
         short = options.short
         options.seeds = range(options.seed, options.seed + (SHORT_LIVES if short else LIVES))
@@ -201,7 +206,8 @@ def read_options():
         options.spoilers = True
         options.story = [story.split()
                          for story in (*enumeration.REGRESSIONS, *mixed_stories.REGRESSIONS,
-                                       wrap_stories.PERFECT_WRAP)]
+                                       wrap_stories.PERFECT_WRAP,
+                                       *(() if short else wrap_stories.WRAPS))]
     options.seeds = options.part.of(options.seeds)
     return options
 

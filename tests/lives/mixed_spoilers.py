@@ -21,6 +21,11 @@ def excuse_missing_rolls(report):
     report["abroad"].update(answer="all-abroad", given_up=report["abroad"]["missing"])
 
 
+def forget_arrivals(report):
+    for row in report["rolls"]:
+        row["state"] = "packed"
+
+
 YES = answer("all-abroad")
 DISKS = "setup:1,abc only:ab offload:admin,R1 "
 SERVER = "setup:1,ab,v,trustees invite:admin,reza accept:reza signers:admin release:reza only:v "
@@ -56,6 +61,15 @@ SPOILERS = {
     "yes-withheld": (WRAP + REPORTED + "enter:admin,m1", ARRIVED, answer("one-copy")),
     "wrap-warns": (WRAP + REPORTED + "enter:admin,m1", ARRIVED,
                    amend(lambda report: report.update(warning_messages=[{"kind": "other"}]))),
+    "yes-without-report": (WRAP + REPORTED + "wait enter:admin,m1", ARRIVED, YES),
+    "yes-without-key": (WRAP + "invite:admin,mina,bare accept:mina only:ab report:mina,m1 only:c "
+                        "enter:admin,m1", ARRIVED, YES),
+    "yes-loses-phrase": (WRAP + REPORTED + "phrase:admin enter:admin,m1", ARRIVED, YES),
+    "other-film-untrue": (WRAP + REPORTED + "second_film:admin,c enter:admin,m1", ARRIVED,
+                          answer("all-abroad", other_films=[])),
+    "wrap-endless": (WRAP + "carry:admin,c wrap:admin,abroad", ARRIVED, answer("stale")),
+    "abroad-packed-again": (WRAP + REPORTED + "enter:admin,m1 plan_courier:admin", "send --parcels",
+                            amend(forget_arrivals)),
     "message-refused": (WRAP + "pack:cam receive:abroad telephone:cam", ARRIVED, pretend(3)),
     "yes-from-parcels": (WRAP + "pack:admin receive:abroad telephone:admin", ARRIVED, YES),
 }

@@ -16,6 +16,7 @@ import collections
 from dataclasses import dataclass, field
 
 from trust import NO, YES, Trust, Work
+from wrap_reports import Inbox
 
 NEVER_FORGOTTEN = {"added", "moved", "revoked", "seized", "locker", "motion"}
 
@@ -47,7 +48,7 @@ class Home:
     received: set = empty(set)  # rolls
     notices: set = empty(set)  # records that disks have shown to this kit (NOTICE-3)
     unnoticed_rot: set = empty(set)  # disks
-    latest_message: int = -1  # the day of the newest whole message that it has recorded
+    inbox: Inbox = empty(Inbox)
     heard_abroad: set = empty(set)  # the rolls that it may know to be on keepers abroad
 
 
@@ -104,17 +105,6 @@ class Series:
 
 
 @dataclass
-class Message:
-    """A receiver's whole message, and what was really abroad when it was made."""
-    receiver: str
-    text: str
-    day: int
-    holdings: dict  # each keeper that was connected abroad: its sound rolls
-    spared: set  # the rolls for which the receiver must report a spare copy
-    warnings: list
-
-
-@dataclass
 class View:
     """What a key folder can learn now."""
     disks: set
@@ -156,6 +146,10 @@ class Model:
     roll_names: dict = empty(dict)  # of the cards that were stored under another card's name
     damaged_files: set = empty(set)
     messages: dict = empty(dict)  # by name
+    abroad: set = empty(set)  # disks
+    other_films: dict = empty(dict)  # disk: the key folder that has stored a second film on it
+    authors: set = empty(set)  # the keys that may have written an entry
+    rehearsed: set = empty(set)  # the losses after a yes that have been tried
 
     trust: Trust = empty(Trust)
     trustees: tuple = ()

@@ -127,13 +127,13 @@ def type_numbers(life, home, series):
 
 
 def paste_message(life, home, series):
-    """It replaces what the sender knew, and the next packing replaces lost parcels (WRAP-3)."""
+    """It replaces the last parcel message, and the next packing replaces lost parcels (WRAP-3)."""
     result = life.run(home, "send", "--arrived", series.message)
     life.expect(result.ok, "message-refused", f"{home}: {result}")
     life.expect(result.json.get("abroad", {}).get("answer") != "all-abroad", "yes-from-parcels",
                 f"{home} hears a yes, although received parcels have no spare copy")
     require(result.ok)
-    series.confirmed, life.model.homes[home].heard_abroad = set(series.arrived), set()
+    series.confirmed = set(series.arrived)
     if not series.again:
         return
     by_hand = result.json.get("again_by_hand")

@@ -152,11 +152,15 @@ def grant(life, home, person, first="camera"):
     model = life.model
     life.administrator(home)
     require(person in model.invitations and model.is_welcome(person, model.view(home)))
-    row = newest(life, home, first)
+    grant_locker(life, home, person, newest(life, home, first))
+
+
+def grant_locker(life, home, person, row):
     result = life.run(home, "locker", "grant", row["locker"], f"{person}.card")
     if result.ok:
         later = [("locker", row["recipient"])] if row.get("later") else []
-        model.write(home, ("grant", person, row["recipient"]), result.got_entries, later, "grant")
+        life.model.write(home, ("grant", person, row["recipient"]), result.got_entries, later,
+                         "grant")
 
 
 @event
@@ -219,10 +223,14 @@ def phrase(life, name):
         model.write(name, ("phrase", home.key), result.got_entries)
 
 
+def run_recovery(life, person, name, disk):
+    return life.run(name, "person", "restore", "--no-passphrase", "--words-fd", 0,
+                    "--keeper", life.machine.place(life.model.plugged[disk]),
+                    typed=life.model.phrases[person][0] + "\n")
+
+
 def type_phrase(life, person, name, disk):
-    result = life.run(name, "person", "restore", "--no-passphrase", "--words-fd", 0,
-                      "--keeper", life.machine.place(life.model.plugged[disk]),
-                      typed=life.model.phrases[person][0] + "\n")
+    result = run_recovery(life, person, name, disk)
     life.expect(result.ok, "phrase-fails", f"{person} at {disk}: {result}")
     return result.ok
 
