@@ -85,7 +85,8 @@ static sl_rc find_unrepairable_roll(const struct sl_survey *survey, const char *
         return sl_fail_as(
             err, SL_E_REFUSED, SL_TAG("not-beyond-repair"),
             _("roll '%s' was not given up as lost: it is not known to be beyond repair\n"
-              "  connect all keepers, or mark those that are gone as lost, then run: "
+              "  connect the keepers that may have the data, or mark those that are gone as lost, "
+              "then run: "
               "safelight repair"),
             sl_printable(roll_name).text);
     return SL_OK;
@@ -97,7 +98,8 @@ static sl_rc fail_unless_entries_are_lost(const struct sl_survey *survey, struct
         return SL_OK;
     return sl_fail_as(err, SL_E_REFUSED, SL_TAG("not-beyond-repair"),
                       _("no journal entries were given up: they are not known to be beyond repair\n"
-                        "  connect all keepers, or mark those that are gone as lost, then run: "
+                        "  connect the keepers that may have the data, or mark those that are gone "
+                        "as lost, then run: "
                         "safelight repair"));
 }
 

@@ -130,9 +130,11 @@ guided() { # GROUPS FILE
         receive --report --unplug --out "$2" "$3" "$4"
 }
 only bc
-that "disks_unplugged_together__are_one" yields 6 "j.keepers.spare == 0" guided bc together.txt
-that "a_skipped_disk__is_no_spare" yields 6 "(j.keepers.spare, j.keepers.unproved) == (0, ['c'])" \
-    guided b skipped.txt
+if long_form; then
+    that "disks_unplugged_together__are_one" yields 6 "j.keepers.spare == 0" guided bc together.txt
+    that "a_skipped_disk__is_no_spare" yields 6 \
+        "(j.keepers.spare, j.keepers.unproved) == (0, ['c'])" guided b skipped.txt
+fi
 that "each_disk__is_unplugged" yields 6 "j.keepers.spare == 1" guided b,c each.txt
 only a
 that "  and_the_yes_rests_on_that" answers all-abroad each.txt j.abroad.unplugged

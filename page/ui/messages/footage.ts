@@ -163,7 +163,7 @@ export const FOOTAGE_SENTENCES: Sentences = {
     "clips-need-key": () =>
         [_("Single clips can be sent only from footage that is unlocked here. Send the whole roll instead.")],
     "parcels-unverified": () =>
-        [_("Some parcels cannot be verified yet. Keep them, and ask the sender to send again with all disks plugged in.")],
+        [_("Some parcels cannot be verified yet. Keep them, and ask the sender to send again from another disk.")],
     "parcels-unreadable": () => [_("Some parcels could not be read.")],
     "no-parcels": () => [_("This folder has no parcels of this film. Choose another folder.")],
     "parcels-not-received": () => [_("The footage is still in the parcels. Receive them next.")],

@@ -117,7 +117,7 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("The keepers disagree, so a copy may be forged. Delete nothing. If the film is not yours, tell its owner.")],
     "health-not-good": () => [_("Some stored data is still unverified, at risk or damaged.")],
     "not-beyond-repair": () =>
-        [_("Nothing was given up, because a repair may still work. Connect all keepers, and repair.")],
+        [_("Nothing was given up, because a repair may still work. Connect the keepers that may have this data, and repair.")],
     "journal-incomplete": () =>
         [_("The connected keepers lack part of the film's journal. If you still have others, connect them, and repair.")],
     "journal-untrusted": () =>
