@@ -67,6 +67,7 @@ that "a_message_about_parcels__keeps_the_disks" answers one-copy night1.txt \
 that "the_receiver__fills_the_disks" fill
 that "  and_reports" reports ef filled.txt
 that "  which_gives_a_yes" answers all-abroad filled.txt
+that "  and_calls_no_disk_back" yields 0 "j.rotation.bring == []" as maker status
 that "older_parcels__are_refused" yields 3 "said('message-old')" as maker send --arrived night1.txt
 
 # WRAP-5

@@ -185,6 +185,11 @@ export interface AbroadCount {
     time: number;
 }
 
+/** The disks abroad never answer here, so the health and the routine would ask for them. */
+export function hasSpareAbroad({ abroad }: Status) {
+    return abroad?.own_cards_only === false && abroad.spare > 0 && abroad.arrived === abroad.cards;
+}
+
 export interface Status extends Answer {
     production: string;
     production_id: string;

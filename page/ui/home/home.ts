@@ -14,7 +14,7 @@ import { show } from "../core/screen";
 import {
     lookingForRolls, sharedStatus, type SharedStatus, statusPending,
 } from "../core/shared_status";
-import { type Status } from "../core/status";
+import { hasSpareAbroad, type Status } from "../core/status";
 import { amount, facts, named, say } from "../core/text";
 import { SERVER_REFUSALS, warningNotes } from "../core/warnings";
 import { tasksOfFilm } from "../keepers/disk_tasks";
@@ -109,9 +109,10 @@ function homeView(key: Key, { status, fresh }: SharedStatus) {
     const urgent = (key.kit ? urgentStepWithoutFilm : urgentStep)(key, fresh ? status : undefined);
     const mayBackUp = host.canWrite && !guidedRun() && canBackUp(key);
     const card = mayBackUp && host.backup.firstCard(key, true);
-    const diskTasks = known ? tasksOfFilm(key, known, fresh) : [];
+    const isWrapped = known && hasSpareAbroad(known);
+    const diskTasks = known && !isWrapped ? tasksOfFilm(key, known, fresh) : [];
     const routine = known && fresh && routineOf(all, diskTasks);
-    const shown = routine && (!urgent || routine.state === "overdue") && routine;
+    const shown = routine && !isWrapped && (!urgent || routine.state === "overdue") && routine;
     const step = urgent && stepAlert(urgent, !card);
     const { banner, tasks } = arrangeAlerts(all, urgent && urgent.isCalm ? [shown, step]
         : [step, shown, known && !fresh && !urgent && redCards().length === 0 &&

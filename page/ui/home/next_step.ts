@@ -9,7 +9,7 @@ import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { hasKind, messageText } from "../core/messages";
 import { goHome, goOutside, goTo } from "../core/navigation";
-import { type HealthLevel, type Status } from "../core/status";
+import { hasSpareAbroad, type HealthLevel, type Status } from "../core/status";
 import { warningsOf } from "../core/warnings";
 import { world } from "../core/world";
 import { filmSave, saveWholeFilm } from "../footage/save_all";
@@ -151,6 +151,7 @@ export function urgentStep(key: Key, status?: Status): NextStep | false {
         raidPathStep(status) || reachStep(status) ||
         healthStep(status, "damaged", "disputed") || setupStep(key, status) || keyStep(status) ||
         (!lacksOnlyAbsentDisks(status) && status.health?.next !== "decide" &&
+            !(hasSpareAbroad(status) && status.health?.next === "reconnect") &&
             healthStep(status, "weak")) || questionsStep(status) || peopleStep(status);
 }
 

@@ -166,7 +166,9 @@ export async function showKeepers(key: Key): Promise<void> {
         const runs = keeperRuns(key);
         const job = runs.find((one) => !one.ended) ?? runs.pop(), idle = !isKeeperJobRunning(key);
         const live = sharedStatus(key, !idle);
-        const status = live.status?.exit === 0 ? live.status : undefined;
+        // The status from before a job would contradict its result.
+        const status = live.status?.exit === 0 && (live.fresh || !job?.ended)
+            ? live.status : undefined;
         const current = idle && live.fresh;
         return [keepersHead(key, status), job && runCard(job, current ? status : undefined),
             idle && stateCards(live, !job),

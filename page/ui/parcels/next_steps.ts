@@ -31,7 +31,7 @@ function updateStep(): Step {
 }
 
 function moreDisksStep({ disks_needed: needed }: Comparison): Step {
-    return [say(_("Get %s disks of each set abroad"), needed),
+    return [say(_("Make sure that %s disks of each set are abroad"), needed),
         _("Carry updated disks there. Or the administrator clicks “Replace a keeper” there, for each disk.")];
 }
 

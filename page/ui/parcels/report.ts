@@ -72,7 +72,8 @@ function receivedRollRow(roll: ReceivedRoll) {
 
 /** @param kind of the button that copies the message */
 export function reportPanel(answer: AnswerOf<"receive">, kind = "") {
-    const { rolls = [] } = answer, absent = rolls.filter((roll) => roll.state === "absent");
+    const { rolls = [] } = answer, hasOtherSets = Boolean(answer.keepers?.other_sets.length);
+    const absent = rolls.filter((roll) => roll.state === "absent" && !hasOtherSets);
     return listPanel(_("Send this to the sender"), "",
         messageToCopy(answer, kind),
         answer.series.map((one) => one.again !== "" && lateParcelRow(one.series, one.again)),

@@ -62,7 +62,7 @@ static void advise_updates_here(struct disk_set *s, struct sl_rotation *r)
         const uint32_t lacking = roll->lacking & s->here;
         if (!is_relevant(s, roll))
             continue;
-        s->behind |= roll->lacking & (s->here | s->away);
+        s->behind |= roll->lacking & (s->here | s->away) & ~s->table->abroad;
         s->doubtful |= ~(roll->verified | roll->copied) & (s->here | s->away);
         if (can_restore(s, roll, s->here)) {
             r->update |= lacking & roll->updatable;
@@ -104,12 +104,13 @@ static uint32_t pick_disks_to_take(const struct disk_set *s, unsigned count)
 static uint32_t pick_disks_to_bring(const struct disk_set *s, uint32_t staying,
                                     const struct sl_rotation *r)
 {
+    const uint32_t away = s->away & ~s->table->abroad;
     uint32_t bring = 0;
 
-    while (bring != s->away && sl_rotation_count(staying | bring) <= s->table->need) {
-        unsigned best = (unsigned)__builtin_ctz(s->away & ~bring);
+    while (bring != away && sl_rotation_count(staying | bring) <= s->table->need) {
+        unsigned best = (unsigned)__builtin_ctz(away & ~bring);
         for (unsigned i = best + 1; i < r->disk_count; i++)
-            if (((s->away & ~bring) >> i & 1) != 0 && r->disks[i].lacks > r->disks[best].lacks)
+            if (((away & ~bring) >> i & 1) != 0 && r->disks[i].lacks > r->disks[best].lacks)
                 best = i;
         bring |= 1u << best;
     }

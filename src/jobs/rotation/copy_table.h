@@ -17,7 +17,8 @@ struct sl_copy_table {
     const struct sl_keeper_info *keepers;
     size_t keeper_count;
     unsigned need;
-    uint32_t remote;                    /* servers that a raid here would not take */
+    uint32_t remote; /* servers that a raid here would not take */
+    uint32_t abroad; /* keepers that a standing report counts; no advice calls them back */
     uint32_t same_disk[SL_KEEPERS_MAX]; /* other keepers that would die with each */
     uint32_t closed_sets;               /* bit n: the administrator has closed set n */
     enum sl_kit_state kit_state;

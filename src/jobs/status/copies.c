@@ -38,13 +38,15 @@ static void note_shared_disks(struct sl_copy_table *table, const struct sl_statu
                 table->same_disk[k] |= status->raids[i].keepers;
 }
 
-static sl_rc evaluate_table(struct sl_holdings *h, const struct sl_parcel_record *parcels,
-                            const struct sl_status *status, struct sl_err *err)
+static sl_rc evaluate_table(struct sl_holdings *h, const struct sl_vault *v,
+                            const struct sl_parcel_record *parcels, const struct sl_status *status,
+                            struct sl_err *err)
 {
     struct sl_copies *copies = &h->table.copies;
 
     for (size_t i = 0; i < copies->row_count; i++)
         copies->rows[i].abroad = find_copy_abroad(parcels, copies->rows[i].number);
+    h->table.abroad = parcels != NULL ? sl_standing_all_keepers(&parcels->messages, v) : 0;
     note_shared_disks(&h->table, status);
     SL_TRY(sl_copy_table_evaluate(&h->table, err));
     sl_rotation_evaluate(&h->table, &h->disks.rotation);
@@ -201,7 +203,7 @@ sl_rc sl_copies_from_holdings(struct sl_holdings *h, const struct sl_survey *sur
             find_card_by_name(survey->journal, row);
         status->have_all &= ~row->lacking;
     }
-    SL_TRY(evaluate_table(h, parcels, status, err));
+    SL_TRY(evaluate_table(h, survey->journal->vault, parcels, status, err));
     sl_keepers_count_raid_survivors(status, &h->disks);
     return sl_journal_io_status(survey->journal, err);
 }
@@ -221,7 +223,7 @@ sl_rc sl_copies_from_own_records(struct sl_holdings *h, const struct sl_producti
             sl_keeper_is_server_url(prod->vault->keepers[k].url) ? status->here & 1u << k : 0;
     SL_TRY(sl_update_fill_table(prod->home, prod->vault, servers, &prod->reporter, &h->table, err));
     h->disks.kit_state = h->table.kit_state;
-    SL_TRY(evaluate_table(h, parcels, status, err));
+    SL_TRY(evaluate_table(h, prod->vault, parcels, status, err));
     h->disks.unplugged = keepers->away & ~keepers->servers;
     for (unsigned k = 0; k < h->disks.rotation.disk_count; k++) {
         const struct sl_rotation_disk *disk = &h->disks.rotation.disks[k];

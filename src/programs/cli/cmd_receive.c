@@ -218,7 +218,9 @@ static sl_rc print_rolls(struct sl_cli_out *o, const struct sl_parcels_received 
         const bool is_listed =
             state > SL_ARRIVAL_PARTIAL || count_rolls(r, state) <= ROLLS_LISTED_MAX;
         for (size_t i = 0; i < r->roll_count; i++) {
-            if (r->rolls[i].state != state)
+            /* A roll of another set is not late. The keepers' lines name any other gap. */
+            if (r->rolls[i].state != state ||
+                (state == SL_ARRIVAL_ABSENT && r->keepers.other_sets != 0))
                 continue;
             if (!all && !(state == SL_ARRIVAL_ARRIVED ? r->reports[i].in_message : is_listed)) {
                 is_shortened = true;
@@ -236,7 +238,7 @@ static sl_rc print_rolls(struct sl_cli_out *o, const struct sl_parcels_received 
         sl_cli_print_wrapped(o, "%s",
                              _("some of these rolls are in a locker that you do not have: a member "
                                "who has it must be abroad\n"));
-    if (is_shortened)
+    if (is_shortened && r->keepers.other_sets == 0)
         sl_cli_print_wrapped(
             o, _("rolls here: %zu; partly here: %zu; still to come: %zu; to list them: --all\n"),
             count_rolls(r, SL_ARRIVAL_ARRIVED), count_rolls(r, SL_ARRIVAL_PARTIAL),
