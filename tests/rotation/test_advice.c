@@ -135,7 +135,9 @@ static uint32_t check_meeting(const struct sl_rotation_trip *trip, uint32_t set,
 /* Follows the advice for the first set until there is none. Returns the disks that stay on set. */
 static uint32_t follow_advice(uint32_t set, uint32_t on_set, uint32_t next_set_on_set)
 {
-    for (unsigned trips = 0; trips < 6; trips++) {
+    unsigned trips = 0;
+
+    for (; trips < 6; trips++) {
         update(look(on_set | next_set_on_set).update, on_set);
         const struct sl_rotation r = look(on_set | next_set_on_set);
         const struct sl_rotation_trip trip = { r.take, r.store, r.update_there, r.keep_apart,
@@ -143,7 +145,7 @@ static uint32_t follow_advice(uint32_t set, uint32_t on_set, uint32_t next_set_o
         if (next_set_on_set == 0)
             (void)check_meeting(&r.if_full, set, on_set);
         if ((r.take | r.store | r.update_there | r.bring) == 0)
-            return on_set;
+            break;
         CHECK_EQ(((r.take | r.store) & ~on_set) | (r.bring & (on_set | r.keep_apart)), 0);
         const uint32_t met = check_meeting(&trip, set, on_set);
         CHECK(r.update_there == 0 || can_update(r.update_there, met));
@@ -151,7 +153,7 @@ static uint32_t follow_advice(uint32_t set, uint32_t on_set, uint32_t next_set_o
         on_set = (on_set & ~(r.take | r.store)) | r.bring;
         CHECK(on_set != set);
     }
-    CHECK(!"the advice ends");
+    CHECK(trips < 6);
     return on_set;
 }
 
