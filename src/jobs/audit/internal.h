@@ -128,7 +128,7 @@ sl_rc sl_audit_rebuild_shard(struct audit_worker *worker, const struct pack_chec
  * true. */
 sl_rc sl_audit_verify_pack(struct audit *audit, struct audit_worker *worker,
                            struct pack_check *check, struct sl_err *err);
-/* Records a dispute about a verified pack, and takes back the results of its valid shards. */
+/* Records a dispute about a verified pack, and cancels the results of its valid shards. */
 void sl_audit_mark_pack_disputed(struct audit *audit, struct pack_check *check);
 /* Returns whether every keeper that is neither marked lost nor skipped has a result for a pack. */
 bool sl_audit_all_keepers_answered(const struct audit *audit, const struct pack_check *check);
