@@ -47,7 +47,6 @@ class Command:
     group: str
     summary: str
     blocks: list[Block]
-    second_names: list[str]
 
 
 def string_value(literals: str) -> str:
@@ -102,7 +101,7 @@ def parse_command(name: str, group: str, text: str) -> Command:
     if "\n" in summary or not forms or any(form != ["safelight", name] for form in forms):
         raise ParseError(f"the help of '{name}' needs a summary line, an empty line, and "
                          f"'usage: safelight {name}'")
-    return Command(name, group, summary, blocks, [])
+    return Command(name, group, summary, blocks)
 
 
 def read_source(path: pathlib.Path) -> str:
@@ -120,9 +119,7 @@ def read_commands(top: pathlib.Path) -> list[Command]:
                for handler in re.findall(r"\bsl_cmd_(\w+)_help\(void\)", source)}
     commands: dict[str, Command] = {}
     for name, group, handler in rows:
-        if handler in commands:
-            commands[handler].second_names.append(name)
-        elif group in titles:
+        if group in titles:
             text = returned_text(sources.get(handler, ""), f"sl_cmd_{handler}_help")
             commands[handler] = parse_command(name, titles[group], text)
         else:
@@ -139,4 +136,4 @@ def read_program(top: pathlib.Path) -> Command:
         raise ParseError("cmd_help.c: 'safelight: SUMMARY' or 'usage: safelight [...' is missing")
     options = parse_blocks(returned_text(source, "common_options_help"), "the common options")
     rows = [block for block in options if block.kind == "row"]
-    return Command("", "", summary[1], [Block("usage", [usage[1]]), *rows], [])
+    return Command("", "", summary[1], [Block("usage", [usage[1]]), *rows])

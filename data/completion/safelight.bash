@@ -6,7 +6,6 @@ _safelight_verbs() {
 }
 
 _safelight_ways() { # PROGRAM VERB: what may stand behind the verb (new, accept, ...), from its usage
-    # The usage has the command's first name, also if VERB is its second name.
     "$1" help "$2" 2>/dev/null |
         sed -n "s/^\\(usage: \\| \\{7\\}\\)safelight [a-z-]* \\([a-z][a-z-]*\\)\\( .*\\)\\{0,1\\}\$/\\2/p"
 }

@@ -237,9 +237,10 @@ struct sl_person_line {
     bool paused; /* an undecided revocation names this key (key_work.h) */
 };
 typedef sl_rc sl_person_each(void *who, const struct sl_person_line *line, struct sl_err *err);
-/* List all people and kits of the production, according to the journal. */
+/* List all people and kits of the production, according to the journal. *untrusted_entries
+ * receives the number of journal entries that are not trusted. */
 sl_rc sl_person_list(struct sl *sl, const struct sl_home_at *at, sl_person_each *each, void *who,
-                     struct sl_err *err);
+                     uint64_t *untrusted_entries, struct sl_err *err);
 
 /* ---- passphrase ---- */
 struct sl_passphrase_new {

@@ -52,7 +52,7 @@ async function newKitHere(locker: SeizedLocker, holders: Holder[], home: Key) {
     const kit = { ...keyOf({ kit64: btoa(pathOf(made, "out")) }), passphrase,
         lockers: [{ locker: locker.kit_name }] };
     session.unlocked.set(kit.id, kit);
-    return { ...kit, needs_version: made.needs_version };
+    return kit;
 }
 
 export const teamHost: TeamHost = {

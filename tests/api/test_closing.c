@@ -92,7 +92,7 @@ static void ask_for_good(struct team *c)
     struct sl_locker_key camera;
     struct sl_request r;
     struct inside ana;
-    char id[SL_ID_TEXT];
+    char id[SL_REQUEST_ID_TEXT] = "";
 
     inside_enter(&ana, c, TEAM_EDITOR);
     inside_sealed(&ana, "camera", &camera);
@@ -110,8 +110,8 @@ static void ask_for_good(struct team *c)
         to[says.recipient_count++] = ana.o.vault->trustees[i].recipient;
     sl_age_identity_to_recipient(ana.o.vault->person, &to[says.recipient_count++]);
     inside_say(&ana, &says);
-    sl_id_text(&r.id, id);
-    (void)snprintf(c->request, sizeof c->request, "%s", id);
+    sl_hex_encode((struct sl_view){ r.hash, sizeof r.hash }, id);
+    (void)snprintf(c->request, sizeof c->request, "%.32s", id);
     inside_leave(&ana);
 }
 

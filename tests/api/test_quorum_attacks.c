@@ -85,6 +85,14 @@ static void enter_locker(struct inside *maker, const struct sl_locker_key *l)
     inside_say(maker, &says);
 }
 
+static void name_request(struct team *c, const struct sl_request *r)
+{
+    char hash[SL_REQUEST_ID_TEXT] = "";
+
+    sl_hex_encode((struct sl_view){ r->hash, sizeof r->hash }, hash);
+    (void)snprintf(c->request, sizeof c->request, "%.32s", hash);
+}
+
 /* Enter it and ask for it, in the journal and on paper. */
 static void coerced(struct team *c, unsigned proof)
 {
@@ -92,7 +100,6 @@ static void coerced(struct team *c, unsigned proof)
     struct sl_locker_key l;
     struct sl_request r;
     struct inside maker;
-    char id[SL_ID_TEXT];
 
     inside_enter(&maker, c, "maker");
     made_of_camera(&maker, proof, &l);
@@ -101,8 +108,7 @@ static void coerced(struct team *c, unsigned proof)
     inside_say_request(&maker, &r, &bytes);
     team_forget(c, "maker", "request");
     inside_post_request(&maker, &bytes, team_paper(c, "maker", "request"));
-    sl_id_text(&r.id, id);
-    (void)snprintf(c->request, sizeof c->request, "%s", id);
+    name_request(c, &r);
     inside_leave(&maker);
 }
 
@@ -151,7 +157,6 @@ static void locker__entered_later_and_honestly_is_answered(void)
     struct inside maker;
     struct team c;
     struct sl_id id;
-    char text[SL_ID_TEXT];
 
     team_whole(&c, 2, 3);
     inside_enter(&maker, &c, "maker");
@@ -161,8 +166,7 @@ static void locker__entered_later_and_honestly_is_answered(void)
     enter_locker(&maker, &l);
     inside_ask(&maker, &l, &maker.o.vault->sign_key, &r, &bytes);
     inside_say_request(&maker, &r, &bytes);
-    sl_id_text(&r.id, text);
-    (void)snprintf(c.request, sizeof c.request, "%s", text);
+    name_request(&c, &r);
     inside_leave(&maker);
     CHECK_EQ(team_answer(&c, NULL, "t1", true), SL_OK);
     CHECK_EQ(answers(&c), 1);
@@ -567,8 +571,7 @@ static void request__in_the_place_of_one_that_was_shown_gets_no_yes(void)
     folder_remove(world_path(&c.w, "keepers"));
     world_copy(before, world_path(&c.w, "keepers"));
     ask_under(&c, &id, "camera", camera);
-    CHECK_EQ(answer_to(&c, "abcdef12"), SL_E_USAGE);
-    CHECK(world_said(&c.w, "more than one current or earlier request begins with 'abcdef12'"));
+    CHECK_EQ(answer_to(&c, "abcdef12"), SL_E_MISSING);
     CHECK_EQ(answer_to(&c, sound), SL_E_MISSING);
     CHECK_EQ(answers(&c), 0);
     list(&c, &line);
@@ -579,7 +582,7 @@ static void request__in_the_place_of_one_that_was_shown_gets_no_yes(void)
     team_end(&c);
 }
 
-static void request__is_found_by_the_id_of_older_versions_while_one_has_it(void)
+static void request__is_not_found_by_the_id_that_its_author_chose(void)
 {
     static const struct sl_id one = { { 0xab, 0xcd, 0xef, 0x12 } };
     char hash[SL_REQUEST_ID_TEXT], text[SL_ID_TEXT];
@@ -588,12 +591,10 @@ static void request__is_found_by_the_id_of_older_versions_while_one_has_it(void)
     team_whole(&c, 2, 3);
     ask_under(&c, &one, "camera", hash);
     sl_id_text(&one, text);
-    CHECK_EQ(answer_to(&c, text), SL_OK);
-    CHECK_EQ(answers(&c), 1);
-    ask_under(&c, &one, "sound", hash);
-    CHECK_EQ(answer_to(&c, text), SL_E_USAGE);
+    CHECK_EQ(answer_to(&c, text), SL_E_MISSING);
+    CHECK_EQ(answers(&c), 0);
     CHECK_EQ(answer_to(&c, hash), SL_OK);
-    CHECK_EQ(answers(&c), 2);
+    CHECK_EQ(answers(&c), 1);
     team_end(&c);
 }
 
@@ -611,7 +612,7 @@ int main(void)
         CASE(request__of_a_stranger_is_answered_only_to_who_vouches),
         CASE(request__of_who_may_not_ask_is_refused_whoever_vouches),
         CASE(request__in_the_place_of_one_that_was_shown_gets_no_yes),
-        CASE(request__is_found_by_the_id_of_older_versions_while_one_has_it),
+        CASE(request__is_not_found_by_the_id_that_its_author_chose),
         CASE(camera__opens_for_no_trustee_and_not_for_the_maker_alone),
     };
 

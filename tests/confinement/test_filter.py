@@ -93,8 +93,8 @@ def record_date__gets_its_timestamps():
     laptop = Laptop().init([folder(), folder()])
     (laptop.home / "authorities").write_text(timestamp_authorities())
     Path("testimony.txt").write_text("They came at six.")
-    laptop.run("record", "add", "testimony.txt", "--to=camera")
-    traced.run("record", "date")
+    laptop.run("testimony", "add", "testimony.txt", "--to=camera")
+    traced.run("testimony", "date")
     assert len(trace.destinations()) == 2, trace.destinations()
     trace.assert_confined()
 

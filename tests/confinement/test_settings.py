@@ -36,8 +36,8 @@ def proxy__is_the_only_destination_even_when_it_is_down():
     (laptop.home / "authorities").write_text(
         timestamp_authorities().replace("127.0.0.1", "hidden.example"))
     Path("testimony.txt").write_text("They came at six.")
-    Laptop().run("record", "add", "testimony.txt", "--to=camera")
-    laptop.run("record", "date")
+    Laptop().run("testimony", "add", "testimony.txt", "--to=camera")
+    laptop.run("testimony", "date")
 
     proxy.kill()
     proxy.wait()

@@ -67,8 +67,8 @@ def run_revocation(life, home, policy, *command):
     """Returns the result, and the reply to each question. Only taking office has any (ASK-2)."""
     if policy in TYPED:
         return revoke_at_terminal(life, home, policy, *command)
-    options = ["--undo=0"] if "settle" in command else []
-    if policy != YES:
+    options = []
+    if policy != YES or "settle" in command:
         items = life.run(home, *command, "--dry-run").json.get("work", [])
         options = [f"--answer={item['id']}={script_answer(policy, *group(item))}" for item in items]
     return life.run(home, *command, *options, *WITH_WARNINGS), {}
@@ -200,7 +200,7 @@ def listing(life, home):
 
 
 def answer_by_id(life, home, items, *options):
-    result = life.run(home, "kit", "believe", *(item["id"] for item in items), *options)
+    result = life.run(home, "confirm", *(item["id"] for item in items), *options)
     life.expect(result.ok, "answer-refused", f"{home} with {options}: {result}")
     require(result.ok)
     return result

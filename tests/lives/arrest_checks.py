@@ -83,7 +83,7 @@ def needs_consent_again(life, name, view):
 def try_export(life, home, names):
     """Judges what comes out. Returns its names, the result, and whether nothing can be missing."""
     model, view = life.model, life.model.view(home)
-    command = ("record", "export", "--for", "court", "--out", life.machine.out / "court")
+    command = ("testimony", "export", "--for", "court", "--out", life.machine.out / "court")
     result = life.run(home, *command)
     asked = result.json.get("error_kind") == "news-lost" and model.disks.keys() <= view.disks
     if asked:
@@ -170,10 +170,10 @@ def hear(life, home):
     due = prepared(life, "statement", life.model.view(home))
     require(due)
     with life.trial():
-        listed = life.run(home, "record", "list").messages
+        listed = life.run(home, "testimony", "list").messages
         for locker in set(re.findall(r"text-[0-9a-f]{8,}", listed)):
             unlock_by_file(life, home, locker, life.model.trustees[:2])
-        texts = str(life.run(home, "record", "list").json).encode()
+        texts = str(life.run(home, "testimony", "list").json).encode()
         for _, name in due:
             life.expect(content(name) in texts, "statement-lost", f"{home} does not get {name}")
 
@@ -214,7 +214,7 @@ def distrust(life, home):
                        and model.has_key(home, model.first_lockers["camera"])]
             trusted += b"".join(none_left_out(life, home, waiting))
         if "testimony" in due.values():
-            rows = life.run(home, "record", "list").json.get("told", [])
+            rows = life.run(home, "testimony", "list").json.get("told", [])
             trusted += "".join(row["text"] for row in rows if row["believed"]).encode()
         for name in due:
             life.expect(content(name) not in trusted, "forgery-trusted", f"{home} trusts {name}")
@@ -283,7 +283,8 @@ def quorum(life):
             step(trustee, "approve", motion, "--yes")
         step(first, "invite", "heir.card")
         step("heir", "person", "accept", "heir.invite", "--yes")
-        step("heir", "motion", "settle", "--undo=0")
+        work = step("heir", "motion", "settle", "--dry-run").get("work", [])
+        step("heir", "motion", "settle", *(f"--answer={item['id']}=yes" for item in work))
         request = step("heir", "unlock", "camera", "--reason", "work", waits=True).get("request")
         for trustee in (first, second):
             step(trustee, "approve", request, "--yes")

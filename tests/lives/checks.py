@@ -12,12 +12,12 @@ def unlock_by_file(life, home, locker, trustees):
     request, *answers = files = [f"{locker}.{name}" for name in ("ask", *trustees)]
     for name in files:
         (life.machine.files / name).unlink(missing_ok=True)
-    life.run(home, "open", locker, "--reason", "work", "--again", "--out", request)
+    life.run(home, "unlock", locker, "--reason", "work", "--again", "--out", request)
     for trustee, answer in zip(trustees, answers):
         result = life.run(trustee, "approve", "--in", request, "--vouch", "--out", answer)
         if re.search(r"safelight .*\brepair\b", str(result)):  # the refusal advises it
             life.run(trustee, "repair")
-    return life.run(home, "open", locker, *(f"--in={answer}" for answer in answers)).ok
+    return life.run(home, "unlock", locker, *(f"--in={answer}" for answer in answers)).ok
 
 
 def unlock(life, home, locker):
@@ -131,7 +131,7 @@ def read(life, home):
         standing = model.standing(("item", names[-1]), model.view(home))
         if NO in standing:
             return life.tolerate("wrong-no")
-        result = life.run(home, "record", "list")
+        result = life.run(home, "testimony", "list")
         life.expect(any(row["text"].encode() == content(names[-1])
                         and (row["believed"] or standing != {YES})
                         for row in result.json.get("told", [])),
@@ -155,7 +155,7 @@ def spy(life, thief):
             # A roll's name is encrypted to its locker, like the footage.
             seen += b"".join(content(row["path"].split("/")[-1]) for row in listed)
         if not all(item.is_roll for item in hidden.values()):
-            seen += str(life.run(thief, "record", "list").json).encode()
+            seen += str(life.run(thief, "testimony", "list").json).encode()
         for name, item in hidden.items():
             life.expect(content(name) not in seen,
                         "thief-reads-card" if item.is_roll else "thief-reads-testimony",
@@ -172,7 +172,7 @@ def beg(life, thief, trustee):
         plugged, model.plugged = model.plugged, {}
         if model.has_key(thief, model.first_lockers["notes"]):
             life.run(thief, "locker", "close", "notes")
-        life.run(thief, "open", "notes", "--reason", "work", "--again", "--out", "thief.ask")
+        life.run(thief, "unlock", "notes", "--reason", "work", "--again", "--out", "thief.ask")
         require((life.machine.files / "thief.ask").exists())
         model.plugged = plugged
         life.run(trustee, "approve", "--in", "thief.ask", "--out", life.machine.out / "answer")

@@ -170,7 +170,7 @@ def ask(life, home, first="camera", by_file=""):
     row = newest(life, home, first)
     for old in life.machine.files.glob(f"{home}.request*"):
         old.unlink()
-    result = life.run(home, "open", row["locker"], "--reason", "work", "--again",
+    result = life.run(home, "unlock", row["locker"], "--reason", "work", "--again",
                       *(["--out", f"{home}.request"] if by_file else []))
     if result.json.get("asked"):
         life.model.requests[home] = (row, None if by_file else result.json["request"], [])
@@ -192,7 +192,7 @@ def approve(life, trustee, home):
 def collect(life, home):
     require(life.member(home) and home in life.model.requests)
     row, _, answers = life.model.requests[home]
-    if life.run(home, "open", row["locker"], *answers).json.get("open"):
+    if life.run(home, "unlock", row["locker"], *answers).json.get("open"):
         life.model.homes[home].lockers.add(row["recipient"])
 
 
@@ -364,10 +364,10 @@ def propose(life, home, trustees=""):
     require(life.member(home) and model.trustees)
     if trustees:
         contacts = [contact(life, "trustee", name) for name in SUCCESSORS]
-        result = life.run(home, "order", "trustees", *contacts, "--quorum=2", "--dealers=ana,bo")
+        result = life.run(home, "motion", "trustees", *contacts, "--quorum=2", "--dealers=ana,bo")
     else:
         require(home in model.invitations and model.administrator in model.stolen)
-        result = life.run(home, "order", "maker", f"{home}.card")
+        result = life.run(home, "motion", "maker", f"{home}.card")
     model.motion = result.json.get("order", "")
     motion_step(life, home, result)
 
@@ -409,7 +409,7 @@ def settle(life, name, policy="mine"):
     model, home = life.model, life.member(name)
     require(model.motion and home.key != model.administrator)
     view, former = model.view(name), model.administrator
-    result, replies = run_revocation(life, name, policy, "order", "settle")
+    result, replies = run_revocation(life, name, policy, "motion", "settle")
     if result.ok:
         model.learn(name)
         record_takeover(life, name, view, policy, result, replies)

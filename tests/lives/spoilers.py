@@ -61,7 +61,10 @@ def answer_yes(machine, run, arguments):
 
 def keep_everything(machine, run, arguments):
     """Enter counts as yes."""
-    return run(arguments if "--dry-run" in arguments else ["order", "settle", "--undo=0"])
+    if "--dry-run" in arguments:
+        return run(arguments)
+    work = json.loads(run(["motion", "settle", "--dry-run"])[1])["work"]
+    return run(["motion", "settle", *(f"--answer={item['id']}=yes" for item in work)])
 
 
 def omit_roll(report):
@@ -116,7 +119,7 @@ SPOILERS = {
     "crash": (START + "status:ed", "status", pretend(-11)),
     "card-lost": (START + "restore:ed", "restore", pretend(3)),
     "wrong-bytes": (START + "restore:ed", "restore", alter_clips),
-    "testimony-lost": (START + "read:admin", "record list", pretend(told=[])),
+    "testimony-lost": (START + "read:admin", "testimony list", pretend(told=[])),
     "phrase-fails": (START + "recover:admin,new", "person restore", pretend(3)),
     "keeper-left-out": (START + "offload:ed,R2", "offload", hiding("a")),
     "safe-too-early": (START + "only:a offload:ed,R2", "offload",
@@ -135,9 +138,9 @@ SPOILERS = {
                               claim_revocation),
     "handed-to-thief": (START + "seized:admin,ed,yes handover:admin,ed", "seized",
                         claim_revocation),
-    "consent-ignored": (START + "consent:ed,t1 withdraw:ed,t1 export:admin", "record sort",
+    "consent-ignored": (START + "consent:ed,t1 withdraw:ed,t1 export:admin", "testimony sort",
                         keep_consent),
-    "withdrawal-refused": (START + "withdraw:ed,t1", "record sort", pretend(3)),
+    "withdrawal-refused": (START + "withdraw:ed,t1", "testimony sort", pretend(3)),
     "health-untrue": (START + "repair:ed", "repair", health(may_be_lost=2)),
     "missing-disk-unnamed": (START + "away:a status:ed", "status", health(says="")),
     "advice-endless": (START + "advice:admin", "repair", health(level="weak", next="repair")),
@@ -148,21 +151,21 @@ SPOILERS = {
     "work-not-shown": (START + "seized:admin,ed,yes", "seized",
                        amend(lambda report: report.update(work=[]))),
     "work-hidden": (FORGED + "decide:admin", "confirm", pretend()),
-    "answer-refused": (FORGED + "decide:admin", "kit believe ", pretend(5)),
-    "closed-blindly": (FORGED + "only:a close:admin,ed", "kit believe ", pretend(silent=[])),
+    "answer-refused": (FORGED + "decide:admin", "confirm ", pretend(5)),
+    "closed-blindly": (FORGED + "only:a close:admin,ed", "confirm ", pretend(silent=[])),
     "forgery-trusted": (START + "steal:ed forge:ed,roll seized:admin,ed,truth distrust:admin",
                         "seized", answer_yes),
     "kit-unwarned": (START + "add:admin,x copy:admin,h only:ab seized:admin,ed,yes only:x kit:h,k1",
                      "kit", keep_quiet),
-    "testimony-withheld": (START + "consent:ed,t1 export:ed", "record export", pretend(5)),
-    "needless-question": (START + "consent:ed,t1 export:ed", "record export",
+    "testimony-withheld": (START + "consent:ed,t1 export:ed", "testimony export", pretend(5)),
+    "needless-question": (START + "consent:ed,t1 export:ed", "testimony export",
                           pretend(6, error_kind="news-lost")),
     "thief-approved": (VOTERS + "seized:admin,ed,yes beg:ed,ana", "seized", claim_revocation),
-    "statement-lost": (VOTERS + "state:ed,s1 hear:reza", "record list", pretend()),
+    "statement-lost": (VOTERS + "state:ed,s1 hear:reza", "testimony list", pretend()),
     "text-lost": (VOTERS + "signers:admin letter:ed,l1 sign:ana", "requests", pretend()),
     "quorum-blocked": (VOTERS + "quorum", "motion", pretend(5)),
     "pause-endless": (VOTERS + "resume:admin,ed", "kit", pretend(5)),
-    "false-keeper-used": (INTRUDED + "settle:reza,mine offload:reza,R1", "order settle",
+    "false-keeper-used": (INTRUDED + "settle:reza,mine offload:reza,R1", "motion settle",
                           keep_everything),
     "false-keeper-counts": (UNCONFIRMED + "status:reza", "status", amend(
         lambda report: [row.update(lost=False) for row in report["keepers"]])),
@@ -178,10 +181,10 @@ SPOILERS = {
                       amend(lambda report: report.pop("warning_messages", None))),
     "step-fails": (START + "only:a revoke:admin,ed,yes", "status", pretend(
         warning_messages=[{"kind": "block-not-spread", "values": {"name": "ed"}}])),
-    "step-missing": (BLOCKED + "export:admin", "record export", pretend()),
+    "step-missing": (BLOCKED + "export:admin", "testimony export", pretend()),
     "yes-not-at-disk": (UNCONFIRMED + "confirm:reza,gullible", "confirm", hiding("z")),
-    "blocked-consent-counts": (BLOCKED + "export:admin", "record export", export_text("t1")),
-    "unconfirmed-keeper-ignored": (UNCONFIRMED + "export:reza", "record export", pretend()),
+    "blocked-consent-counts": (BLOCKED + "export:admin", "testimony export", export_text("t1")),
+    "unconfirmed-keeper-ignored": (UNCONFIRMED + "export:reza", "testimony export", pretend()),
     "unconfirmed-left-out": (
         START + "add:admin,c kit:admin,cam only:a revoke:admin,cam,yes "
         "only:bc offload:cam,R2 all restore:admin", "restore",

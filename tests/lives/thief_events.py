@@ -38,18 +38,18 @@ def namesake(life, roll):
 
 @forgery
 def testimony(life, name):
-    return ["record", "add", new_text(life, name)], ("item", name), "testimony"
+    return ["testimony", "add", new_text(life, name)], ("item", name), "testimony"
 
 
 @forgery
 def statement(life, name):
-    return (["record", "add", new_text(life, name), "--for", "trustees"],
+    return (["testimony", "add", new_text(life, name), "--for", "trustees"],
             ("statement", name), "testimony")
 
 
 def review(life, kind, name, *options):
     require(name in life.model.items)
-    return (["record", "sort", life.model.items[name].number, *options],
+    return (["testimony", "sort", life.model.items[name].number, *options],
             life.model.numbered(kind, name), "testimony")
 
 
@@ -120,15 +120,15 @@ def revocation(life, key):
 
 @forgery
 def decision(life, name):
-    return ["kit", "believe", "--reject-unknown"], life.model.numbered("decided", True), "decision"
+    return ["confirm", "--reject-unknown"], life.model.numbered("decided", True), "decision"
 
 
 @forgery
 def answer(life, home):
     """A successor's stolen key trusts all that is unconfirmed: `forge:reza,answer,reza`."""
-    items = life.run(home, "kit", "believe").json.get("undecided_work")
+    items = life.run(home, "confirm").json.get("undecided_work")
     require(items)
-    return (["kit", "believe", *(item["id"] for item in items)],
+    return (["confirm", *(item["id"] for item in items)],
             life.model.numbered("decided", True), "decision")
 
 

@@ -125,7 +125,7 @@ def testify(life, home, name, page_name=""):
     life.new_name(name)
     text, file = content(name), life.machine.files / (name + (".age" if page_name else ".txt"))
     file.write_bytes(from_page(text, model.pages[page_name]) if page_name else text)
-    view, result = model.view(home), life.run(home, "record", "add", file.name)
+    view, result = model.view(home), life.run(home, "testimony", "add", file.name)
     if result.json.get("told"):
         item = Item(False, home, key, life.target(home, "notes"), result.json["told"][0]["id"],
                     False, hidden_from(life, home, view), set())
@@ -139,7 +139,7 @@ def page(life, home, name):
     life.member(home)
     life.new_name(name)
     view = life.model.view(home)
-    result = life.run(home, "record", "page", "--out", life.machine.out / "page.html")
+    result = life.run(home, "testimony", "page", "--out", life.machine.out / "page.html")
     if result.ok:
         locker = re.search(rb"age1[a-z0-9]{58}", life.machine.output()[0])[0].decode()
         life.model.pages[name] = locker
@@ -149,7 +149,7 @@ def page(life, home, name):
 def review(life, home, name, *options):
     model = life.model
     require(life.member(home) and name in model.items)
-    return life.run(home, "record", "sort", model.items[name].number, *options)
+    return life.run(home, "testimony", "sort", model.items[name].number, *options)
 
 
 def is_withdrawn(model, name):
@@ -220,7 +220,7 @@ def state(life, home, name):
     """Adds a statement that only the trustees can unlock."""
     require(life.member(home) and life.model.trustees)
     life.new_name(name)
-    result = life.run(home, "record", "add", new_text(life, name), "--for", "trustees")
+    result = life.run(home, "testimony", "add", new_text(life, name), "--for", "trustees")
     if result.ok:
         life.model.write(home, ("statement", name), result.got_entries, topic="testimony")
 

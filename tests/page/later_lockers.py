@@ -52,7 +52,7 @@ def pages_open_a_replacement(person: Person, film: Film) -> Iterator[str]:
     (film.top / "card").mkdir()
     (film.top / "card/clip.mov").write_text("week three")
     film.run("crew", "offload", "card", "--kit", "new.kit", "--to", "camera", "--roll", "A002")
-    film.run("maker", "open", "camera-2", "--reason", "the cut", "--out", "req.txt")
+    film.run("maker", "unlock", "camera-2", "--reason", "the cut", "--out", "req.txt")
     letter = (film.top / "req.txt").read_text()
     for who, key in keys.items():
         (film.top / "ana.key").write_text(key)  # paste() opens this file
@@ -62,8 +62,8 @@ def pages_open_a_replacement(person: Person, film: Film) -> Iterator[str]:
             yield shown
         (film.top / f"{who}.txt").write_text(answer)
     person.looks = looks
-    film.run("maker", "open", "camera-2", "--in", "di.txt", code=6)
-    film.run("maker", "open", "camera-2", "--in", "ana.txt")
+    film.run("maker", "unlock", "camera-2", "--in", "di.txt", code=6)
+    film.run("maker", "unlock", "camera-2", "--in", "ana.txt")
     film.run("maker", "restore", "camera-2/A002", "back")
     if (film.top / "back/clip.mov").read_text() != "week three":
         yield "the clip is not the card's"

@@ -18,9 +18,9 @@ def shows_an_order(person: Person, film: Film) -> Iterator[str]:
     for what, says, *words in (("maker", "di replaces all current administrators", "di.card"),
                                ("trustees", "Any 2 of these 2", "eva.card", "finn.card",
                                 "--quorum", "2")):
-        order = json.loads(film.run("ed", "--json", "order", what, *words, code=6))
+        order = json.loads(film.run("ed", "--json", "motion", what, *words, code=6))
         text = film.top / f"order-{what}.txt"
-        film.run("ed", "order", "show", order["order"][:8], "--out", str(text))
+        film.run("ed", "motion", "show", order["order"][:8], "--out", str(text))
         person.open_key((film.top / "ana.key").read_text())
         person.type("textarea", text.read_text().replace("# quorum: 0", "# quorum: 00"))
         if person.wrong() != "bad-order":

@@ -65,11 +65,11 @@ def opens_a_statement(person: Person, film: Film) -> Iterator[str]:
     (film.top / "said.txt").write_text("I take part freely.")
     letters = {}
     for who in ("maker", "ed"):
-        film.run(who, "record", "add", "said.txt", "--to", "camera", "--for", "trustees")
-    listed = film.says("ed", "record", "list").stderr
+        film.run(who, "testimony", "add", "said.txt", "--to", "camera", "--for", "trustees")
+    listed = film.says("ed", "testimony", "list").stderr
     names = dict(re.findall(r"by '(\w+)'.*(text-\w+)", listed))
     for who, name in names.items():
-        film.run("ed", "open", name, "--reason", "heron denies it", "--out", f"{who}-asked.txt")
+        film.run("ed", "unlock", name, "--reason", "heron denies it", "--out", f"{who}-asked.txt")
         letters[who] = decrypted(film, f"{who}-asked.txt")
     request, rest = letters["ed"].split("-----BEGIN SAFELIGHT LOCKER")[0], bytes_of(
         "LOCKER", letters["ed"])[3:]
@@ -84,8 +84,8 @@ def opens_a_statement(person: Person, film: Film) -> Iterator[str]:
         yield "a request without the name gets no warning"
     (film.top / "ana-statement.txt").write_text(answer)
     film.run("bo", "approve", "--in", "ed-asked.txt", "--out", "bo-statement.txt", "--yes")
-    film.run("ed", "open", names["ed"], "--in", "ana-statement.txt", "--in", "bo-statement.txt")
-    if "I take part freely." not in film.run("ed", "--json", "record", "list"):
+    film.run("ed", "unlock", names["ed"], "--in", "ana-statement.txt", "--in", "bo-statement.txt")
+    if "I take part freely." not in film.run("ed", "--json", "testimony", "list"):
         yield "the statement is not open"
 
 

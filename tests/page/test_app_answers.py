@@ -57,7 +57,7 @@ def a_trustee_compares_and_signs_a_release(film: Film) -> None:
     film.run("maker", "invite", "ed.card")
     for kind, who in (("trustee", "ana"), ("trustee", "bo"), ("person", "ed")):
         film.run(who, kind, "accept", f"{who}.invite")
-    film.run("maker", "voice", "--out=voice")
+    film.run("maker", "signers", "--out=voice")
     text = ask_to_release(film, "night")
     ask_to_release(film, "later", "--if-silent=14")
     film.with_keepers("bo")
@@ -108,17 +108,17 @@ def a_release_that_waits_is_signed_early_only_on_purpose(film: Film) -> None:
 def a_trustee_unlocks_a_statement(film: Film) -> None:
     """The screen shows the code of its author's key, and the code of the request."""
     (film.top / "said.txt").write_text("I take part freely.")
-    film.run("maker", "record", "add", "said.txt", "--to=camera", "--for=trustees")
-    name = re.findall(r"text-\w+", film.run("ed", "record", "list")["stderr"])[0]
-    asked = film.run("ed", "open", name, "--reason=the court")
+    film.run("maker", "testimony", "add", "said.txt", "--to=camera", "--for=trustees")
+    name = re.findall(r"text-\w+", film.run("ed", "testimony", "list")["stderr"])[0]
+    asked = film.run("ed", "unlock", name, "--reason=the court")
     film.steps.click("answer-sent")
     film.steps.desk("request-" + asked["request"])
     film.steps.confirm("request", film.run("maker", "mail")["key_words"], asked["words"],
                        name="request-statement")
     film.steps.at("answer-sent")
     film.run("ana", "approve", asked["request"], "--yes")
-    film.run("ed", "open", name)
-    assert film.run("ed", "record", "list")["told"][0]["text"] == "I take part freely."
+    film.run("ed", "unlock", name)
+    assert film.run("ed", "testimony", "list")["told"][0]["text"] == "I take part freely."
 
 
 def a_new_trustee_who_joined_early_takes_over_her_share(film: Film) -> None:
@@ -126,7 +126,7 @@ def a_new_trustee_who_joined_early_takes_over_her_share(film: Film) -> None:
     steps = film.steps
     for who in ("dee", "eli", "fay"):
         film.newcomer("trustee", who)
-    order = film.run("ed", "order", "trustees", "dee.card", "eli.card", "fay.card", "--quorum=2",
+    order = film.run("ed", "motion", "trustees", "dee.card", "eli.card", "fay.card", "--quorum=2",
                      code=6)["order"]
     for who in ("ana", "bo"):
         film.run(who, "approve", order, "--yes")
@@ -135,7 +135,7 @@ def a_new_trustee_who_joined_early_takes_over_her_share(film: Film) -> None:
     old = film.run("ed", "mail", "make", "--out=old")
     for who in ("ana", "bo"):
         film.run(who, "approve", order, "--yes")
-    film.run("dee", "order")  # she has now seen more than the old file has
+    film.run("dee", "motion")  # she has now seen more than the old file has
     film.begin("waiting", "dee")
     steps.desk("open-journal")
     steps.give("journal-file", film.top / "old")
@@ -151,14 +151,14 @@ def a_new_trustee_who_joined_early_takes_over_her_share(film: Film) -> None:
     steps.click("motion", "take-share", "motion-share")
     steps.click("share-taken")
     film.run("ed", "mail", "carry", film.reply())
-    assert film.run("ed", "order", "show", order)["waits_for"] == "eli fay"
+    assert film.run("ed", "motion", "show", order)["waits_for"] == "eli fay"
 
 
 def a_candidate_sees_the_code_of_the_motion(film: Film) -> None:
     """Reza has a key, but is not in the production."""
     steps = film.steps
     words = film.newcomer("person", "reza")
-    motion = film.run("ed", "order", "maker", "reza.card", "--dry-run")
+    motion = film.run("ed", "motion", "maker", "reza.card", "--dry-run")
     film.begin("contact-again", "reza")
     steps.answer("own-name", name="reza")
     steps.answer("own-passphrase", passphrase=PASSPHRASE)

@@ -312,7 +312,7 @@ def a_trustee_lists_the_keepers_only_to_answer(user: AppUser, film: Film) -> Non
     start_counting(user)
     user.open_film(team.stick("bo"), [team.top / "keepers"])
     assert [listings_of_people(user) for _ in range(2)][1] == 0
-    team.run("ed", "open", "camera", "--reason=the cut")
+    team.run("ed", "unlock", "camera", "--reason=the cut")
     listings_of_people(user, "refresh")
     user.reads("the cut", "#due")
     assert listings_of_people(user) == 2

@@ -52,7 +52,7 @@ def a_trustee_accepts_and_answers_two_requests_in_one_file(film: Film) -> None:
     film.run("bo", "trustee", "accept", "bo.invite")
     join(film, "ed")
     code = steps.first_request(top / "request")
-    other = film.run("maker", "open", "sound", "--reason=mix", "--out=other")
+    other = film.run("maker", "unlock", "sound", "--reason=mix", "--out=other")
     (top / "ana.invite").write_text("".join((top / name).read_text()
                                             for name in ("ana.invite", "other", "request")))
     join(film, "ana")

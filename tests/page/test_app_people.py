@@ -116,7 +116,7 @@ class Film:
 
     def counted(self) -> dict[str, Any]:
         """The current motion, according to the native program."""
-        return self.run("maker", "order", "show", self.motion["order"])
+        return self.run("maker", "motion", "show", self.motion["order"])
 
 
 def a_trustee_has_been_using_safelight_html(film: Film) -> None:
@@ -140,10 +140,10 @@ def a_trustee_has_been_using_safelight_html(film: Film) -> None:
     for kind, who in (("trustee", "bo"), ("trustee", "cy"), ("person", "ed")):
         film.run(who, kind, "accept", f"{who}.invite")
     film.run("maker", "offload", "card", "--to=camera", "--roll=A001")
-    film.run("maker", "voice", "--out=voice")
-    film.run("ed", "open", "sound", "--reason=the mix", "--out=request.txt")
+    film.run("maker", "signers", "--out=voice")
+    film.run("ed", "unlock", "sound", "--reason=the mix", "--out=request.txt")
     (film.top / "yes.txt").write_text(ana.answer(key, (film.top / "request.txt").read_text(), True))
-    assert film.run("ed", "open", "sound", "--in=yes.txt", code=6)["yes"] == 1
+    assert film.run("ed", "unlock", "sound", "--in=yes.txt", code=6)["yes"] == 1
     film.user.open(app.PAGE)
     film.user.set_online(False)
 
@@ -159,7 +159,7 @@ def a_member_proposes_and_a_trustee_with_the_disks_votes(film: Film) -> None:
     steps.contact(film.top / "ed.card", "ed")
     steps.confirm("proposal", film.run("ed", "mail")["key_words"])
     steps.click("proposed")
-    film.motion, = film.run("maker", "order")["orders"]
+    film.motion, = film.run("maker", "motion")["orders"]
     film.with_keepers("bo")
     steps.desk("", "people-trustee")
     film.vote("", "answer-sent")
@@ -171,8 +171,8 @@ def a_trustee_signs_a_text_and_refuses_a_request(film: Film) -> None:
     steps, user = film.steps, film.user
     letter = "Onward.\n\n<i>ما ادامه می‌دهیم.</i>\n"  # one word: a sentence would seem untranslated
     (film.top / "letter.txt").write_text(letter)
-    text = film.run("ed", "say", "letter.txt")["sha256"]
-    asked = film.run("ed", "open", "sound", "--again", "--reason=curiosity")
+    text = film.run("ed", "sign", "letter.txt")["sha256"]
+    asked = film.run("ed", "unlock", "sound", "--again", "--reason=curiosity")
     steps.refresh()
     user.click("text-" + text)
     steps.at("text")
@@ -183,7 +183,7 @@ def a_trustee_signs_a_text_and_refuses_a_request(film: Film) -> None:
     steps.confirm("text")
     steps.click("answer-sent")
     film.run("cy", "approve", text, "--yes")
-    film.run("ed", "say", "letter.txt")
+    film.run("ed", "sign", "letter.txt")
     film.run("ed", "release", "check", "letter.txt", "--voice=voice/VOICE.txt")
     steps.desk("", "people-request")
     assert steps.codes() == [asked["words"]]
@@ -191,7 +191,7 @@ def a_trustee_signs_a_text_and_refuses_a_request(film: Film) -> None:
     steps.click("codes-differ", "back")
     steps.desk("refuse")
     steps.click("answer-sent")
-    assert film.run("ed", "open", "sound", code=6)["no"] == 1
+    assert film.run("ed", "unlock", "sound", code=6)["no"] == 1
     steps.desk("make-journal")
     code, = steps.save("journal-made", film.top / "from-bo")
     assert film.run("cy", "mail", "open", "from-bo", "--dry-run")["words"] == code
@@ -253,7 +253,7 @@ def the_new_administrator_takes_office_and_proposes_trustees(film: Film) -> None
     user.click("[type=submit]")
     steps.confirm("proposal", *codes)
     steps.click("proposed")
-    film.motion = next(one for one in film.run("ed", "order")["orders"] if not one["holds"])
+    film.motion = next(one for one in film.run("ed", "motion")["orders"] if not one["holds"])
 
 
 def the_old_trustees_vote_and_hand_their_shares_on(film: Film) -> None:
@@ -330,7 +330,7 @@ def the_new_quorum_opens_a_locker(film: Film) -> None:
     steps.click("unlock-warning", "unlock-anyway")
     steps.answer("ask", reason=REASON)
     steps.at("asked")
-    asked = film.run("ed", "open", "camera", code=6)
+    asked = film.run("ed", "unlock", "camera", code=6)
     assert steps.codes() == [asked["words"]]
     film.run("bo2", "approve", asked["request"], "--yes")
     film.by_mail("mina")

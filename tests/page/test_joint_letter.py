@@ -334,10 +334,10 @@ def gathers_the_first_names(person: Person, appeal: Appeal) -> Iterator[str]:
 def would_not_be_opened_with_49(person: Person, appeal: Appeal) -> Iterator[str]:
     """LETTER-3, LETTER-7."""
     yield from gather(person, appeal, 49)
-    request = appeal.run("publisher", "open", "names", "--reason", "nearly all")["request"]
+    request = appeal.run("publisher", "unlock", "names", "--reason", "nearly all")["request"]
     for who in ("ana", "bo", "cy"):
         appeal.run(who, "approve", request, "--yes", "--names", "came", code=5)
-    appeal.run("publisher", "open", "names", code=6)
+    appeal.run("publisher", "unlock", "names", code=6)
 
 
 def found_in(held: bytes, text: str) -> bool:
@@ -362,11 +362,11 @@ def tells_the_collector_no_name(person: Person, appeal: Appeal) -> Iterator[str]
 
 def is_opened_with_61(_: Person, appeal: Appeal) -> Iterator[str]:
     """Each trustee counts a copy; every name is as it was meant."""
-    request = appeal.run("publisher", "open", "names", "--again", "--reason", "61")["request"]
+    request = appeal.run("publisher", "unlock", "names", "--again", "--reason", "61")["request"]
     for who in ("ana", "bo"):
         shutil.copytree(appeal.came, appeal.top / f"{who}-copy")
         appeal.run(who, "approve", request, "--yes", "--names", f"{who}-copy")
-    appeal.run("publisher", "open", "names")
+    appeal.run("publisher", "unlock", "names")
     names = appeal.names("--list")["names"]
     if len(ALL) != 61 or sorted((one["name"], one["reach"]) for one in names) != sorted(ALL):
         yield str(names)
@@ -390,7 +390,7 @@ def prints_nobody_with_49_left(_: Person, appeal: Appeal) -> Iterator[str]:
 def is_checked_by_a_newsroom(person: Person, appeal: Appeal) -> Iterator[str]:
     """The three say yes. The newsroom has voice.html, and gets letter and list."""
     appeal.answer("--keep", NAMES[:3], "--out", "out/NAMES.txt")
-    appeal.signed("say", "out/NAMES.txt", waits=0)
+    appeal.signed("sign", "out/NAMES.txt", waits=0)
     browser = person.browser
     browser.open(appeal.out / "voice.html")
     browser.wait("!document.getElementById('page').hidden")

@@ -261,7 +261,7 @@ class Test:
             *(f"--trustee={top / one}.card" for one in trustees))
         for one in trustees:
             run(0, one, "trustee", "accept", top / f"{one}.invite")
-        run(0, "maker", "voice", "--out", given)
+        run(0, "maker", "signers", "--out", given)
         if not (given / "voice.html").exists():
             yield "the program was built before the page"
             return

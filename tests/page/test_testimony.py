@@ -279,7 +279,7 @@ def is_written_by_the_program(_: Person, keys: Keys) -> Iterator[str]:
                                   ("two", ["camera", "notes"], "notes"),
                                   ("three", ["camera", "notes"], "camera")):
         known = friend.found(film, lockers)
-        words = ["record", "page", "--out", f"{film}.html", "--production", film]
+        words = ["testimony", "page", "--out", f"{film}.html", "--production", film]
         made = friend.run(*words, *(["--locker", "camera"] if wanted == "camera" else []))
         page = PAGE.read_text("utf-8").replace("@age1...@", known[wanted])
         if (keys.top / f"{film}.html").read_text("utf-8") != page or made["locker"] != wanted:
@@ -291,16 +291,16 @@ def comes_in_abroad(person: Person, keys: Keys) -> Iterator[str]:
     """The program takes in the file, and letters that a messenger has made prettier."""
     friend, before = Abroad(keys.top), person.page
     friend.found("case", ["notes"])
-    friend.run("record", "page", "--out", "case.html", "--production", "case")
+    friend.run("testimony", "page", "--out", "case.html", "--production", "case")
     person.page, photo = keys.top / "case.html", keys.top / "photo.jpg"
     photo.write_bytes(PHOTO)
     person.lock(SHORT, [photo])
     (keys.top / "came.age").write_bytes(person.save())
-    friend.run("record", "add", "came.age", "--production", "case")
+    friend.run("testimony", "add", "came.age", "--production", "case")
     person.lock(SHORT, [])
     pretty = person.letters().decode().replace("-----", "\u2014\u2014-").replace("\n", "\r\n")
-    friend.run("record", "add", "--production", "case", typed=pretty.encode())
-    told = friend.run("record", "list", "--production", "case")["told"]
+    friend.run("testimony", "add", "--production", "case", typed=pretty.encode())
+    told = friend.run("testimony", "list", "--production", "case")["told"]
     found = sorted((one["text"], [(file["name"], file["bytes"]) for file in one["files"]])
                    for one in told)  # of one day nobody knows which came first
     if found != [(SHORT, []), (SHORT, [("1.jpg", len(PHOTO))])]:
@@ -314,7 +314,7 @@ def is_shared_on_android_and_added(person: Person, keys: Keys) -> Iterator[str]:
     top.mkdir()
     friend = Abroad(top)
     friend.found("case", ["notes"])
-    friend.run("record", "page", "--out", "case.html")
+    friend.run("testimony", "page", "--out", "case.html")
     person.page, photo = top / "case.html", top / "photo.jpg"
     photo.write_bytes(PHOTO * 2)
     lock_on_android(person, photo)
@@ -324,11 +324,11 @@ def is_shared_on_android_and_added(person: Person, keys: Keys) -> Iterator[str]:
     shared = person.browser.run("window.shared || ''")
     for size in (5000, len(shared) - 5000):
         (top / "cut.txt").write_text(shared[:size])
-        friend.run("record", "add", "cut.txt", code=2 if size == 5000 else 4)
+        friend.run("testimony", "add", "cut.txt", code=2 if size == 5000 else 4)
     (top / "notes.txt").write_text(shared)
-    friend.run("record", "add", "notes.txt")
+    friend.run("testimony", "add", "notes.txt")
     found = [(one["text"], [(file["name"], file["bytes"]) for file in one["files"]])
-             for one in friend.run("record", "list")["told"]]
+             for one in friend.run("testimony", "list")["told"]]
     if found != [(SHORT, [("1.jpg", 2 * len(PHOTO))])]:
         yield str(found)
 

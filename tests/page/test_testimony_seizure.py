@@ -62,14 +62,14 @@ def abroad(case: Case) -> None:
     case.add("mina", file("a statement for one person"), "--for", "mina.card")
     case.add("ed", "messenger/planted.txt")
     came = case.add("ed", "messenger/came.age")
-    case.run("ed", "record", "sort", came, "--who", THINGS["its alias"], "--summary",
+    case.run("ed", "testimony", "sort", came, "--who", THINGS["its alias"], "--summary",
              file("its summary"), "--heard", "self", "--may", "court,fund")
-    case.run("ed", "record", "sort", other, "--who", THINGS["the other alias"], "--summary",
+    case.run("ed", "testimony", "sort", other, "--who", THINGS["the other alias"], "--summary",
              file("the other summary"), "--heard", "self")
     with case.authorities():
-        case.run("ed", "record", "date")
+        case.run("ed", "testimony", "date")
     for reader in ("court", "fund"):
-        case.run("ed", "record", "export", "--for", reader, "--out", reader)
+        case.run("ed", "testimony", "export", "--for", reader, "--out", reader)
     (case.top / "keepers").rename(case.top / "away")
     case.add("set", *by_kit, code=7)
     (case.top / "away").rename(case.top / "keepers")

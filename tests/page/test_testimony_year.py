@@ -56,7 +56,7 @@ class Year(Case):
 
     def texts(self, who: str) -> dict[str, str]:
         """Ids of what they can read, by its words."""
-        return {one["text"]: one["id"] for one in self.run(who, "record", "list")["told"]}
+        return {one["text"]: one["id"] for one in self.run(who, "testimony", "list")["told"]}
 
     def court(self, folder: str) -> dict[str, set[str]]:
         """The months that authorities name for each thing in it."""
@@ -82,7 +82,7 @@ def in_march_three_statements_are_dated_unread(year: Year) -> Iterator[str]:
     year.add("mina", said["mina"], year.film("mina.mp4", "testsrc"), "--for", "trustees")
     year.add("reza", said["reza"], "--for", "trustees")
     year.add("sara", said["sara"], "--for", "sara.card")
-    year.run("ed", "record", "date")
+    year.run("ed", "testimony", "date")
     read = {who: list(year.texts(who)) for who in ("ed", "mina", "sara")}
     if read != {"ed": [], "mina": [], "sara": [FREELY["sara"]]}:
         yield str(read)
@@ -104,10 +104,11 @@ def in_may_it_is_told_with_what_people_have(year: Year) -> Iterator[str]:
                 "raid": year.add("set", "--kit", "spare.kit", year.write("raid.txt", RAID))}
     for day, (act, may) in enumerate((("summons", "court,fund,files"),
                                       ("interrogation", "court,fund"), ("raid", "nobody")), 1):
-        year.run("ed", "record", "sort", year.ids[act], "--act", act, "--date", f"{YEAR}-05-0{day}",
+        year.run("ed", "testimony", "sort", year.ids[act], "--act", act,
+                 "--date", f"{YEAR}-05-0{day}",
                  "--summary", year.write("summary.txt", f"One of the crew: {act}."), "--heard",
                  "self", "--may", may)
-    year.run("ed", "record", "date")
+    year.run("ed", "testimony", "date")
     if set(year.texts("ed")) != {SUMMONS, "", RAID}:
         yield str(year.texts("ed"))
 
@@ -117,19 +118,19 @@ def in_june_two_trustees_open_hers_alone(year: Year) -> Iterator[str]:
     year.it_is(6)
     year.add("ed", year.write("denial.txt", DENIAL), year.film("television.mp4", "smptebars"))
     hers = re.findall(r"by 'mina'.*?unlock\s+(text-\w+)",
-                      year.says("ed", "record", "list").stderr, re.S)
+                      year.says("ed", "testimony", "list").stderr, re.S)
     year.opens(hers[0], "bo", "cy")
     texts = year.texts("ed")
     for text in (FREELY["mina"], DENIAL):
-        year.run("ed", "record", "sort", texts[text], "--heard", "public", "--may", "court")
-    year.run("ed", "record", "date")
+        year.run("ed", "testimony", "sort", texts[text], "--heard", "public", "--may", "court")
+    year.run("ed", "testimony", "date")
     if set(texts) != {SUMMONS, "", RAID, DENIAL, FREELY["mina"]}:
         yield str(texts)
 
 
 def a_court_finds_it_older_than_the_denial(year: Year) -> Iterator[str]:
     """In the order of what is proved, with every file as it came."""
-    year.run("ed", "record", "export", "--for", "court", "--out", "court")
+    year.run("ed", "testimony", "export", "--for", "court", "--out", "court")
     months = year.court("court")
     if months != {"1/text": {"Mar"}, "1/1.mp4": {"Mar"}, "2/text": {"May"}, "2/1.jpg": {"May"},
                   "2/2.bin": {"May"}, "3/1.ogg": {"May"}, "4/text": {"Jun"}, "4/1.mp4": {"Jun"}}:
@@ -148,7 +149,7 @@ def a_court_finds_it_older_than_the_denial(year: Year) -> Iterator[str]:
 
 def a_fund_gets_summaries_and_copies(year: Year) -> Iterator[str]:
     """Of the photograph, which was allowed; not of the voice, nor of a PDF."""
-    done = year.says("ed", "record", "export", "--for", "fund", "--files", "--out", "fund")
+    done = year.says("ed", "testimony", "export", "--for", "fund", "--files", "--out", "fund")
     if year.court("fund") != {"1/text": {"May"}, "2/text": {"May"}}:
         yield "its summaries are not dated"
     files = {str(path.relative_to(year.top / "fund")): path.read_bytes()
@@ -171,8 +172,8 @@ def who_kept_hers_shows_it_herself(year: Year) -> Iterator[str]:
     """Sara is abroad by now, and needs nobody."""
     shutil.copy(year.top / "tsa/authorities", year.top / "homes/sara")
     mine = year.texts("sara")[FREELY["sara"]]
-    year.run("sara", "record", "sort", mine, "--heard", "self", "--may", "court")
-    year.run("sara", "record", "export", "--for", "court", "--out", "hers")
+    year.run("sara", "testimony", "sort", mine, "--heard", "self", "--may", "court")
+    year.run("sara", "testimony", "export", "--for", "court", "--out", "hers")
     if year.court("hers") != {"1/text": {"Mar"}}:
         yield "it is not of March"
 

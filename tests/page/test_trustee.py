@@ -123,27 +123,27 @@ def opens_a_locker(person: Person, film: Film) -> Iterator[str]:
     (film.top / "ana.ack").write_text(text)
     film.run("maker", "acks", "ana.ack")
     (film.top / "ana.key").write_text(key)
-    film.run("ed", "open", "camera", "--reason", "the cut: فیلم", "--out", "req.txt")
+    film.run("ed", "unlock", "camera", "--reason", "the cut: فیلم", "--out", "req.txt")
     request = (film.top / "req.txt").read_text()
     mail = "".join(f"> {line}\r\n" for line in request.splitlines())
     answer = person.answer(key, "On Monday Ed wrote:\r\n" + mail, yes=True)
     (film.top / "ana.txt").write_text(answer)
-    film.run("ed", "open", "camera", "--in", "ana.txt", code=6)
+    film.run("ed", "unlock", "camera", "--in", "ana.txt", code=6)
     film.run("bo", "approve", "--in", "req.txt", "--out", "bo.txt", "--vouch", "--yes")
-    said = film.run("ed", "open", "camera", "--in", "bo.txt")
+    said = film.run("ed", "unlock", "camera", "--in", "bo.txt")
     if "is unlocked here" not in said:
         yield said
-    film.run("ed", "open", "sound", "--reason", "the mix", "--out", "sound.txt")
+    film.run("ed", "unlock", "sound", "--reason", "the mix", "--out", "sound.txt")
     no = person.answer(key, (film.top / "sound.txt").read_text(), yes=False)
     (film.top / "no.txt").write_text(no)
-    heard = json.loads(film.run("ed", "--json", "open", "sound", "--in", "no.txt", code=6))
+    heard = json.loads(film.run("ed", "--json", "unlock", "sound", "--in", "no.txt", code=6))
     if heard["no"] != 1:
         yield f"a no was not heard: {heard}"
 
 
 def numbers_are_those_of_the_program(person: Person, film: Film) -> Iterator[str]:
     """What two people read to each other: on the page, and in a terminal."""
-    asked = json.loads(film.run("ed", "--json", "open", "sound", "--out", "again.txt", code=0))
+    asked = json.loads(film.run("ed", "--json", "unlock", "sound", "--out", "again.txt", code=0))
     person.open_key((film.top / "ana.key").read_text())
     person.give((film.top / "again.txt").read_text(), "ask")
     words, numbers = person.words()
@@ -289,7 +289,7 @@ def other_film(film: Film) -> str:
     other = Film(film.top.with_name("other"))
     shutil.copy(film.top / "ana.card", other.top)
     other.found()
-    other.run("ed", "open", "camera", "--reason", "x", "--out", "req.txt")
+    other.run("ed", "unlock", "camera", "--reason", "x", "--out", "req.txt")
     return (other.top / "req.txt").read_text()
 
 
@@ -316,7 +316,7 @@ def asks_the_same_in_every_language(person: Person, film: Film) -> Iterator[str]
 
 def signs_a_text(person: Person, film: Film) -> Iterator[str]:
     """A letter in the makers' name, checked by OpenSSH; and what is no letter is not signed."""
-    film.run("maker", "voice", "--out", "voice", "--without", "cy")
+    film.run("maker", "signers", "--out", "voice", "--without", "cy")
     voice, letter = film.top / "voice/VOICE.txt", film.top / "letter.txt"
     letter.write_text("We show the film.\nنشان می‌دهیم.\n")
     released = write_list(film.top / "released", {"night.mp4": b"x"})

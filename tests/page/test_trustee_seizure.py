@@ -131,14 +131,14 @@ def lives(person: Trustee, film: Named, things: pathlib.Path) -> dict[str, str]:
     (film.top / "ana.ack").write_text(accepted)
     film.run("maker", "acks", "ana.ack")
 
-    film.run("ed", "open", film.locker, "--reason", called("Q"))  # by the keepers, and by hand
-    film.run("ed", "open", film.locker, "--out", "request.txt")
+    film.run("ed", "unlock", film.locker, "--reason", called("Q"))  # by the keepers, and by hand
+    film.run("ed", "unlock", film.locker, "--out", "request.txt")
     request = (film.top / "request.txt").read_text()
     answer = person.answer(key, request, yes=True)
 
-    film.run("maker", "voice", "--out", "voice", "--without", film.third)
+    film.run("maker", "signers", "--out", "voice", "--without", film.third)
     letter = where(put("../../public/letter.txt", f"We show {called('T')}.\n"))
-    film.run("maker", "say", str(letter))
+    film.run("maker", "sign", str(letter))
     person.open(letter, where(key_file))
     person.shown("signers")
     person.give(film.top / "voice/VOICE.txt", "silence")

@@ -72,7 +72,7 @@ def create(film: Film, contact: pathlib.Path) -> None:
 def ask(film: Film, who: str, locker: str) -> tuple[str, str]:
     """Returns a new request's text and verification code."""
     file = film.top / f"{who}-{locker}.txt"
-    code = run(film, who, "open", locker, "--reason=(from: Eva) the cut",
+    code = run(film, who, "unlock", locker, "--reason=(from: Eva) the cut",
                f"--out={file}")["words"]
     return file.read_text(), code
 
@@ -101,7 +101,7 @@ def expired_request_does_not_block(ana: OnAPhone, film: Film, request: str) -> N
     assert "claims to be “Eva” asks to watch all camera footage, for ever" in ana.read()
     assert re.findall("[a-zA-Z]+", ana.read("code")) == ["As", "words"]
     ana.seen.pop("ask", None)  # During the call with the administrator, this screen is longer.
-    film.run("maker", "acks", f"--in={reply}")
+    film.run("maker", "acks", str(reply))
 
 
 def one_reply_serves_everybody(ana: OnAPhone, film: Film, foreign: str) -> None:
@@ -119,12 +119,12 @@ def one_reply_serves_everybody(ana: OnAPhone, film: Film, foreign: str) -> None:
     (film.top / "reversed.txt").write_text("".join(reversed(parts)))
     for option in ("--in=reversed.txt", f"--in={reply}"):
         assert re.search('"accepted": ?true', film.run("maker", "--json", "acks", option))
-        assert run(film, "ed", "open", "camera", option, code=6)["yes"] == 1
-        assert run(film, "maker", "open", "camera", option, code=6)["no"] == 1
-        film.run("ed", "open", "sound", option, code=5)
+        assert run(film, "ed", "unlock", "camera", option, code=6)["yes"] == 1
+        assert run(film, "maker", "unlock", "camera", option, code=6)["no"] == 1
+        film.run("ed", "unlock", "sound", option, code=5)
     later = ana.answer_file(file, ["skip", "skip", "yes", "later", "yes"])
     assert re.fullmatch(r"safelight-answer-\d+\.txt", later.name)
-    assert run(film, "ed", "open", "sound", f"--in={later}", code=6)["yes"] == 1
+    assert run(film, "ed", "unlock", "sound", f"--in={later}", code=6)["yes"] == 1
 
 
 def program_takes_the_combined_file(film: Film) -> None:
@@ -137,7 +137,7 @@ def program_takes_the_combined_file(film: Film) -> None:
     film.run("bo", *approve, "0" * 12, "--out=sound.txt", code=2)
     film.run("bo", *approve, other, "--out=sound.txt")
     for locker in ("camera", "sound"):
-        assert "is unlocked here" in film.run("ed", "open", locker, f"--in={locker}.txt")
+        assert "is unlocked here" in film.run("ed", "unlock", locker, f"--in={locker}.txt")
 
 
 def main() -> None:
@@ -160,7 +160,7 @@ def main() -> None:
         abandoned, film = Film(top / "abandoned"), Film(top / "film")
         create(abandoned, contact)
         create(film, contact)
-        motion = film.run("maker", "order", "maker", "Hello.eml", "--dry-run")
+        motion = film.run("maker", "motion", "maker", "Hello.eml", "--dry-run")
         assert "Ed" in motion and "Hello" not in motion, motion
         print("ok 1 - contact_files_have_the_name_only_inside", flush=True)
         request = ask(abandoned, "ed", "camera")[0]

@@ -33,7 +33,7 @@ def questions(laptop: Laptop, *options: str) -> list[str]:
 
 
 def undecided(laptop: Laptop, who: str = "") -> list[str]:
-    return sorted(one["kind"] for one in laptop.say(who, "kit", "believe")["undecided_work"])
+    return sorted(one["kind"] for one in laptop.say(who, "confirm")["undecided_work"])
 
 
 def rolls(laptop: Laptop) -> list[str]:
@@ -110,7 +110,7 @@ def a_seized_kit_keeps_its_work_and_is_closed(laptop: Laptop) -> None:
 
 
 def a_bad_answer_file_revokes_nothing(laptop: Laptop) -> None:
-    """An outdated ID is accepted only if the other work stays undecided."""
+    """An outdated ID is accepted only with other=unsure."""
     film_with_a_kit(laptop)
     back_up(laptop, "A001")
     revoke, outdated = ("", "kit", "revoke", "cam", "--answer-file=answers"), "0" * 32 + "=no"
@@ -131,7 +131,7 @@ def appoint_successor(laptop: Laptop) -> None:
         laptop.say(home, "person", "new", "--name", name, f"--out={name}.card", "--no-passphrase")
         laptop.say("maker", "invite", f"{name}.card")
         laptop.say(home, "person", "accept", f"{name}.invite")
-    motion = laptop.say("", "order", "maker", "ed.card", exits=6)["order"]
+    motion = laptop.say("", "motion", "maker", "ed.card", exits=6)["order"]
     laptop.say("ana", "approve", motion, "--yes")
     laptop.say("maker", "person", "revoke", "mina")
     laptop.say("maker", "kit", "camera", "--out=cam.kit", "--new-no-passphrase")

@@ -199,7 +199,7 @@ def without_fuse_a_roll_is_saved_and_a_clip_sealed(laptop: Laptop) -> None:
     window.look("seal")
     window.click("here")
     window.reads("C0001.MP4 is encrypted")
-    laptop.say("ana", "unseal", "-i", "ana/identity.txt", "-o", "opened",
+    laptop.say("ana", "decrypt", "-i", "ana/identity.txt", "-o", "opened",
                next(laptop.person.glob("*.age")))
     assert (laptop.top / "opened").read_bytes() == clip.read_bytes()
 
@@ -389,7 +389,7 @@ def the_page_for_testimony_is_for_notes(laptop: Laptop) -> None:
     if not pathlib.Path(os.environ["SL_SOURCE"], "build-page", "tell.html").exists():
         raise Skip("no pages were built (page/build)")
     laptop.say("", "trustee", "page", "--out", "0.html")
-    laptop.say("", "record", "page", "--locker", "notes", "--out", "1.html")
+    laptop.say("", "testimony", "page", "--locker", "notes", "--out", "1.html")
     links = window.run("[...document.querySelectorAll('a[target]')].map((one) => one.href)")
     assert len(links) == 2 and window.count("a[download='app.html']") == 1
     laptop.say("", "app", "--out", "app.html")

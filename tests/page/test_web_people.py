@@ -84,7 +84,7 @@ def a_member_joins_proposes_and_carries_a_vote_in(laptop: Laptop) -> None:
     steps.desk()
     window.drop([top / "reply"])
     steps.click("carried-before")
-    assert laptop.say("maker", "order", "show", motion["order"])["yes"] == 1
+    assert laptop.say("maker", "motion", "show", motion["order"])["yes"] == 1
 
 
 def a_lost_key_is_restored_from_its_phrase(laptop: Laptop) -> None:

@@ -24,8 +24,6 @@ class TeamSteps(Steps):
         if screen in ("kit-place", "kit-made", "grants", "replace-trustee"):
             super().at(screen)
         self.user.has(f"#at-{screen}")
-        if screen == "kit-made":
-            self.user.reads("or newer. Older ones cannot read all rolls.")
 
 
 def open_team(laptop: Laptop) -> tuple[Window, Steps]:
@@ -64,7 +62,6 @@ def two_people_of_one_name_are_invited_and_one_is_seized(laptop: Laptop) -> None
         steps.confirm("contact-code", code)
         steps.click("grants", "#locker-0")
         window.click("[type=submit]")
-        window.reads("or newer. Older ones cannot read all rolls.")
         steps.save("invited", top / f"{who}.invite")
         laptop.say(who, "person", "accept", f"{who}.invite")
     first, second = (holders(laptop)[name]["key"] for name in ("Ali", "Ali-2"))
@@ -171,19 +168,19 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     steps.contact(top / "ed.card", "ed")
     steps.confirm("proposal", code)
     steps.click("proposed")
-    request = laptop.say(ed, "open", "camera", "--reason=the cut")
-    laptop.say(ed, "open", "camera", "--out=request.txt")
+    request = laptop.say(ed, "unlock", "camera", "--reason=the cut")
+    laptop.say(ed, "unlock", "camera", "--out=request.txt")
     steps.desk()
     window.drop([top / "request.txt"])
     steps.click("request-for-trustees")
-    motion, = laptop.say(ana, "order")["orders"]
+    motion, = laptop.say(ana, "motion")["orders"]
 
     change_stick("MAKER", "ANA")
     steps.desk()
     assert window.count(".holder, [data-does=make-kit], [data-does=invite]") == 0
     steps.confirm("people", request["words"])
     steps.click("answer-sent")
-    assert laptop.say(ed, "open", "camera")["open"]
+    assert laptop.say(ed, "unlock", "camera")["open"]
     steps.desk(f"motion-{motion['order']}")
     steps.confirm("motion", code)
     steps.click("answer-sent")
@@ -302,7 +299,8 @@ def a_replaced_locker_is_left(laptop: Laptop) -> None:
     assert window.run("offloadLockers(sessionKey())") == ["camera-2"]
 
     both_approve(laptop.say("ana", "motion", "maker", "fay.card", exits=6)["order"])
-    laptop.say("", "motion", "settle", "--undo=0")
+    work = laptop.say("", "motion", "settle", "--dry-run")["work"]
+    laptop.say("", "motion", "settle", *(f"--answer={item['id']}=yes" for item in work))
     laptop.say("", "home", "abroad", "--out=abroad", "--new-no-passphrase")
     laptop.say("abroad", "locker", "new", "--instead-of=camera-2")
     window.place("people")

@@ -43,7 +43,7 @@ class Case:
             self.run("maker", "invite", f"{alias}={who}.card", "--out", f"{who}.invite")
             self.run(who, "person", "accept", f"{who}.invite")
         self.run("maker", "kit", "notes", "--out", "spare.kit", "--new-no-passphrase")
-        self.run("maker", "record", "page", "--out", "notes.html")
+        self.run("maker", "testimony", "page", "--out", "notes.html")
         self.opens("notes", "ana", "bo")
 
     def says(self, who: str, *words: str, code: int = 0) -> subprocess.CompletedProcess[str]:
@@ -61,14 +61,14 @@ class Case:
 
     def opens(self, what: str, *trustees: str) -> None:
         """The friend asks, and these say yes."""
-        request = self.run("ed", "open", what, "--reason", "it is needed")["request"]
+        request = self.run("ed", "unlock", what, "--reason", "it is needed")["request"]
         for who in trustees:
             self.run(who, "approve", request, "--yes")
-        self.run("ed", "open", what)
+        self.run("ed", "unlock", what)
 
     def add(self, who: str, *words: str, code: int = 0) -> str:
         """The id of what was told."""
-        return str(self.run(who, "record", "add", *words, code=code)["told"][0]["id"])
+        return str(self.run(who, "testimony", "add", *words, code=code)["told"][0]["id"])
 
     def write(self, name: str, text: str) -> str:
         """A file that somebody has."""

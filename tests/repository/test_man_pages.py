@@ -35,18 +35,15 @@ def help_of(*command):
 
 def missing_options(name, page):
     text = PAGES[name].read_text("utf-8")
-    if link := re.fullmatch(r"\.so man1/(.*)\.1\n", text):
-        text = PAGES[link[1]].read_text("utf-8")
     shown = OPTION.findall(re.sub(r"\\f[BIR]", "", text).replace("\\-", "-"))
     return [f"{name}: {option}" for option in set(OPTION.findall(page)) - set(shown)]
 
 
 def warnings(*command):
-    """The pages have no date on purpose. A link to another page resolves only once installed."""
+    """The pages have no date on purpose."""
     if not shutil.which(command[0]):
         return None
-    results = [run(*command, path) for path in PAGES.values()
-               if not path.read_text("utf-8").startswith(".so ")]
+    results = [run(*command, path) for path in PAGES.values()]
     if command[0] == "mandoc":
         return [line for done in results for line in done.stdout.splitlines()
                 if "missing date" not in line]

@@ -36,7 +36,7 @@ def by_passphrase(program, passphrase, one, data):
     if passphrase is None:
         return None
     one.write_bytes(data)
-    got = subprocess.run([program, "unseal", "--passphrase-file", passphrase, str(one)],
+    got = subprocess.run([program, "decrypt", "--passphrase-file", passphrase, str(one)],
                          capture_output=True, stdin=subprocess.DEVNULL, check=False)
     return got.stdout if got.returncode == 0 else None
 

@@ -166,7 +166,7 @@ class World:
         for who in ("t1", "t2", "t3"):
             self.run(who, "approve", self.names["asked"], "--yes")
             if who != "t1":
-                self.run("taken", "open", "sound", code=None)
+                self.run("taken", "unlock", "sound", code=None)
                 gave.append(self.restored("taken", "sound"))
         return gave
 
@@ -337,7 +337,7 @@ def by_mail(world: World) -> Words:
     world.run("ed", "mail", "make", "--out", "one/mails/journal")
     with world.without("1", "2", "3"):
         world.run("t4", "mail", "open", "one/mails/journal", "--yes")
-        world.run("t4", "alive", code=6)
+        world.run("t4", "check-in", code=6)
         world.run("t4", "mail", "reply", "--out", "one/mails/reply")
     sealed = world.search(None, "one/mails").sealed
     return world.found(None, "one/mails") | ({"age files"} if len(sealed) == 2 else set())

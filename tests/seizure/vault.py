@@ -10,7 +10,7 @@ BECH32 = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"
 
 
 def opened(program, path, words=()):
-    return subprocess.run([program, *words, "unseal", str(path)], stdin=subprocess.DEVNULL,
+    return subprocess.run([program, *words, "decrypt", str(path)], stdin=subprocess.DEVNULL,
                           capture_output=True, check=True).stdout
 
 
@@ -87,7 +87,7 @@ def session_keys(program, keepers, care):
     for path in sorted(pathlib.Path(keepers).rglob("*")):
         if len(path.name) != 32 or path.parent.parent.name != "s":
             continue
-        found = subprocess.run([program, "unseal", "-i", str(care), str(path)],
+        found = subprocess.run([program, "decrypt", "-i", str(care), str(path)],
                                stdin=subprocess.DEVNULL, capture_output=True, check=False)
         block = next(pieces(found.stdout), b"") if found.returncode == 0 else b""
         if block.startswith(b"SLSESS\n\0"):

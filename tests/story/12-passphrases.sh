@@ -13,59 +13,59 @@ printf '\n' >blank
 head -c 4096 /dev/zero | tr '\0' x >longest
 head -c 4097 /dev/zero | tr '\0' x >longer
 
-"$SAFELIGHT" seal -p --passphrase-file lf -o sealed plain
-opens() { "$SAFELIGHT" unseal "$@" sealed | cmp - plain; }
+"$SAFELIGHT" encrypt -p --passphrase-file lf -o sealed plain
+opens() { "$SAFELIGHT" decrypt "$@" sealed | cmp - plain; }
 that "passphrase__from_a_file" opens --passphrase-file lf
 that "passphrase__from_a_file_without_newline" opens --passphrase-file bare
 that "passphrase__from_a_file_with_crlf" opens --passphrase-file crlf
 that "passphrase__from_a_descriptor" \
-    sh -c '"$0" unseal --passphrase-fd 7 sealed 7<lf | cmp - plain' "$SAFELIGHT"
+    sh -c '"$0" decrypt --passphrase-fd 7 sealed 7<lf | cmp - plain' "$SAFELIGHT"
 that "passphrase__from_one_line_of_a_descriptor" \
-    sh -c '"$0" unseal --passphrase-fd 7 sealed 7<two | cmp - plain' "$SAFELIGHT"
+    sh -c '"$0" decrypt --passphrase-fd 7 sealed 7<two | cmp - plain' "$SAFELIGHT"
 that "passphrase__from_standard_input" \
-    sh -c '"$0" unseal --passphrase-fd 0 sealed <lf | cmp - plain' "$SAFELIGHT"
+    sh -c '"$0" decrypt --passphrase-fd 0 sealed <lf | cmp - plain' "$SAFELIGHT"
 that "passphrase__from_a_command" opens --passphrase-command 'cat lf'
 that "passphrase__from_a_file_that_the_environment_names" \
-    env SAFELIGHT_PASSPHRASE_FILE=lf sh -c '"$0" unseal sealed | cmp - plain' "$SAFELIGHT"
+    env SAFELIGHT_PASSPHRASE_FILE=lf sh -c '"$0" decrypt sealed | cmp - plain' "$SAFELIGHT"
 that "passphrase__from_a_command_in_the_environment" \
-    env SAFELIGHT_PASSPHRASE_COMMAND='cat lf' sh -c '"$0" unseal sealed | cmp - plain' "$SAFELIGHT"
+    env SAFELIGHT_PASSPHRASE_COMMAND='cat lf' sh -c '"$0" decrypt sealed | cmp - plain' "$SAFELIGHT"
 that "passphrase__words_count_more_than_the_environment" \
     env SAFELIGHT_PASSPHRASE_FILE=nowhere \
-    sh -c '"$0" unseal --passphrase-fd 7 sealed 7<lf | cmp - plain' "$SAFELIGHT"
+    sh -c '"$0" decrypt --passphrase-fd 7 sealed 7<lf | cmp - plain' "$SAFELIGHT"
 that "passphrase__options_may_stand_before_the_verb" \
-    sh -c '"$0" --passphrase-file lf unseal sealed | cmp - plain' "$SAFELIGHT"
+    sh -c '"$0" --passphrase-file lf decrypt sealed | cmp - plain' "$SAFELIGHT"
 
 exits 5 "passphrase__a_wrong_one_is_refused" \
-    "$SAFELIGHT" unseal --passphrase-command 'echo red apples' -o x sealed
+    "$SAFELIGHT" decrypt --passphrase-command 'echo red apples' -o x sealed
 that "passphrase__a_wrong_one_leaves_nothing" sh -c '[ ! -e x ] && [ ! -e x.part ]'
-exits 2 "passphrase__two_lines_are_refused" "$SAFELIGHT" unseal --passphrase-file two sealed
+exits 2 "passphrase__two_lines_are_refused" "$SAFELIGHT" decrypt --passphrase-file two sealed
 exits 2 "passphrase__two_lines_of_a_command_are_refused" \
-    "$SAFELIGHT" unseal --passphrase-command 'cat two' sealed
-exits 2 "passphrase__an_empty_one_is_refused" "$SAFELIGHT" seal -p --passphrase-file blank plain
+    "$SAFELIGHT" decrypt --passphrase-command 'cat two' sealed
+exits 2 "passphrase__an_empty_one_is_refused" "$SAFELIGHT" encrypt -p --passphrase-file blank plain
 exits 2 "passphrase__an_empty_file_is_refused" \
-    "$SAFELIGHT" seal -p --passphrase-file /dev/null plain
-exits 2 "passphrase__one_too_long_is_refused" "$SAFELIGHT" seal -p --passphrase-file longer plain
+    "$SAFELIGHT" encrypt -p --passphrase-file /dev/null plain
+exits 2 "passphrase__one_too_long_is_refused" "$SAFELIGHT" encrypt -p --passphrase-file longer plain
 exits 2 "passphrase__a_long_output_is_refused" \
-    "$SAFELIGHT" seal -p --passphrase-command 'cat plain' plain
-exits 3 "passphrase__a_missing_file_is_told" "$SAFELIGHT" seal -p --passphrase-file nowhere plain
+    "$SAFELIGHT" encrypt -p --passphrase-command 'cat plain' plain
+exits 3 "passphrase__a_missing_file_is_told" "$SAFELIGHT" encrypt -p --passphrase-file nowhere plain
 exits 1 "passphrase__a_failing_command_is_told" \
-    "$SAFELIGHT" seal -p --passphrase-command 'cat lf; exit 3' plain
-exits 1 "passphrase__a_closed_descriptor_is_told" "$SAFELIGHT" seal -p --passphrase-fd 77 plain
-exits 2 "passphrase__a_descriptor_is_a_number" "$SAFELIGHT" seal -p --passphrase-fd 7x plain
-exits 2 "passphrase__standard_input_is_one_thing" "$SAFELIGHT" unseal --passphrase-fd 0
-exits 5 "passphrase__an_identity_does_not_open_such_a_file" "$SAFELIGHT" unseal -i lf sealed
+    "$SAFELIGHT" encrypt -p --passphrase-command 'cat lf; exit 3' plain
+exits 1 "passphrase__a_closed_descriptor_is_told" "$SAFELIGHT" encrypt -p --passphrase-fd 77 plain
+exits 2 "passphrase__a_descriptor_is_a_number" "$SAFELIGHT" encrypt -p --passphrase-fd 7x plain
+exits 2 "passphrase__standard_input_is_one_thing" "$SAFELIGHT" decrypt --passphrase-fd 0
+exits 5 "passphrase__an_identity_does_not_open_such_a_file" "$SAFELIGHT" decrypt -i lf sealed
 longest_works() {
-    "$SAFELIGHT" seal -p --passphrase-file longest -o l plain &&
-        "$SAFELIGHT" unseal --passphrase-file longest l | cmp - plain
+    "$SAFELIGHT" encrypt -p --passphrase-file longest -o l plain &&
+        "$SAFELIGHT" decrypt --passphrase-file longest l | cmp - plain
 }
 that "passphrase__the_longest_works" longest_works
 no_terminal() {
-    setsid -w "$SAFELIGHT" seal -p plain 2>.e >.o
+    setsid -w "$SAFELIGHT" encrypt -p plain 2>.e >.o
     is $? 2 && grep -q -- --passphrase-file .e
 }
 that "passphrase__without_a_terminal_the_options_are_named" no_terminal
 not_in_messages() {
-    "$SAFELIGHT" -v unseal --passphrase-file lf -o y sealed 2>.e || return 1
+    "$SAFELIGHT" -v decrypt --passphrase-file lf -o y sealed 2>.e || return 1
     ! grep -q apples .said .e
 }
 that "passphrase__is_never_repeated" not_in_messages
@@ -77,7 +77,7 @@ warns() {
     grep -q "new passphrase is weak" .e && ! grep -q password1 .e || { cat .e; return 1; }
 }
 new="--new-passphrase-file weak"
-that "weak__is_warned_of_by_seal" warns seal -p --passphrase-file weak -o w plain
+that "weak__is_warned_of_by_seal" warns encrypt -p --passphrase-file weak -o w plain
 that "weak__is_warned_of_by_person_new" \
     warns --home homes/p --passphrase-file weak person new --name Bo --out bo.card
 that "weak__is_warned_of_by_trustee_new" \
@@ -99,7 +99,7 @@ opens_quietly() { # what was made with a weak one opens as ever
 }
 that "weak__opens_what_it_locks_without_a_word" opens_quietly
 strong() {
-    "$SAFELIGHT" seal -p --passphrase-file lf -o s plain 2>.e && ! grep -q passphrase .e
+    "$SAFELIGHT" encrypt -p --passphrase-file lf -o s plain 2>.e && ! grep -q passphrase .e
 }
 that "strong__is_taken_without_a_word" strong
 
@@ -138,28 +138,28 @@ typed() {
 }
 
 typed_twice() {
-    typed log "'$SAFELIGHT' seal -p -o t plain" \
+    typed log "'$SAFELIGHT' encrypt -p -o t plain" \
         "encrypt with:" "green apples" "once more:" "green apples" &&
-        "$SAFELIGHT" unseal --passphrase-file lf t | cmp - plain &&
+        "$SAFELIGHT" decrypt --passphrase-file lf t | cmp - plain &&
         grep -q "passphrase" log && ! grep -q apples log
 }
 that "passphrase__typed_twice_and_not_shown" typed_twice
 typed_once() {
     rm -f u
-    typed log "'$SAFELIGHT' unseal -o u sealed" "of the file:" "green apples" && cmp u plain &&
+    typed log "'$SAFELIGHT' decrypt -o u sealed" "of the file:" "green apples" && cmp u plain &&
         grep -q "passphrase" log && ! grep -q apples log
 }
 that "passphrase__typed_once_to_open" typed_once
 typed_differently() {
     rm -f t
-    typed log "'$SAFELIGHT' seal -p -o t plain" "encrypt with:" one "once more:" two \
+    typed log "'$SAFELIGHT' encrypt -p -o t plain" "encrypt with:" one "once more:" two \
         "encrypt with:" "green apples" "once more:" "green apples" &&
-        "$SAFELIGHT" unseal --passphrase-file lf t | cmp - plain
+        "$SAFELIGHT" decrypt --passphrase-file lf t | cmp - plain
 }
 that "passphrase__typed_differently_is_asked_again" typed_differently
 typed_differently_for_ever() {
     rm -f t
-    typed log "'$SAFELIGHT' seal -p -o t plain" "encrypt with:" a "once more:" b \
+    typed log "'$SAFELIGHT' encrypt -p -o t plain" "encrypt with:" a "once more:" b \
         "encrypt with:" a "once more:" b "encrypt with:" a "once more:" b
     is $? 2 && [ ! -e t ]
 }
@@ -167,7 +167,7 @@ that "passphrase__typed_differently_three_times_is_given_up" typed_differently_f
 weak_typed() { # refused with the reason; the six words that are offered are taken
     rm -f t
     expect -c "log_user 0; log_file -a -noappend log; set timeout 60
-        spawn $SAFELIGHT seal -p -o t plain
+        spawn $SAFELIGHT encrypt -p -o t plain
         foreach q {{encrypt with:} {once more:}} { expect \$q \
             {sleep 0.2; send \"password1\\r\"} timeout {exit 99} eof {exit 98} }
         expect -re {fewer\\s+than\\s+10.*can\\s+guess:\\s+([a-z]+( [a-z]+){5})\\s} {} \
@@ -177,13 +177,13 @@ weak_typed() { # refused with the reason; the six words that are offered are tak
             timeout {exit 95} eof {exit 94} }
         set f [open six w]; puts \$f \$six; close \$f
         expect eof; catch wait result; exit [lindex \$result 3]" || return 1
-    "$SAFELIGHT" unseal --passphrase-file six t | cmp - plain
+    "$SAFELIGHT" decrypt --passphrase-file six t | cmp - plain
 }
 that "weak__typed_is_refused_and_six_words_are_offered" weak_typed
 that "typed__is_questioned_unless_it_is_the_suggestion" is "$(grep -c "Caps Lock" log)" 1
 interrupted_prompt() {
     rm -f t
-    typed_script="log_user 0; set timeout 60; spawn $SAFELIGHT seal -p -o t plain;
+    typed_script="log_user 0; set timeout 60; spawn $SAFELIGHT encrypt -p -o t plain;
         expect {encrypt with:} {sleep 0.3; send \"\\003\"} timeout {exit 99};
         expect eof; catch wait result; exit [lindex \$result 3]"
     expect -c "$typed_script"
@@ -191,8 +191,8 @@ interrupted_prompt() {
 }
 that "passphrase__an_interruption_at_the_prompt_is_130" interrupted_prompt
 to_the_terminal() {
-    typed log "'$SAFELIGHT' seal -p --passphrase-file lf plain"
-    is $? 2 && typed log "'$SAFELIGHT' seal -a -p --passphrase-file lf plain" &&
+    typed log "'$SAFELIGHT' encrypt -p --passphrase-file lf plain"
+    is $? 2 && typed log "'$SAFELIGHT' encrypt -a -p --passphrase-file lf plain" &&
         grep -q 'BEGIN AGE' log
 }
 that "seal__writes_no_binary_to_a_terminal" to_the_terminal
@@ -204,7 +204,7 @@ fi
 from_age() {
     rm -f t
     typed log "age -p -o t plain" "passphrase" "green apples" "onfirm" "green apples" &&
-        "$SAFELIGHT" unseal --passphrase-file lf t | cmp - plain
+        "$SAFELIGHT" decrypt --passphrase-file lf t | cmp - plain
 }
 that "passphrase__opens_what_age_sealed" from_age
 to_age() {

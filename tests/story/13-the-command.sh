@@ -51,7 +51,8 @@ that "words__a_verb_that_is_nearly_one_is_asked_about" sh -c '
         [ $? = 2 ] && [ ! -s o ] && grep -q "did you mean .$meant.?" e || { cat e; exit 1; }
     done <<END
 aprove approve
-sael seal
+encrpyt encrypt
+checkin check-in
 refuze refuse
 ofload offload
 passphrse passphrase
@@ -65,11 +66,11 @@ that "words__a_verb_that_is_like_none_is_no_question" sh -c '
         "$0" "$typed" 2>e
         [ $? = 2 ] && ! grep -q "did you mean" e || { cat e; exit 1; }
     done' "$SAFELIGHT"
-exits 2 "words__an_unknown_option_is_a_mistake" "$SAFELIGHT" seal --nonsense
-exits 2 "words__an_unknown_letter_is_a_mistake" "$SAFELIGHT" seal -Z
-exits 2 "words__an_unknown_option_before_the_verb_is_a_mistake" "$SAFELIGHT" --nonsense seal
-exits 2 "words__a_missing_argument_is_a_mistake" "$SAFELIGHT" seal -r
-exits 2 "words__one_too_many_is_a_mistake" "$SAFELIGHT" seal -r x a b
+exits 2 "words__an_unknown_option_is_a_mistake" "$SAFELIGHT" encrypt --nonsense
+exits 2 "words__an_unknown_letter_is_a_mistake" "$SAFELIGHT" encrypt -Z
+exits 2 "words__an_unknown_option_before_the_verb_is_a_mistake" "$SAFELIGHT" --nonsense encrypt
+exits 2 "words__a_missing_argument_is_a_mistake" "$SAFELIGHT" encrypt -r
+exits 2 "words__one_too_many_is_a_mistake" "$SAFELIGHT" encrypt -r x a b
 exits 2 "words__help_of_an_unknown_verb_is_a_mistake" "$SAFELIGHT" help sael
 for verb in trustee person locker entry passphrase; do
     exits 2 "words__${verb}_wants_to_know_what" "$SAFELIGHT" "$verb"
@@ -106,14 +107,14 @@ exits 2 "words__a_new_passphrase_and_none_is_a_mistake" \
     "$SAFELIGHT" passphrase change --new-no-passphrase --new-passphrase-file pw
 exits 2 "words__forget_takes_no_card" "$SAFELIGHT" offload card --forget A001
 exits 2 "words__forget_takes_no_locker" "$SAFELIGHT" offload --forget A001 --to camera
-exits 2 "words__one_reason_is_enough" "$SAFELIGHT" open camera --reason a --reason-file b
+exits 2 "words__one_reason_is_enough" "$SAFELIGHT" unlock camera --reason a --reason-file b
 exits 3 "words__a_reason_comes_from_a_file_that_exists" \
-    "$SAFELIGHT" open camera --reason-file nowhere
+    "$SAFELIGHT" unlock camera --reason-file nowhere
 : >empty
 head -c 601 /dev/zero | tr '\0' a >long
-exits 2 "words__an_empty_reason_is_none" "$SAFELIGHT" open camera --reason-file empty
-exits 2 "words__a_reason_has_an_end" "$SAFELIGHT" open camera --reason-file long
-exits 2 "words__expiry_is_a_number" "$SAFELIGHT" open camera --reason a --expires soon
+exits 2 "words__an_empty_reason_is_none" "$SAFELIGHT" unlock camera --reason-file empty
+exits 2 "words__a_reason_has_an_end" "$SAFELIGHT" unlock camera --reason-file long
+exits 2 "words__expiry_is_a_number" "$SAFELIGHT" unlock camera --reason a --expires soon
 exits 2 "words__approve_wants_a_request" "$SAFELIGHT" approve --yes
 exits 2 "words__approve_wants_one_request" "$SAFELIGHT" approve 012345 6789ab --yes
 exits 2 "words__a_request_by_hand_is_answered_by_hand" "$SAFELIGHT" approve --in req.txt --yes
@@ -124,11 +125,11 @@ named() { # WORD...: the mistake is named, on standard error only, with the prog
     "$SAFELIGHT" "$@" >o 2>e
     is $? 2 && [ ! -s o ] && grep -q '^safelight: ' e && grep -q 'safelight.* help\|--help' e
 }
-that "words__a_mistake_names_where_to_read" named seal --nonsense
+that "words__a_mistake_names_where_to_read" named encrypt --nonsense
 that "words__the_unknown_option_is_named" \
-    sh -c '"$0" seal --nonsense 2>&1 | grep -q -e "--nonsense"' "$SAFELIGHT"
+    sh -c '"$0" encrypt --nonsense 2>&1 | grep -q -e "--nonsense"' "$SAFELIGHT"
 that "words__the_unknown_letter_is_named" \
-    sh -c '"$0" seal --armor -Z 2>&1 | grep -q -e "-Z"' "$SAFELIGHT"
+    sh -c '"$0" encrypt --armor -Z 2>&1 | grep -q -e "-Z"' "$SAFELIGHT"
 escape=$(printf '\033[31m')
 that "words__control_characters_are_not_repeated" \
     sh -c '! "$0" "$1" 2>&1 | grep -q -F "$1"' "$SAFELIGHT" "x${escape}y"
@@ -163,18 +164,18 @@ that "json__of_help_of_a_verb" helps about approve --json help approve
 that "json__of_help_after_a_verb" helps about approve approve --help --json
 that "json__of_help_of_no_verb" json_of j help nonsense
 that "json__where_a_wrong_word_stands_first" sh -c '
-    "$0" seal --nonsense --json | grep -q "\"exit\":2"' "$SAFELIGHT"
-that "json__of_a_file_that_is_missing" json_of j unseal -i nowhere -o x nowhere
-that "json__of_wrong_words" json_of j seal --nonsense
+    "$0" encrypt --nonsense --json | grep -q "\"exit\":2"' "$SAFELIGHT"
+that "json__of_a_file_that_is_missing" json_of j decrypt -i nowhere -o x nowhere
+that "json__of_wrong_words" json_of j encrypt --nonsense
 that "json__of_a_verb_that_there_is_not" json_of j nonsense
 that "json__of_a_name_that_is_not_utf8" sh -c '
     printf "green apples" >pw
-    "$0" --json seal -p --passphrase-file pw -o "$(printf "a\\377b")" pw >j &&
+    "$0" --json encrypt -p --passphrase-file pw -o "$(printf "a\\377b")" pw >j &&
         /usr/bin/python3 -c "import base64, json; o = json.load(open(\"j\"))
 assert base64.b64decode(o[\"out64\"]) == b\"a\\xffb\", o"' "$SAFELIGHT"
 that "json__of_an_entry_that_would_go_to_standard_output_too" json_of j entry show 012345
 that "json__of_a_word_that_is_none" json_of j locker fly
-that "json__of_a_file_that_would_go_to_standard_output_too" json_of j seal -p pw
+that "json__of_a_file_that_would_go_to_standard_output_too" json_of j encrypt -p pw
 
 round_trip() { # ENCRYPT DECRYPT: --json gives each the name that was typed
     rm -f there back
@@ -182,11 +183,7 @@ round_trip() { # ENCRYPT DECRYPT: --json gives each the name that was typed
         json_of j "$2" --passphrase-file pw -o back there && grep "\"verb\":\"$2\"" j &&
         cmp help.txt back
 }
-for first in encrypt seal; do
-    for second in decrypt unseal; do
-        that "names__${second}_undoes_$first" round_trip $first $second
-    done
-done
+that "names__decrypt_undoes_encrypt" round_trip encrypt decrypt
 
 kit_mentions() { # COUNT COMMAND...: without a key folder, so many lines recommend --kit
     count=$1
@@ -208,15 +205,15 @@ fi
 
 head -c 30000000 /dev/zero >large
 that "progress__as_json_lines_on_standard_error" sh -c '
-    "$0" --progress json seal -p --passphrase-file pw -o l large 2>p && [ -s p ] &&
+    "$0" --progress json encrypt -p --passphrase-file pw -o l large 2>p && [ -s p ] &&
         /usr/bin/python3 -c "import json
 lines = [json.loads(line) for line in open(\"p\")]
 assert lines[-1][\"done_bytes\"] == lines[-1][\"all_bytes\"] == 30000000, lines[-1]
 assert all(line[\"task\"] == \"seal\" for line in lines), lines"' "$SAFELIGHT"
 that "progress__is_silent_where_standard_error_is_no_terminal" sh -c '
-    "$0" unseal --passphrase-file pw -o m l 2>p && [ ! -s p ] && cmp m large' "$SAFELIGHT"
+    "$0" decrypt --passphrase-file pw -o m l 2>p && [ ! -s p ] && cmp m large' "$SAFELIGHT"
 that "progress__a_bar_where_it_is_asked_for" sh -c '
-    "$0" --progress bar unseal --force --passphrase-file pw -o m l 2>p && grep -q "100%" p &&
+    "$0" --progress bar decrypt --force --passphrase-file pw -o m l 2>p && grep -q "100%" p &&
         ! grep -q "$(printf "\\033")" p' "$SAFELIGHT"
 narrow() { # lines are broken between words, and never within a name
     printf '%s\n' "safelight: there is no key folder at" "  'a home that is nowhere to be found'" \
@@ -227,7 +224,7 @@ narrow() { # lines are broken between words, and never within a name
 that "errors__fit_a_terminal_of_60_columns" narrow
 if command -v script >/dev/null; then
     coloured() { # the error of a missing file, as a terminal shows it
-        script -q -e -c "$1 '$SAFELIGHT' unseal -i nowhere nowhere" /dev/null >shown 2>&1
+        script -q -e -c "$1 '$SAFELIGHT' decrypt -i nowhere nowhere" /dev/null >shown 2>&1
         grep -q -F "$escape" shown
     }
     that "colour__marks_errors_at_a_terminal" coloured "TERM=xterm"

@@ -70,11 +70,10 @@ that "  but_does_not_guess_at_an_absent_disk" result_has "
     {card.name: (card.copies[2], card.after_dead_disk) for card in j.copies.cards} ==
     {'A001': ('verified', 'reachable'), 'A002': ('unknown', 'reachable')}"
 
-# --- scripts of earlier releases
-that "an_absent_disk__is_a_warning_for_scripts" \
-    result_has "said('keeper-unreachable', keeper='green', routine=1)"
-that "  but_not_for_people" is "$(admin status 2>&1 >/dev/null)" ""
-that "  also_in_a_restore" yields 0 "said('keeper-unreachable', keeper='green', routine=1)" \
+# --- a disk that is away is no fault
+that "an_absent_disk__is_no_warning_for_scripts" result_has "not said('keeper-unreachable')"
+that "  nor_for_people" is "$(admin status 2>&1 >/dev/null)" ""
+that "  nor_in_a_restore" yields 0 "not hasattr(j, 'warning_messages')" \
     admin restore camera/A001 back
 
 # --- something else is in green's place

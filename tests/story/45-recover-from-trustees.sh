@@ -59,9 +59,9 @@ everybody_accepts() {
     at maker kit camera sound --out cam.kit --new-no-passphrase
 }
 opens_camera() { # WHO: by two trustees' yes
-    at "$1" --json open camera --reason "the cut" >asked.json &&
+    at "$1" --json unlock camera --reason "the cut" >asked.json &&
         id=$(sed -n 's/.*"request": *"\([0-9a-f]*\)".*/\1/p' asked.json) && [ -n "$id" ] &&
-        at ana approve "$id" --yes && at cy approve "$id" --yes && at "$1" open camera
+        at ana approve "$id" --yes && at cy approve "$id" --yes && at "$1" unlock camera
 }
 that "the_story__has_people" people
 that "the_story__has_a_production" founded_by_people

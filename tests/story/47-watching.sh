@@ -124,7 +124,7 @@ age-keygen -o ana.key 2>/dev/null
 ana=$(age-keygen -y ana.key)
 asked() { # a plain line in a file, for who asks
     mkfifo pipe
-    "$SAFELIGHT" seal -r "$ana" -o sealed pipe 2>.err &
+    "$SAFELIGHT" encrypt -r "$ana" -o sealed pipe 2>.err &
     child=$!
     exec 9>pipe
     head -c 3000000 /dev/zero >&9

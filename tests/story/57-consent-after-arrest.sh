@@ -123,8 +123,8 @@ settle() {
         as next motion settle --answer unseen=unsure
 }
 decide() { # KIND [OPTION]: answers the first open question of this kind
-    as next --json kit believe >.work 2>/dev/null
-    as next kit believe ${2:+"$2"} "$(python3 -c 'import json, sys
+    as next --json confirm >.work 2>/dev/null
+    as next confirm ${2:+"$2"} "$(python3 -c 'import json, sys
 print(next(w["id"] for w in json.load(open(".work"))["undecided_work"]
            if w["kind"] == sys.argv[1]))' "$1")"
 }

@@ -18,14 +18,14 @@ asks() { # HOME AUTHORITY...
         >"homes/$home/authorities"
 }
 field() { # HOME TEXT FIELD
-    as "$1" --json record list | python3 -c '
+    as "$1" --json testimony list | python3 -c '
 import json, sys
 told = json.load(sys.stdin)["told"]
 print(*(t[sys.argv[2]] for t in told if t["text"] == sys.argv[1]))' "$2" "$3"
 }
 submit() {
     for each in "$@"; do
-        printf %s "$each" >text.txt && as one record add text.txt || return 1
+        printf %s "$each" >text.txt && as one testimony add text.txt || return 1
     done
 }
 exported() { # HOME TEXT...: into out/
@@ -33,11 +33,11 @@ exported() { # HOME TEXT...: into out/
     shift
     for each in "$@"; do
         id=$(field one "$each" id) ids="$ids $id"
-        as one record sort "$id" --heard self --may court || return 1
+        as one testimony sort "$id" --heard self --may court || return 1
     done
     rm -rf out
     # shellcheck disable=SC2086 # a list of ids
-    as "$home" record export $ids --for court --out out
+    as "$home" testimony export $ids --for court --out out
 }
 with_all_roots() { # HOME ARGUMENT...
     home=$1
@@ -91,32 +91,32 @@ fi
 # --- a root leaves the store (DATED-7)
 two_suffice() {
     asks one down north south && echo "gone http://127.0.0.1:1/ gone.pem" >>homes/one/authorities &&
-        submit A && fails 0 "'down' did not sign" as one record date && asks one north south &&
+        submit A && fails 0 "'down' did not sign" as one testimony date && asks one north south &&
         since=$(field one A dated) && [ "$since" -gt 0 ]
 }
 that "failing_authorities_and_a_missing_root_file__do_not_stop_two_others" two_suffice
 stays() {
     store south && is "$(field one A dated)" "$since" &&
-        says "already timestamped" as one record date && as one --json record date &&
+        says "already timestamped" as one testimony date && as one --json testimony date &&
         exported one A && is "$(count '*.tsr')" 2 && cmp out/dates/1/root-1.pem tsa/north/ca.crt &&
         cmp out/dates/1/root-2.pem tsa/south/ca.crt && verifies
 }
 that "a_root_is_removed__the_date_stays_checked" stays
 second_home() {
     is "$(field two A dated) $(field two A dated_unchecked)" "0 $since" &&
-        says "timestamp not verified" as two record list &&
+        says "timestamp not verified" as two testimony list &&
         fails 0 "the signer 'north', whose root certificate is not trusted" exported two A &&
         is "$(count '*.tsr')" 2 && cmp out/dates/1/root-1.pem tsa/north/ca.crt && verifies &&
         grep -q "could not be checked" out/index.html && grep -q "not checked" out/table.csv
 }
 that "  a_home_that_never_had_it__shows_and_exports_the_date_as_not_checked" second_home
 trusted_once() {
-    with_all_roots two record list &&
+    with_all_roots two testimony list &&
         is "$(field two A dated) $(field two A dated_unchecked)" "$since 0"
 }
 that "  and_as_checked_once_it_was_given_the_root" trusted_once
 stolen_key() {
-    submit B && with_all_roots two record date &&
+    submit B && with_all_roots two testimony date &&
         is "$(field one B dated)" 0 && [ "$(field one B dated_unchecked)" -gt 0 ]
 }
 that "a_kept_root__vouches_for_no_other_date" stolen_key
@@ -124,7 +124,7 @@ that "a_kept_root__vouches_for_no_other_date" stolen_key
 # --- a member invents two authorities
 backdate() {
     grep '^fake' tsa/authorities >homes/member/authorities &&
-        as member record date
+        as member testimony date
 }
 invented() {
     store north south && submit C && backdate && claimed=$(field one C dated_unchecked) &&
@@ -132,7 +132,7 @@ invented() {
 }
 that "roots_in_the_journal__do_not_make_a_date_checked" invented
 dated_again() {
-    sleep 1 && fails 0 "they keep that timestamp" as one record date &&
+    sleep 1 && fails 0 "they keep that timestamp" as one testimony date &&
         [ "$(field one C dated)" -gt "$claimed" ] &&
         is "$(field one C dated_unchecked)" "$claimed" &&
         exported one C && is "$(count page.txt)" 2 &&
@@ -143,16 +143,17 @@ that "  nor_prevent_a_real_one,_which_does_not_replace_it" dated_again
 
 # --- other texts are not counted (DATED-8, DATED-9)
 unread_first() {
-    asks member north south && submit D E F && as member record date && sleep 1 &&
-        submit G && as one record date && exported one D G && is "$(count page.txt)" 2 &&
+    asks member north south && submit D E F && as member testimony date && sleep 1 &&
+        submit G && as one testimony date && exported one D G && is "$(count page.txt)" 2 &&
         is "$(shared)" 0 && verifies && exported one D && is "$(count page.txt)" 1 &&
         is "$(count text.entry)" 1
 }
 that "texts_that_were_dated_unread_first__share_no_line" unread_first
 apart() { # DAYS HOME NEW: two homes date the same texts, and the second sees NEW but not the first
-    rm -rf before after && cp -a keepers before && as two record date && mv keepers after &&
-        mv before keepers && sleep 1 && printf %s "$3" >text.txt && as "$2" record add text.txt &&
-        echo "$1" >tsa/north/day && echo "$1" >tsa/south/day && as "$2" record date &&
+    rm -rf before after && cp -a keepers before && as two testimony date && mv keepers after &&
+        mv before keepers && sleep 1 && printf %s "$3" >text.txt &&
+        as "$2" testimony add text.txt &&
+        echo "$1" >tsa/north/day && echo "$1" >tsa/south/day && as "$2" testimony date &&
         cp -a after/. keepers
 }
 same_day() {

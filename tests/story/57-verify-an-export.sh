@@ -11,8 +11,8 @@ command -v openssl >/dev/null || no_story "no openssl here"
 sl() { "$SAFELIGHT" --home "$work/home" "$@"; }
 submit() { # TEXT FILE...
     echo "$1" >text.txt && echo "Summary: $1" >summary.txt && shift &&
-        id=$(sl --json record add text.txt "$@" | sed 's/.*"id":"\([0-9a-f]*\)".*/\1/') &&
-        sl record sort "$id" --summary summary.txt --heard self --may court,fund
+        id=$(sl --json testimony add text.txt "$@" | sed 's/.*"id":"\([0-9a-f]*\)".*/\1/') &&
+        sl testimony sort "$id" --summary summary.txt --heard self --may court,fund
 }
 exports() {
     mkdir tsa k1 k2 k3 && mkfifo .hold || return 1
@@ -24,8 +24,8 @@ exports() {
     echo "first photograph" >a.jpg && echo "second photograph" >b.jpg &&
         submit "A summons came." a.jpg && submit "They took the disks." b.jpg || return 1
     for _ in $(seq 600); do [ -e tsa/authorities ] || sleep 0.1; done
-    cp tsa/authorities home && sl record date && sl record export --for court --out court &&
-        sl record export --for fund --out fund
+    cp tsa/authorities home && sl testimony date && sl testimony export --for court --out court &&
+        sl testimony export --for fund --out fund
 }
 that "two_statements__are_dated_and_exported" exports
 exec 9>&-

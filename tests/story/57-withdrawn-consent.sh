@@ -28,14 +28,14 @@ only() { # KEEPERS: these answer, and no others
 add() { # TEXT [OPTION...]: prints its id
     echo "$1" >text.txt
     shift
-    as maker record add text.txt "$@" 2>/dev/null | grep -oE '[0-9a-f]{12}' | head -n 1
+    as maker testimony add text.txt "$@" 2>/dev/null | grep -oE '[0-9a-f]{12}' | head -n 1
 }
-allow() { as maker record sort "$1" --heard self --may "${2:-court}"; }
+allow() { as maker testimony sort "$1" --heard self --may "${2:-court}"; }
 export_by() { # WHO [OPTION...]
     who=$1
     shift
     rm -rf out
-    as "$who" record export --for court --out out "$@"
+    as "$who" testimony export --for court --out out "$@"
 }
 has() { export_by "$1" && grep -rq "$2" out; }
 lacks() { export_by "$1" && ! grep -rq "$2" out; }
@@ -49,12 +49,12 @@ that "another__is_allowed_for_now" allow "$id"
 # --- a majority, and half
 only ab
 that "a_withdrawal_at_half__is_no_success" \
-    fails 6 "only 2 of 4 keepers have it" as friend record sort "$id" --may nobody
+    fails 6 "only 2 of 4 keepers have it" as friend testimony sort "$id" --may nobody
 that "  and_names_who_lacks_it" heard "'c', 'd'"
 that "  but_it_is_written" lacks friend "at night"
-that "other_details__need_no_majority" as friend record sort "$id" --who A
+that "other_details__need_no_majority" as friend testimony sort "$id" --who A
 only abc
-that "at_more_than_half__it_succeeds" as friend record sort "$id" --may nobody
+that "at_more_than_half__it_succeeds" as friend testimony sort "$id" --may nobody
 only d
 that "an_export_from_less_than_half__is_refused" fails 6 "only 1 of 4 keepers" export_by maker
 that "  and_writes_nothing" test ! -e out
@@ -83,7 +83,7 @@ only abcd
 that "consent__is_given_a_third_time" allow "$id"
 only none
 that "without_any_keeper__a_withdrawal_is_written" \
-    fails 6 "the id could not be checked" as friend record sort "$id" --may nobody
+    fails 6 "the id could not be checked" as friend testimony sort "$id" --may nobody
 only abcd
 that "  and_goes_out_with_the_next_command" as friend send
 that "  and_counts_in_another_home" lacks maker "at night"
@@ -96,7 +96,7 @@ new=$(add "They took my passport.")
 that "a_new_text__is_allowed" allow "$new"
 only cd
 that "where_it_is_not_seen__a_withdrawal_is_written" \
-    fails 6 "the id could not be checked" as friend record sort "$new" --may nobody
+    fails 6 "the id could not be checked" as friend testimony sort "$new" --may nobody
 only abcd
 that "  and_counts" lacks maker passport
 that "  and_reaches_the_other_keepers" as friend send
@@ -108,7 +108,7 @@ that "  allows_nothing" lacks maker "for names"
 
 # --- every keeper is rolled back before this home looks again
 cp -a keepers before
-that "a_withdrawal__succeeds" as maker record sort "$id" --may nobody
+that "a_withdrawal__succeeds" as maker testimony sort "$id" --may nobody
 mv keepers after && mv before keepers
 that "after_a_rollback__the_export_is_refused" fails 6 "are known to exist" export_by maker
 rm -rf keepers && mv after keepers
@@ -135,7 +135,7 @@ that "  which_hides_no_unread_majority" fails 6 "keeper lost --asked" export_by 
 that "  until_that_is_confirmed" as maker keeper lost --asked
 that "  so_that_one_is_half" lacks maker "at night"
 only ab
-that "  and_two_are_a_majority" as maker record sort "$new" --may nobody
+that "  and_two_are_a_majority" as maker testimony sort "$new" --may nobody
 
 # --- a correction
 that "consent__is_given_once_more" allow "$id"
@@ -147,10 +147,10 @@ waits() {
 that "an_unreviewed_addition__holds_the_testimony_back" waits # TELL-18
 that "  also_if_it_is_named" fails 5 "testimony sort $correction" export_by maker "$id"
 second=$(add "Do not show my account." --about "$correction")
-that "an_addition_to_the_addition" as maker record sort "$correction" --may nobody
+that "an_addition_to_the_addition" as maker testimony sort "$correction" --may nobody
 that "  holds_it_back_too" waits
 keeps_quiet() {
-    as maker record sort "$second" --may nobody && leaves 0 export_by maker &&
+    as maker testimony sort "$second" --may nobody && leaves 0 export_by maker &&
         grep -rq "at night" out &&
         heard "but is not in this export" && ! grep -q "correction" out/index.html
 }

@@ -87,7 +87,7 @@ revoked_apart() {
         mv drawer a && mv b drawer && as admin kit revoke cam && mv drawer b
 }
 reject() {
-    as admin kit believe "$(as admin kit believe | grep -oE '[0-9a-f]{32}' | head -n 1)" --reject
+    as admin confirm "$(as admin confirm --verbose | grep -oE '[0-9a-f]{32}' | head -n 1)" --reject
 }
 that "the_kit__is_revoked_with_a_disk_away" revoked_apart
 that "the_mark__still_counts" refuses "is misread" restore camera/E001

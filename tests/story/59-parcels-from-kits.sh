@@ -44,7 +44,7 @@ that "a_kit__packs_its_spool_without_any_disk" from_the_spool
 left_in_the_spool() ( # PLIST-12
     laptop=one
     only 1 2 3 && new_kit next && with_json 3 with next send --parcels disk --courier &&
-        heard_kind earlier-kit && heard_kind no-packing-list && with_json 0 with next status &&
+        heard_kind earlier-kit && with_json 0 with next status &&
         is "$(warnings)" 1 && grep '^{"say":"info"' .heard # this note has no kind
 )
 that "a_new_kit__knows_that_the_old_spool_may_hold_rolls" left_in_the_spool

@@ -16,20 +16,20 @@ printf 'To the paper.\n\nشب is my film. Nobody made me write this.\n' >letter.
 that "person_new__makes_her_keys" as ana person new --name Ana --out cards/ana.card --no-passphrase
 that "person_new__makes_a_strangers" as eve person new --name Ana \
     --out cards/eve.card --no-passphrase
-exits 3 "say__wants_somebody_who_says_it" as nobody say letter.txt --mine
+exits 3 "say__wants_somebody_who_says_it" as nobody sign letter.txt --mine
 
 # --- her voice, long before (VOICE-6, VOICE-7)
-that "voice__can_be_tried" says "nothing was written" as ana voice --mine \
+that "voice__can_be_tried" says "nothing was written" as ana signers --mine \
     --out paper/filed --dry-run
 that "voice__wrote_nothing_then" test ! -e paper/filed
-that "voice__is_written" as ana --json voice --mine --out paper/filed
-digits() { as ana --json voice --mine --out paper/filed >.said-1 &&
+that "voice__is_written" as ana --json signers --mine --out paper/filed
+digits() { as ana --json signers --mine --out paper/filed >.said-1 &&
     is "$(field digits .said-1 | tr -d ' ')" "$(sha256sum $filed | cut -c-32)"; }
 that "voice__prints_the_digits_that_sha256sum_prints" digits
 page() { # a program that was built after page/build has it, and prints its digits
-    as ana voice --mine --out paper/filed >.said-2 || return
+    as ana signers --mine --out paper/filed >.said-2 || return
     if [ -e paper/filed/voice.html ]; then
-        as ana --json voice --mine --out paper/filed >.said-1 &&
+        as ana --json signers --mine --out paper/filed >.said-1 &&
             is "$(field page_digits .said-1 | tr -d ' ')" \
                 "$(sha256sum paper/filed/voice.html | cut -c-32)"
     else
@@ -40,7 +40,7 @@ that "voice__brings_the_page_or_says_that_none_was_built" page
 # A newer program has another page, with other digits; who compared them has the old one.
 if [ -e paper/filed/voice.html ]; then
     LC_ALL=C sed 's/Did they sign this?/Did they sign this!/g' "$SAFELIGHT" >newer && chmod +x newer
-    newer() { ./newer --home "homes/$1" voice --mine --out "$2"; }
+    newer() { ./newer --home "homes/$1" signers --mine --out "$2"; }
     that "voice__of_a_newer_program_hands_out_the_same_page" newer ana paper/later
     that "that__is_the_page_that_went_out" cmp paper/filed/voice.html paper/later/voice.html
     that "person_new__makes_somebody_without_a_page" as new person new --name New \
@@ -54,15 +54,15 @@ else
     skip "voice__hands_out_the_page_that_it_did" "this program was built without a page"
 fi
 that "voice__says_that_it_speaks_for_no_film" grep -q "releases no film" $filed
-that "voice__of_the_stranger" as eve voice --mine --out eve
-exits 2 "voice__writes_over_no_other" as eve voice --mine --out paper/filed
+that "voice__of_the_stranger" as eve signers --mine --out eve
+exits 2 "voice__writes_over_no_other" as eve signers --mine --out paper/filed
 
 # --- a letter
-that "say__can_be_tried" says "can be signed" as ana say letter.txt --mine --dry-run
+that "say__can_be_tried" says "can be signed" as ana sign letter.txt --mine --dry-run
 that "say__signed_nothing_then" test ! -e letter.1.sig
-that "say__signs_at_once" says "is signed" as ana say letter.txt --mine
-that "say__may_be_said_twice" says "already" as ana say letter.txt --mine
-exits 2 "say__writes_over_nobodys_signature" as eve say letter.txt --mine
+that "say__signs_at_once" says "is signed" as ana sign letter.txt --mine
+that "say__may_be_said_twice" says "already" as ana sign letter.txt --mine
+exits 2 "say__writes_over_nobodys_signature" as eve sign letter.txt --mine
 cp letter.txt letter.1.sig sent
 good="Signed by the person to whom this page or signers file belongs."
 that "release_check__knows_her_word" says "$good" check sent/letter.txt --voice $filed
@@ -108,18 +108,18 @@ cp sent/letter.txt windows.txt
 wide letter.txt >sent/letter.txt
 { wide $filed && printf '\n\0 \0\n\0'; } >wide.txt
 that "release_check__reads_what_notepad_saved" says "$good" check sent/letter.txt --voice wide.txt
-that "say__signs_no_line_ends_that_others_read_otherwise" fails 2 "--out FILE" as ana say \
+that "say__signs_no_line_ends_that_others_read_otherwise" fails 2 "--out FILE" as ana sign \
     windows.txt --mine
 wide letter.txt >unicode.txt
-that "say__signs_no_bytes_but_those_that_lie_there" fails 2 "not in UTF-8" as ana say unicode.txt \
+that "say__signs_no_bytes_but_those_that_lie_there" fails 2 "not in UTF-8" as ana sign unicode.txt \
     --mine
 printf 'PK\003\004 and what Word packs' >letter.docx
-that "say__wants_a_text_of_word_saved_as_text" fails 2 "save it as plain text" as ana say \
+that "say__wants_a_text_of_word_saved_as_text" fails 2 "save it as plain text" as ana sign \
     letter.docx --mine
-that "say__writes_them_as_they_are_signed" as ana say windows.txt --mine --out plain.txt
+that "say__writes_them_as_they_are_signed" as ana sign windows.txt --mine --out plain.txt
 that "that__is_the_same_letter" cmp plain.txt letter.txt
 that "that__is_the_same_signature" cmp plain.1.sig letter.1.sig
-that "say__takes_standard_input" sh -c '"$0" --home homes/ana say - --mine --out piped.txt \
+that "say__takes_standard_input" sh -c '"$0" --home homes/ana sign - --mine --out piped.txt \
     <windows.txt && cmp piped.txt letter.txt' "$SAFELIGHT"
 
 # --- what browsers, messengers and other systems make of the files
@@ -149,15 +149,15 @@ that "release_check__takes_no_signature_of_another_text" fails 3 "this text was 
 # --- a translation names its original
 printf 'An die Zeitung.\n' >brief.txt
 hash=$(sha256sum letter.txt | cut -c-64)
-that "say__wants_a_translation_to_name_its_original" fails 2 "# original: $hash" as ana say \
+that "say__wants_a_translation_to_name_its_original" fails 2 "# original: $hash" as ana sign \
     brief.txt --mine --original letter.txt
-that "say__adds_that_line" as ana say brief.txt --mine --original letter.txt --out brief-2.txt
+that "say__adds_that_line" as ana sign brief.txt --mine --original letter.txt --out brief-2.txt
 that "release_check__shows_what_it_translates" says "$hash" check brief-2.txt \
     --voice $filed
 
 # --- what nobody can sign
 refuses() { # NAME TEXT-OF-ERROR: bad.txt is the letter
-    that "say__refuses_$1" fails 2 "$2" as ana say bad.txt --mine
+    that "say__refuses_$1" fails 2 "$2" as ana sign bad.txt --mine
     that "say__wrote_nothing_for_$1" test ! -e bad.1.sig
 }
 { head -c 51200 /dev/zero | tr '\0' x && echo; } >bad.txt
@@ -174,11 +174,11 @@ refuses an_override "line 2"
 refuses nothing "the text is empty"
 printf -- '-----BEGIN SAFELIGHT REQUEST-----\nabc\n' >bad.txt
 refuses a_request "request to unlock"
-exits 3 "say__of_no_file" as ana say nowhere.txt --mine
-exits 2 "say__of_a_folder" as ana say paper --mine
+exits 3 "say__of_no_file" as ana sign nowhere.txt --mine
+exits 2 "say__of_a_folder" as ana sign paper --mine
 
 # --- a home that was put back speaks as before
 mkdir homes/back && cp homes/ana/identity.txt homes/back
-that "say__from_a_home_put_back" as back say letter.txt --mine --out back.txt
+that "say__from_a_home_put_back" as back sign letter.txt --mine --out back.txt
 that "that__is_the_same_voice" cmp back.1.sig letter.1.sig
 the_end

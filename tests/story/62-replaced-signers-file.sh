@@ -12,15 +12,15 @@ command -v python3 >/dev/null || no_story "no python3 here"
 # cy accepts offline, because a trustee whose key is in the journal ignores a file that omits it.
 setup() {
     small_production && mkdir before && cp -a homes keepers before &&
-        accept cy && as maker voice --out complete &&
+        accept cy && as maker signers --out complete &&
         rm -r homes keepers && mv before/* . &&
-        as maker voice --out partial --without cy &&
-        as cy trustee accept cards/cy.invite --out cy.ack && as cy voice --out first &&
+        as maker signers --out partial --without cy &&
+        as cy trustee accept cards/cy.invite --out cy.ack && as cy signers --out first &&
         cmp partial/VOICE.txt first/VOICE.txt && as maker acks cy.ack
 }
 
 imports() { # OPTION...
-    as cy --json voice --in complete/VOICE.txt --yes "$@" >imported.json &&
+    as cy --json signers --in complete/VOICE.txt --yes "$@" >imported.json &&
         is "$(field sha256 imported.json)" "$(sha256sum <complete/VOICE.txt | cut -c-64)"
 }
 

@@ -66,7 +66,7 @@ that "check__knows_no_other_number" fails 3 "knows of no roll '000-000-000'" \
 # --- abroad: with the locker open
 opened() {
     id=$(asks ed camera "to look at it") && as ana approve "$id" --yes &&
-        as cy approve "$id" --yes && as ed open camera
+        as cy approve "$id" --yes && as ed unlock camera
 }
 that "open__opens" opened
 that "ls__has_the_same_number" says "camera/A001  (number $spoken, " as ed ls

@@ -70,7 +70,7 @@ that "make__takes_no_key_from_a_text" fails 2 "line 3 of the joint letter alread
     as maker letter make theirs.txt --at 50 --out out
 that "make__asks_the_trustees" fails 6 "have been asked to sign" makes
 that "make__writes_no_page_before_they_have" test ! -e out/letter.html
-that "a_seized_publisher__asks_for_it_all_the_same" as maker say theirs.txt
+that "a_seized_publisher__asks_for_it_all_the_same" as maker sign theirs.txt
 that "requests__says_whose_key_it_is_not" says "not your locker's key" as ana requests
 that "approve__does_not_sign_it" fails 5 "not your locker's key" as ana approve \
     "$(id_of theirs.txt)" --yes # LETTER-4
@@ -162,7 +162,8 @@ that "approve__goes_by_the_number_that_was_signed" \
     fails 5 "47 signed, and it promises at least 50" \
     as cy approve "$request" --yes --names lowered
 by_hand() {
-    as maker open names --again --reason "by hand" --out request.txt && mv keepers away || return 1
+    as maker unlock names --again --reason "by hand" --out request.txt &&
+        mv keepers away || return 1
     fails 5 "at least 50" as bo approve --in request.txt --out answer.txt --vouch --yes --names in
     so=$?
     mv away keepers && [ ! -e answer.txt ] && return "$so"
@@ -172,11 +173,12 @@ that "refuse__counts_nothing" as cy refuse "$request"
 sign "Mohamad Karimi" "mk@example.org" >in/again.txt
 that "names__of_50_may_be_opened" fails 0 "50 names; that is enough" count in
 that "names__are_not_read_before_the_trustees_say_so" fails 5 "safelight unlock" names in --list
-request=$(as maker --json open names --again --reason "50 are here" >.asked && field request .asked)
+request=$(as maker --json unlock names --again --reason "50 are here" >.asked &&
+    field request .asked)
 for who in ana bo; do
     that "${who}__counts_and_opens" as "$who" approve "$request" --yes --names in
 done
-that "the_locker__opens" as maker open names
+that "the_locker__opens" as maker unlock names
 that "make__seals_nothing_to_an_open_locker" fails 5 "is unlocked on this machine" makes
 
 # --- one person twice: LETTER-8
@@ -267,7 +269,7 @@ refused() { # TRUSTEE NUMBER FILE TEXT: offline, where the requester's checks ar
 }
 sed '1s/$/ /' short.txt >space.txt # TEXT-8
 that "approve__signs_no_list_with_a_space_in_its_first_line" refused ana 1 space.txt "looks like"
-that "say__does_not_ask_for_it" fails 5 "line 1 looks like" as maker say space.txt
+that "say__does_not_ask_for_it" fails 5 "line 1 looks like" as maker sign space.txt
 sed '3p' short.txt >padded.txt
 that "approve__signs_no_padded_list" refused ana 1 padded.txt "same name twice"
 sed '1s/promised: 50/promised: 49/' NAMES.txt >other-count.txt # LETTER-11
@@ -275,12 +277,12 @@ that "approve__signs_no_list_with_another_count" refused ana 1 other-count.txt "
 that "who_missed_the_letter__knows_its_count_too" \
     refused cy 3 lower.txt "were promised at least 50"
 sed '$s/with 50/with 49/' out/LETTER.txt >unsigned.txt
-that "a_lower_letter__is_asked_for" as maker say unsigned.txt
+that "a_lower_letter__is_asked_for" as maker sign unsigned.txt
 sed "1s/letter: .*/letter: $(sha256sum <unsigned.txt | cut -c-64)/" lower.txt >for-unsigned.txt
 that "approve__signs_no_list_for_an_unsigned_letter" \
     refused cy 3 for-unsigned.txt "known to have signed the joint letter"
 sed "1s/letter: .*/letter: $(sha256sum <theirs.txt | cut -c-64)/" NAMES.txt >for-theirs.txt
-that "say__cannot_tell_whose_list_it_is" as maker say for-theirs.txt
+that "say__cannot_tell_whose_list_it_is" as maker sign for-theirs.txt
 that "approve__signs_no_list_for_another_letter" \
     fails 5 "known to have signed the joint letter" \
     as ana approve "$(id_of for-theirs.txt)" --yes
@@ -292,10 +294,10 @@ without_keepers() {
     mv away keepers && return "$so"
 }
 that "a_home__remembers_the_letter_that_it_signed" without_keepers
-that "say__asks_for_the_list" as maker say NAMES.txt
+that "say__asks_for_the_list" as maker sign NAMES.txt
 for who in ana cy; do
     that "${who}__signs_the_list" as "$who" approve "$(id_of NAMES.txt)" --yes
 done
-that "say__collects" as maker say NAMES.txt
+that "say__collects" as maker sign NAMES.txt
 that "a_newsroom__checks_it" "$SAFELIGHT" release check NAMES.txt --voice out/VOICE.txt
 the_end

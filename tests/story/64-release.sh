@@ -38,7 +38,7 @@ that "make__wants_trustees" fails 5 "has no trustees" make_it alone
 that "the_story__has_a_production" founding midnight 2 ana bo cy dee elisabet
 that "five__accept" accept ana bo cy dee elisabet
 that "make__wants_a_voice" fails 5 "no signers file yet" make_it maker
-that "the_festival__is_given_their_voice" as maker voice --out paper
+that "the_festival__is_given_their_voice" as maker signers --out paper
 that "invite__of_the_editor" as maker invite producer=cards/ed.card --out cards/ed.invite
 that "person_accept__of_the_editor" as ed person accept cards/ed.invite
 
@@ -155,7 +155,7 @@ that "release_check__without_a_voice_believes_nobody" fails 7 "fingerprint from 
     check night
 that "release_check__then_shows_nothing_of_the_list" unheard "the night"
 as eve person new --name Eve --out cards/eve.card --no-passphrase >/dev/null 2>&1
-as eve voice --mine --out eve >/dev/null 2>&1
+as eve signers --mine --out eve >/dev/null 2>&1
 that "release_check__of_strangers" fails 5 "Call them" check night --voice eve/VOICE.txt
 
 # --- what befalls a folder on its way

@@ -72,9 +72,9 @@ shows() { # HOW MANY have accepted, and WHO is among them; and nobody is accused
 }
 asks() {
     if [ "$way" = keepers ]; then
-        through ed open camera --reason "the cut"
+        through ed unlock camera --reason "the cut"
     else
-        through ed open camera --reason "the cut" --out request.txt
+        through ed unlock camera --reason "the cut" --out request.txt
     fi
 }
 says_yes() { # TRUSTEE
@@ -89,9 +89,9 @@ print(json.load(open(".asked"))["requests"][0]["request"])') &&
 }
 opens() {
     if [ "$way" = keepers ]; then
-        through ed open camera
+        through ed unlock camera
     else
-        through ed open camera --in ana.txt --in cy.txt
+        through ed unlock camera --in ana.txt --in cy.txt
     fi
 }
 

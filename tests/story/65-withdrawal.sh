@@ -16,7 +16,7 @@ mkdir night && head -c 100000 /dev/urandom >night/night.mp4
 that "the_story__has_cards" cast ana bo cy dee eli
 that "the_story__has_a_production" founding film 2 ana bo cy dee eli
 that "five__accept" accept ana bo cy dee eli
-that "the_festival__is_given_their_voice" as maker voice --out paper
+that "the_festival__is_given_their_voice" as maker signers --out paper
 that "withdraw__wants_a_release" fails 2 "no signed list of files" as maker release withdraw night \
     --reason x
 that "make__asks" fails 6 "3 of 5 are needed" as maker release make night --film Night --cut final
@@ -27,7 +27,7 @@ that "release_check__believes_it" says "$whole" check night
 
 # --- the director is forced
 printf 'Please withdraw my film.\n' >forced.txt
-that "the_director__writes_a_letter" as maker say forced.txt --mine
+that "the_director__writes_a_letter" as maker sign forced.txt --mine
 cp forced.txt forced.1.sig night
 that "release_check__does_not_move_for_a_letter" says "$whole" check night
 rm night/forced.*

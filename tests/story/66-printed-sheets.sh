@@ -62,28 +62,28 @@ that "  it_is" hears "is valid"
 
 as maker invite cards/ed.card >/dev/null 2>&1
 that "the_editor__is_there" as ed person accept cards/ed.invite
-as ed open camera --reason "the cut" >/dev/null 2>&1
+as ed unlock camera --reason "the cut" >/dev/null 2>&1
 that "requests__shows_who_asks_and_why" types "requests"
 that "  for_what" hears "'ed' asks to unlock locker 'camera' reason: the cut"
 id=$(sed -n 's/^request //p' .heard)
 that "approve__says_yes" types "approve ID" ID "$id"
-as ed open sound --reason "the mix" >/dev/null 2>&1
+as ed unlock sound --reason "the mix" >/dev/null 2>&1
 that "requests__shows_the_next_one" types "requests"
 id=$(sed -n 's/^request //p' .heard | grep -v "$id")
 that "refuse__says_no" types "refuse ID" ID "$id"
 that "  to_that_one" hears "you refused request $id, locker 'sound'"
-that "the_editor__has_one_yes" fails 6 "1 of the 2" as ed open camera
-that "the_editor__has_one_no" fails 6 "1 refused" as ed open sound
+that "the_editor__has_one_yes" fails 6 "1 of the 2" as ed unlock camera
+that "the_editor__has_one_no" fails 6 "1 refused" as ed unlock sound
 
 echo 'We show the film.' >letter.txt
-that "the_makers__have_a_voice" as maker voice --out voice
-that "the_maker__asks_for_a_signature" as maker say letter.txt
+that "the_makers__have_a_voice" as maker signers --out voice
+that "the_maker__asks_for_a_signature" as maker sign letter.txt
 cp letter.txt ana
 that "requests__shows_the_text_whole" types "requests"
 that "  all_of_it" hears "We show the film."
 that "approve__signs_it_by_hand" types "approve --in letter.txt --out letter.3.sig"
 cp ana/letter.3.sig .
-that "  and_the_signature_counts" fails 6 "1 of the 2" as maker say letter.txt
+that "  and_the_signature_counts" fails 6 "1 of the 2" as maker sign letter.txt
 
 # --- a film goes out
 mkdir night && echo 'the film' >night/night.mp4
@@ -104,16 +104,16 @@ that "release_object__stands_against_taking_it_back" types "release object DIR" 
 that "  in_two_files" test -s ana/night/OBJECTION.txt -a -s ana/night/OBJECTION.3.sig
 
 # --- by hand
-as ed open sound --again --reason "by mail" --out ana/req.txt >/dev/null 2>&1
+as ed unlock sound --again --reason "by mail" --out ana/req.txt >/dev/null 2>&1
 that "approve__answers_by_hand" types "approve --in req.txt --out ans.txt"
-that "  and_the_answer_counts" fails 6 "1 of the 2" as ed open sound --in ana/ans.txt
+that "  and_the_answer_counts" fails 6 "1 of the 2" as ed unlock sound --in ana/ans.txt
 that "refuse__answers_the_same_way" types "refuse" 'refuse$' "refuse --in req.txt --out no.txt"
 that "  with_a_file" test -s ana/no.txt
 that "the_maker__has_a_copy_abroad" types "home abroad" "safelight home abroad" \
     "safelight --home ../homes/maker home abroad --out ../homes/abroad --new-no-passphrase"
 
 # --- by mail
-id=$(as ed --json open sound --again --reason "by journal file" 2>/dev/null |
+id=$(as ed --json unlock sound --again --reason "by journal file" 2>/dev/null |
     sed -n 's/.*"request": *"\([0-9a-f]*\)".*/\1/p')
 by_ed() { types "$1" safelight "safelight --home ../homes/ed"; }
 that "a_member__makes_a_journal_file" by_ed "mail make --out journal.age"

@@ -59,11 +59,11 @@ that "record_list__shows_the_text" types "testimony list"
 that "  to_the_friend" hears "$id"
 
 # --- input that could be misread
-has() { friend --json record show "$id" | grep -qF "\"$1\":\"$2\""; }
+has() { friend --json testimony show "$id" | grep -qF "\"$1\":\"$2\""; }
 year=$(date +%Y)
 lunar=$((year - 579))-11-26
 far=$((year + 36))
-sorts() { friend record sort "$id" "$@"; }
+sorts() { friend testimony sort "$id" "$@"; }
 that "a_script__is_refused_a_year_decades_ahead" fails 2 "is in the future" sorts --date "$far"
 that "  and_a_lunar_year" fails 2 "convert a lunar date" sorts --date "$lunar"
 that "  as_the_last_day,_too" fails 2 "is in the future" sorts --date 2020-01 --until "$lunar"
@@ -75,10 +75,10 @@ unquestioned() { sorts "$@" >.heard 2>&1 && ! grep future .heard; }
 that "  and_other_changes_do_not_question_it_again" unquestioned --may nobody
 that "today_in_the_far_east__is_not_questioned" unquestioned --date "$(TZ=UTC-14 date +%F)"
 declined() {
-    ! friend_answers no -- record sort "$id" --date "$far" && hears "nothing was written"
+    ! friend_answers no -- testimony sort "$id" --date "$far" && hears "nothing was written"
 }
 that "at_a_terminal__an_option_is_questioned" declined
-confirmed() { friend_answers yes -- record sort "$id" --date "$far" && has date "$far-01-01"; }
+confirmed() { friend_answers yes -- testimony sort "$id" --date "$far" && has date "$far-01-01"; }
 that "  and_kept_after_a_yes" confirmed
 that "two_acts__are_refused" fails 2 "choose the most serious" sorts --act torture --act arrest
 for option in date until who heard summary may to about out for locker kit; do
@@ -92,7 +92,7 @@ on_the_page() { grep -qx "safelight $1" .commands; }
 answered() { # a lunar date, declined and converted; two acts, then one
     on_the_page "testimony sort ID" &&
         friend_answers "$lunar" no 2026-05-14 '?' 3,16 6 Setareh Searched. 1 3 -- \
-            record sort "$id" && has date 2026-05-14 && has act raid
+            testimony sort "$id" && has date 2026-05-14 && has act raid
 }
 that "record_sort__asks_again_for_a_date_in_the_future" answered
 mkdir tsa && mkfifo .hold
@@ -110,7 +110,7 @@ that "  has_the_summary" grep -q Searched. friend/for-the-fund/index.html
 that "record_export__for_a_lawyer" \
     types "testimony export --for court --to claire.card --out case.age"
 lawyer_reads() {
-    "$SAFELIGHT" unseal -i homes/ed/identity.txt friend/case.age -o case.tar &&
+    "$SAFELIGHT" decrypt -i homes/ed/identity.txt friend/case.age -o case.tar &&
         tar -xf case.tar index.html && grep -q Searched. index.html && grep -q "at six" index.html
 }
 that "  has_the_summary_and_the_words" lawyer_reads

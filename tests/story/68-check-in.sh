@@ -10,7 +10,7 @@ command -v python3 >/dev/null || no_story "no python3 here"
 
 mkdir night && head -c 3000000 /dev/urandom >night/night.mp4
 that "the_story__has_a_production" production
-that "a_festival__is_given_their_voice" as maker voice --out paper
+that "a_festival__is_given_their_voice" as maker signers --out paper
 make() { as maker release make night --film Night --cut final "$@"; }
 mv keepers away
 that "make__asks_nobody_who_cannot_be_told_to_wait" fails 6 "nothing was written" make \
@@ -24,7 +24,7 @@ that "make__does_not_ask_otherwise_later" fails 2 "waiting time cannot be change
     make --if-silent 5
 that "offload__puts_the_film_where_others_can_open_it" as cap offload night --kit cam.kit \
     --to camera --roll final
-that "alive__says_that_the_maker_is_there" says "you have checked in" as maker alive
+that "alive__says_that_the_maker_is_there" says "you have checked in" as maker check-in
 
 # --- a trustee looks
 id=$(sha256sum night/RELEASE.txt | cut -c-12)
@@ -86,7 +86,7 @@ that "bo__does_too" as bo approve "$id" --now --yes
 request=$(asks ed camera "the maker was arrested")
 that "ana__opens_the_film" as ana approve "$request" --yes
 that "bo__opens_the_film" as bo approve "$request" --yes
-that "the_editor__opens_it" as ed open camera
+that "the_editor__opens_it" as ed unlock camera
 that "the_editor__restores_it" as ed restore camera/final out
 that "the_film__is_what_the_maker_left" diff -r left out -x ascmhl -x safelight-report
 # RELEASE-6

@@ -35,7 +35,7 @@ that "  and_writes_nothing_else" only_that
 opens() { age -d -i "homes/$1/identity.txt" "$2" | cmp - "card/$3"; }
 that "age__opens_it_with_his_keys" opens reza clip.age "$clip"
 exits 1 "age__opens_it_with_no_others" age -d -i homes/eve/identity.txt -o /dev/null clip.age
-unsealed() { as reza unseal -i homes/reza/identity.txt clip.age | cmp - "card/$clip"; }
+unsealed() { as reza decrypt -i homes/reza/identity.txt clip.age | cmp - "card/$clip"; }
 that "unseal__opens_it_too" unsealed
 to_a_pipe() { hand_over "A001/$clip" - 2>.said-2 >piped && opens reza piped "$clip"; }
 that "hand_over__to_a_pipe_with_a_roll_alone" to_a_pipe

@@ -64,7 +64,7 @@ that "five__accept" accept ana bo cy dee eli
 that "invite__of_an_editor_abroad" as maker invite cards/ed.card
 that "the_editor__accepts" as ed person accept cards/ed.invite
 that "the_story__has_a_kit" as maker kit camera --out cam.kit --new-no-passphrase
-that "the_festival__is_given_their_voice" as maker voice --out page
+that "the_festival__is_given_their_voice" as maker signers --out page
 day=100
 
 # --- the film, let go by three
@@ -104,7 +104,7 @@ look() { # once a week
 }
 that "trustees__look" look
 day=107
-that "the_maker__is_there" as maker alive
+that "the_maker__is_there" as maker check-in
 mv dawn left && rm -rf homes/maker
 for day in 114 121 128 135 142; do that "trustees__look_on_day_$day" look; done
 that "approve__refuses_before_the_day" fails 5 "this key folder has counted 28" approve list.txt ana
@@ -116,7 +116,7 @@ that "three__say_yes" approve list.txt ana cy dee
 # --- an editor abroad publishes it
 id=$(asks ed camera "the maker is silent")
 for who in ana cy dee; do that "${who}__opens_it" as $who approve "$id" --yes; done
-that "the_editor__opens_it" as ed open camera
+that "the_editor__opens_it" as ed unlock camera
 that "the_editor__restores_it" as ed restore camera/final out
 that "the_editor__finds_the_signatures" says "is ready to send: 3 of 5" as ed release make out
 gets out

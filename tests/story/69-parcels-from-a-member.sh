@@ -105,8 +105,8 @@ that "  and_means_the_good_roll" shows admin "$good" packed
 that "the_kit__is_revoked" as admin kit revoke cam
 clip C001/CLIP/C0004.MXF 1 && clip D001/CLIP/C0005.MXF 1
 rejected=$(store crew D001 --kit cam.kit)
-that "a_roll__is_rejected" as admin kit believe --reject \
-    "$(as admin --json kit believe | grep -owE '[0-9a-f]{32}' | head -n 1)"
+that "a_roll__is_rejected" as admin confirm --reject \
+    "$(as admin --json confirm | grep -owE '[0-9a-f]{32}' | head -n 1)"
 undecided=$(store crew C001 --kit cam.kit)
 that "a_name_of_two_rolls__is_refused" fails 2 "$good $undecided" as admin send --parcels none C001
 that "send__names_the_rolls_that_it_skips" with_json 0 as friend send --parcels rest

@@ -34,9 +34,9 @@ sed -n 's/^care [^ ]* //p' one/homes/maker/productions/*/vault.txt >care.txt
 
 # The editor's home knows afterwards which keys the packs had.
 opens() {
-    joins one ed && id=$(at one ed --json open "$locker" --reason "$(called Q)" |
+    joins one ed && id=$(at one ed --json unlock "$locker" --reason "$(called Q)" |
         tr -d ' \n' | sed 's/.*"request":"\([^"]*\)".*/\1/') &&
-        at one t1 approve "$id" --yes && at one t2 approve "$id" --yes && at one ed open "$locker"
+        at one t1 approve "$id" --yes && at one t2 approve "$id" --yes && at one ed unlock "$locker"
 }
 that "an_editor__has_the_locker" opens
 

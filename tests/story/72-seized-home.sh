@@ -21,7 +21,7 @@ holds() {
 known=""
 consents() { # LOCKER: ed asks, ana and bo say yes, it opens
     id=$(asks ed "$1" "the cut") && as ana approve "$id" --yes && as bo approve "$id" --yes &&
-        says "is unlocked here" as ed open "$1"
+        says "is unlocked here" as ed unlock "$1"
 }
 
 that "the_story__has_a_production" production
@@ -34,7 +34,7 @@ that "a_kit__holds_no_identity" sh -c '! grep -q AGE-SECRET-KEY cam.kit'
 # --- open, and closed
 that "trustees__open_it" consents camera
 that "an_open_locker__is_found" holds "answer care locker:camera person request" homes/ed keepers/1
-as ed unseal -i homes/ed/identity.age homes/ed/productions/film/open/*.age >camera.key 2>.said
+as ed decrypt -i homes/ed/identity.age homes/ed/productions/film/open/*.age >camera.key 2>.said
 known="--key camera.key"
 that "its_key__is_found" holds "care key locker:camera person request" homes/ed
 mkdir -p keepers/6
@@ -50,10 +50,10 @@ for who in ed abroad; do
 done
 
 # --- what it cannot close is said
-as maker --json open sound --reason "to grant it" >.asked 2>.said
+as maker --json unlock sound --reason "to grant it" >.asked 2>.said
 id=$(field request .asked)
 maker_opens() {
-    as ana approve "$id" --yes && as bo approve "$id" --yes && as maker open sound
+    as ana approve "$id" --yes && as bo approve "$id" --yes && as maker unlock sound
 }
 that "the_maker__opens_another" maker_opens
 that "the_maker__grants_it" as maker locker grant sound cards/ed.card

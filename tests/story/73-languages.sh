@@ -60,7 +60,7 @@ that "json__has_the_verdict" \
     grep -qF '"safe":true,"sentence":"safe to format: the footage survives' .plain
 that "  the_same_in_every_language" cmp .plain .persian
 
-as ed open camera --reason "the cut" >/dev/null 2>&1
+as ed unlock camera --reason "the cut" >/dev/null 2>&1
 asked() { as bo requests >.heard 2>&1; }
 speaking LANGUAGE=ar asked
 that "a_trustee__is_asked_in_arabic" \

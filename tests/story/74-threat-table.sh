@@ -34,19 +34,19 @@ opens() {
     id=$(asks_in_one ed "$locker") && for n in 1 2 3; do
         at one "t$n" approve "$id" --yes || return 1
     done
-    at one ed open "$locker" && at one ed ls -r && asked=$(asks_in_one ed sound 10) &&
-        at one ed open sound --out one/request.txt &&
+    at one ed unlock "$locker" && at one ed ls -r && asked=$(asks_in_one ed sound 10) &&
+        at one ed unlock sound --out one/request.txt &&
         mkdir one/answers &&
         at one t4 approve --in one/request.txt --out one/answers/yes.txt --vouch --yes &&
         at one t3 refuse --in one/request.txt --out one/answers/no.txt
 }
 asks_in_one() { # WHO LOCKER [10]: the request's ID
-    at one "$1" --json open "$2" --reason "$(called Q "${3:-00}")" >.asked && field request .asked
+    at one "$1" --json unlock "$2" --reason "$(called Q "${3:-00}")" >.asked && field request .asked
 }
 # A film whose list is public, and lies at every festival.
 releases() {
     mkdir night public && echo picture >night/night.mp4
-    at one maker voice --out paper || return 1
+    at one maker signers --out paper || return 1
     at one maker release make night --film "$(called T)" --cut final
     cp night/RELEASE.txt paper/VOICE.txt public &&
         at one t1 approve "$(sha256sum night/RELEASE.txt | cut -c-12)" --yes

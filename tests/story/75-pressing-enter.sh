@@ -105,7 +105,7 @@ that the_unread_set__is_not_left_out \
 that "  and_may_lack_the_revocation" yields 0 "said('keepers-unconfirmed')" as reza status
 only a2 b2
 that enter__changes_nothing_in_confirm types reza confirm "" "" "" "" ""
-that "  so_its_second_name_lists_the_same" questions "$open" reza kit believe
+that "  so_it_lists_the_same_again" questions "$open" reza confirm
 that a_member__cannot_reply eval '! replies ana confirm spy=yes'
 
 that yes__is_written_to_the_disks_that_it_confirms \

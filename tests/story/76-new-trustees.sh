@@ -24,11 +24,11 @@ order() { # WHO WORD...
     who=$1
     shift
     # shellcheck disable=SC2086 # a list of cards
-    as "$who" order trustees $heirs --quorum 2 "$@"
+    as "$who" motion trustees $heirs --quorum 2 "$@"
 }
-that "order__wants_a_quorum" fails 2 "--quorum T" as ana order trustees cards/mina.card
+that "order__wants_a_quorum" fails 2 "--quorum T" as ana motion trustees cards/mina.card
 that "order__wants_new_cards" fails 5 "is already in this production" \
-    as ana order trustees cards/ed.card cards/mina.card --quorum 2
+    as ana motion trustees cards/ed.card cards/mina.card --quorum 2
 that "dealers__are_trustees" fails 2 "current trustees" order ed --dealers ana,mina
 that "dealers__are_as_many_as_open" fails 2 "exactly 2 trustees" order ed --dealers ana
 that "order__is_tried" \
@@ -40,10 +40,10 @@ orders = json.load(sys.stdin)["orders"]
 assert len(orders) == 1 and orders[0]["next"] == "yes" and len(orders[0]["newcomers"]) == 3
 print(orders[0]["order"])')
 that "order_show__writes_its_text" says "THESE 3 PEOPLE WILL REPLACE ALL CURRENT TRUSTEES" \
-    as cy order show "$(echo "$id" | cut -c-6)" --out order.txt
+    as cy motion show "$(echo "$id" | cut -c-6)" --out order.txt
 that "the_text__is_what_was_ordered" is "$(sha256sum order.txt | cut -c-64)" "$id"
-that "order_show__overwrites_nothing" fails 2 "order.txt" as cy order show "$id" --out order.txt
-that "order_show__knows_no_other" fails 3 "no motion has an id that begins" as cy order show 000000
+that "order_show__overwrites_nothing" fails 2 "order.txt" as cy motion show "$id" --out order.txt
+that "order_show__knows_no_other" fails 3 "no motion has an id that begins" as cy motion show 000000
 that "a_card_that_was_not_ordered__is_not_invited" fails 5 "only the administrator" \
     as ed invite cards/mina.card
 that "approve__of_one" at_terminal yes -- bo approve "$id"
@@ -69,7 +69,7 @@ others() {
 }
 that "accept__of_the_others" others
 that "old_ones__are_asked_until_then" fails 0 "bo no answer yet" \
-    as ed open camera --reason "before"
+    as ed unlock camera --reason "before"
 that "approve__hands_over" fails 0 "handed over" as ana approve "$id" --yes
 that "one_old_one__is_too_few" fails 6 "waiting for bo" order ed
 that "approve__hands_over_for_the_last" fails 0 "handed over" as bo approve "$id" --yes
@@ -87,16 +87,16 @@ that "new_share__stays" as mina trustee verify
 
 # --- opened
 that "status__names_the_new_ones" fails 0 "mina" as ed status --verbose
-that "what_was_asked_before__has_ended" fails 2 "ended when they were replaced" as ed open camera
+that "what_was_asked_before__has_ended" fails 2 "ended when they were replaced" as ed unlock camera
 id=$(asks ed camera "the cut")
 that "old_trustee__answers_nothing_any_more" fails 3 "no request" as bo approve "$id" --yes
 that "a_seized_home__answers_nothing_either" \
     fails 3 "no request" "$SAFELIGHT" --home seized approve "$id" --yes
 that "a_new_one__says_yes" as mina approve "$id" --yes
-that "one_new_and_one_old__open_nothing" fails 6 "1 of the 2" as ed open camera
+that "one_new_and_one_old__open_nothing" fails 6 "1 of the 2" as ed unlock camera
 that "another_new_one__says_yes" as reza approve "$id" --yes
 opened() {
-    as ed open camera && as ed restore camera/A001 back && same card back
+    as ed unlock camera && as ed restore camera/A001 back && same card back
 }
 that "film__opens_and_comes_back" opened
 small_card second

@@ -41,7 +41,7 @@ with_a_way_back() {
 }
 that "the_director__leaves_a_way_back" with_a_way_back
 on_paper director >paper
-that "the_makers__have_a_voice" as maker voice --out filed
+that "the_makers__have_a_voice" as maker signers --out filed
 small_card card
 that "offload__brings_a_card" as cap offload card --kit cam.kit --to camera --roll A001
 cp -a keepers/1 friend # a copy of one keeper, with somebody abroad
@@ -57,9 +57,9 @@ that "thief__has_a_friend" as spy person new --name Spy --out cards/spy.card --n
 that "thief__lets_them_in" as taken-maker invite cards/spy.card
 id=$(asks taken-maker camera "hand it over")
 that "thief__says_yes_with_the_one_share" as taken-cy approve "$id" --yes
-that "thief__opens_nothing" fails 6 "1 of the 2" as taken-maker open camera
+that "thief__opens_nothing" fails 6 "1 of the 2" as taken-maker unlock camera
 that "editor__is_silenced" fails 5 "revoked the key of this key folder" \
-    as ed open camera --reason cut
+    as ed unlock camera --reason cut
 
 # --- another maker
 order_of() { # WHO WHAT: the ID of the order that waits for them
@@ -67,14 +67,14 @@ order_of() { # WHO WHAT: the ID of the order that waits for them
 print(*[o["order"] for o in json.load(sys.stdin)["orders"] if o["what"] == sys.argv[1]])' "$2"
 }
 that "reza__has_a_card" as reza person new --name Reza --out cards/reza.card --no-passphrase
-that "order__of_a_maker" fails 6 "0 of 3 have voted for it" as ana order maker cards/reza.card
+that "order__of_a_maker" fails 6 "0 of 3 have voted for it" as ana motion maker cards/reza.card
 id=$(order_of bo maker)
 that "approve__of_the_maker" as bo approve "$id" --yes
 that "approve__by_another" as ana approve "$id" --yes
 that "invite__of_whom_they_ordered" as ana invite cards/reza.card
 that "reza__comes_in" as reza person accept cards/reza.invite
 # Two revocations, each with its replaced locker, and the invitation.
-that "settle__ends_the_thief" fails 0 "You are the administrator" as reza order settle --undo 5
+that "settle__ends_the_thief" fails 0 "You are the administrator" rejecting 5 as reza motion settle
 that "thief__is_maker_no_more" fails 5 "nobody would trust its entries" \
     as taken-maker person revoke ed
 small_card second
@@ -90,7 +90,7 @@ cards() {
 that "new_trustees__have_cards" cards
 on_paper mina >paper-of-mina
 rm -r homes/mina
-that "order__of_trustees" fails 6 "0 of 3 have voted for it" as ed order trustees cards/ana2.card \
+that "order__of_trustees" fails 6 "0 of 3 have voted for it" as ed motion trustees cards/ana2.card \
     cards/mina.card cards/nils.card --quorum 2 --dealers ana,bo
 id=$(order_of bo trustees)
 both() { # VERB...: what the two old ones say, one after the other
@@ -107,17 +107,17 @@ come_in() {
 }
 that "new_trustees__accept" come_in
 that "approve__hands_over" both
-that "order__is_done" says "have taken over" as ed order
+that "order__is_done" says "have taken over" as ed motion
 
 # --- the makers' word is handed on
-as ed --json voice --out word >.voice 2>.err
+as ed --json signers --out word >.voice 2>.err
 id=$(field sha256 .voice | cut -c-12)
 that "new_trustees__sign_their_voice" as mina approve "$id" --yes
 that "another__signs_it" as nils approve "$id" --yes
 that "voice__waits_for_those_before" fails 6 "of the 2 previous trustees needed" \
-    as ed voice --out word
+    as ed signers --out word
 that "old_trustees__sign_it" both
-that "voice__is_handed_on" as ed voice --out word
+that "voice__is_handed_on" as ed signers --out word
 that "a_festival__is_told_whom_to_ask" fails 7 "Call somebody whom you already know" \
     "$SAFELIGHT" release check word/VOICE.txt --voice filed/VOICE.txt
 if command -v ssh-keygen >/dev/null; then
@@ -136,7 +136,7 @@ id=$(asks director camera "the cut")
 that "taken_share__answers_nothing" fails 3 "no request" as taken-cy approve "$id" --yes
 that "a_new_trustee__says_yes" as mina approve "$id" --yes
 that "another_new_trustee__says_yes" as ana2 approve "$id" --yes
-that "the_director__opens_it" as director open camera
+that "the_director__opens_it" as director unlock camera
 rm -r keepers/2
 keep stop 1
 that "restore__needs_three_of_the_five" as director restore camera/A001 back

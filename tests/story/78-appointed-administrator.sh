@@ -37,7 +37,7 @@ keeps_the_name() {
 }
 revokes_a_person() {
     as "$admin" person revoke "mixer$n" &&
-        fails 5 "revoked the key" as "mixer$n" open sound --reason more
+        fails 5 "revoked the key" as "mixer$n" unlock sound --reason more
 }
 revokes_a_kit() {
     as "$admin" kit revoke "cam$n" && tiny_card "L$n" || return 1
@@ -76,7 +76,7 @@ comes_back_by_own_invitation() {
         as "own$n" person accept "me$n.invite" --yes && is_administrator_in "own$n"
 }
 looks_after_the_rest() {
-    as "$admin" alive && as "$admin" check && as "$admin" status && as "$admin" entry list &&
+    as "$admin" check-in && as "$admin" check && as "$admin" status && as "$admin" entry list &&
         as "$admin" locker close sound && as "$admin" home forget
 }
 
@@ -96,13 +96,13 @@ round() { # NUMBER ADMINISTRATOR VOICE-FOLDER TRUSTEE TRUSTEE
 that "the_story__has_a_production" small_production
 that "a_copy__is_made_before_the_vote" as ed home abroad --out homes/early --new-no-passphrase
 that "trustees__appoint_a_member" appoint ed ana bo
-that "settle__ends_the_founder" as ed order settle --undo 0
+that "settle__ends_the_founder" rejecting 0 as ed motion settle
 that "a_copy_of_the_home__learns_of_it_unasked" \
     as early kit sound --out early.kit --name early --new-no-passphrase
 that "a_trustee__accepts_offline" as cy trustee accept cards/cy.invite --out ack.txt --yes
 that "acks__reads_what_was_written_for_the_founder" as ed acks ack.txt
 that "status__counts_it" yields 0 "j.accepted == len(j.trustees) == 3" as ed status
-that "voice__is_made" as ed voice --out voice
+that "voice__is_made" as ed signers --out voice
 that "revoke__does_not_take_the_administrators_own_key" fails 5 "was appointed administrator" \
     as ed person revoke ed
 that "trustees__open_the_camera" opens ed camera ana bo
@@ -119,7 +119,7 @@ that "the_outsider__sees_the_code_of_the_motion" knows_the_code
 that "trustees__appoint_the_outsider" appoint reza bo cy
 that "the_administrator_before__invites_them" as ed invite cards/reza.card
 that "the_outsider__accepts" as reza person accept cards/reza.invite --yes
-that "settle__ends_the_second" as reza order settle --undo 0
+that "settle__ends_the_second" rejecting 0 as reza motion settle
 that "the_second__invites_nobody_any_more" fails 5 "nobody would trust its entries" \
     as ed invite cards/other1.card
 that "a_member__grants_to_the_administrator" as cutter1 locker grant camera cards/reza.card
@@ -128,9 +128,9 @@ that "the_outsider__invites" is_administrator_in reza
 
 # --- the trustees are replaced
 that "trustees__are_replaced" replace_trustees reza ana bo mina nils omid
-as reza --json voice --out voice2 >.voice 2>.err
+as reza --json signers --out voice2 >.voice 2>.err
 that "all__sign_the_new_voice" all_approve "$(field sha256 .voice)" mina nils ana bo
-that "voice__is_handed_on" as reza voice --out voice2
+that "voice__is_handed_on" as reza signers --out voice2
 that "invite__does_not_give_a_new_trustees_name" fails 5 "name of a trustee" \
     as reza invite mina=cards/other1.card
 that "kit__refuses_a_locker_that_the_blocked_key_reads" fails 5 "safelight seized ed" \

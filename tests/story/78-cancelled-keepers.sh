@@ -106,7 +106,7 @@ echo damaged >homes/ana/productions/film/asked/cancelled.age
 that damaged_marks__are_rebuilt is "$(cancelled ana)" "attic barn s1 s2 shed"
 
 # --- The ways back
-that yes__is_given as ed kit believe "$(item barn)"
+that yes__is_given as ed confirm "$(item barn)"
 that folder__is_added_again as ed keeper add "attic=$(place attic)"
 that folder__keeps_its_data is "$(find keepers/attic -mindepth 1 -maxdepth 1 -type d | wc -l)" 1
 that name__is_used_again as ed keeper add "shed=$(place new-shed)"

@@ -102,7 +102,7 @@ that server__was_not_contacted test ! -s calls
 
 stop_server
 start_server
-that yes__is_given as ed kit believe "$id"
+that yes__is_given as ed confirm "$id"
 for person in ed ana unaware; do
     that "server__is_ordinary_again $person" is "$(as $person --json keeper list 2>/dev/null |
         pick '[k["lost"] or k["away"] for k in j["keepers"]]')" "[False, False, False]"

@@ -12,14 +12,14 @@ command -v python3 >/dev/null || no_story "no python3 here"
 
 founded() {
     small_production && accept cy && tiny_card R1 && as maker offload R1 --to camera --roll R1 &&
-        as maker voice --out voice0
+        as maker signers --out voice0
 }
 that "the_story__has_a_production" founded
 that "trustees__are_replaced" replace_trustees ed ana bo mina nils omid
 that "verify__finds_the_share_right" says "share 1 of 3 is valid" as mina trustee verify
 that "show__reads_a_contact_file" as mina trustee show cards/nils.card
 that "accept__can_be_repeated" as mina trustee accept cards/mina.invite --yes
-for command in alive status requests order "person list" "keeper list" "locker list" send; do
+for command in check-in status requests motion "person list" "keeper list" "locker list" send; do
     # shellcheck disable=SC2086 # a command and its subcommand
     that "a_new_trustee__runs_$(echo "$command" | tr ' ' _)" as nils $command
 done
@@ -32,20 +32,20 @@ request=$(asks ed camera "the cut")
 that "requests__shows_the_reason" says "the cut" as omid requests
 that "refuse__answers" as omid refuse "$request"
 that "approve__answers" as mina approve "$request" --yes
-that "one_yes__opens_nothing" fails 6 "1 of the 2" as ed open camera
+that "one_yes__opens_nothing" fails 6 "1 of the 2" as ed unlock camera
 offline() {
-    as ed open camera --out request.txt
+    as ed unlock camera --out request.txt
     as omid refuse --in request.txt --out no.txt &&
         as nils approve --in request.txt --out yes.txt --yes &&
-        as ed open camera --in no.txt --in yes.txt && restores ed R1
+        as ed unlock camera --in no.txt --in yes.txt && restores ed R1
 }
 that "approve__answers_offline_and_the_locker_opens" offline
 
 # --- texts
-as mina --json voice --out voice1 >.voice 2>.err
+as mina --json signers --out voice1 >.voice 2>.err
 that "all__sign_the_new_voice" all_approve "$(field sha256 .voice)" mina nils ana bo
-that "voice__is_handed_on_by_a_trustee" as mina voice --out voice1
-that "voice__is_taken_as_a_file" as omid voice --in voice1/VOICE.txt --yes
+that "voice__is_handed_on_by_a_trustee" as mina signers --out voice1
+that "voice__is_taken_as_a_file" as omid signers --in voice1/VOICE.txt --yes
 that "a_letter__of_a_trustee_is_signed" signed_letter omid voice1 mina nils
 letter_offline() {
     echo "By hand." >hand.txt && as mina approve --in hand.txt --out hand.1.sig --yes &&
@@ -54,7 +54,7 @@ letter_offline() {
 }
 that "a_letter__is_signed_offline" letter_offline
 own_letter() {
-    echo "Mine." >mine.txt && as nils say mine.txt --mine && as nils voice --mine --out own &&
+    echo "Mine." >mine.txt && as nils sign mine.txt --mine && as nils signers --mine --out own &&
         "$SAFELIGHT" release check mine.txt --voice own/VOICE.txt
 }
 that "a_letter__is_signed_as_one_person" own_letter
@@ -105,7 +105,7 @@ that "the_share__outlives_a_new_passphrase" passphrase
 # --- they appoint an administrator, and are replaced in turn
 appointed() {
     newcomer person reza && appoint reza mina omid && as nils invite cards/reza.card &&
-        as reza person accept cards/reza.invite --yes && as reza order settle --undo 0
+        as reza person accept cards/reza.invite --yes && rejecting 0 as reza motion settle
 }
 that "new_trustees__appoint_an_administrator" appointed
 cp -a keepers/1 before

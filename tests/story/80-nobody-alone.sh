@@ -90,7 +90,7 @@ that "trustee_accept__of_the_second" as bo trustee accept cards/bo.invite
 that "status__says_that_they_opened_the_test" says "together they have unlocked the test locker" \
     as maker status
 that "trustee_accept__of_the_third_by_hand" as cy trustee accept cards/cy.invite --out cy.ack
-that "acks__takes_it" says "has accepted" as maker acks --in cy.ack
+that "acks__takes_it" says "has accepted" as maker acks cy.ack
 that "acks__takes_it_twice" as maker acks cy.ack
 that "status__counts_all_three" says "3 of 3 have accepted" as maker status --verbose
 that "trustee_verify__holds_the_share_once_more" says "is valid" as cy trustee verify
@@ -105,7 +105,7 @@ no_locker_key() { # in all of a home, vault's text included; care's and the pers
     grep -rho 'AGE-SECRET-KEY-1[0-9A-Z]*' homes/maker | sort -u >.own
     for note in homes/maker/productions/film/begun/*.age \
         homes/maker/productions/film/seen/remembered.age; do
-        "$SAFELIGHT" unseal -i .own "$note" >.note 2>&1 || return 1
+        "$SAFELIGHT" decrypt -i .own "$note" >.note 2>&1 || return 1
         ! grep -a AGE-SECRET-KEY .note || return 1
     done
     is "$(wc -l <.own)" 2 || return 1
@@ -135,9 +135,9 @@ names_nothing() {
 that "the_maker__sees_no_name" names_nothing
 exits 5 "the_maker__grants_nothing" as maker locker grant camera cards/ed.card
 no_open() {
-    as maker open camera --reason alone >/dev/null || return 1
-    as maker open camera --in cy.ack && return 1 # an answer for the test locker is none for this
-    exit_of as maker open camera
+    as maker unlock camera --reason alone >/dev/null || return 1
+    as maker unlock camera --in cy.ack && return 1 # an answer for the test locker is none for this
+    exit_of as maker unlock camera
 }
 exit_of() {
     "$@"
@@ -149,41 +149,41 @@ that "the_makers_home__holds_no_key_after_all_that" no_locker_key
 # --- the editor, with two consents
 id=$(asks ed camera "the cut")
 that "open__asks" test -n "$id"
-exits 6 "open__says_that_answers_are_missing" as ed open camera
+exits 6 "open__says_that_answers_are_missing" as ed unlock camera
 that "requests__shows_who_and_why" says "the cut" as ana requests
 that "requests__says_that_a_yes_adds_up" says "locker's key add up" as ana requests
 that "requests__shows_the_same_six_words" says "$(field words .asked)" as ana requests
 that "approve__of_one" as ana approve "$id" --yes
-that "open__waits_for_one_more" fails 6 "1 of the 2" as ed open camera
+that "open__waits_for_one_more" fails 6 "1 of the 2" as ed unlock camera
 that "requests__says_what_was_answered" says "you have approved this request" as ana requests
 that "approve__once_more_changes_nothing" as ana approve "$id" --yes
-exits 6 "open__counts_nobody_twice" as ed open camera
+exits 6 "open__counts_nobody_twice" as ed unlock camera
 that "refuse__of_another" as bo refuse "$id"
-that "open__says_who_said_no" fails 6 "1 refused" as ed open camera
+that "open__says_who_said_no" fails 6 "1 refused" as ed unlock camera
 cp -a homes/ed homes/ed-before
 that "approve__of_a_second" as cy approve "$id" --yes
-that "open__opens_with_two" says "is unlocked here" as ed open camera
+that "open__opens_with_two" says "is unlocked here" as ed unlock camera
 that "restore__brings_every_byte_to_the_editor" as ed restore camera/A001 "$work/back-1"
 that "it__is_the_card" same card back-1
 exits 5 "the_editor__cannot_restore_sound" as ed restore sound/S001 "$work/no"
 names_no_sound() { as ed ls -r >.heard && grep -q A001 .heard && ! grep -q S001 .heard; }
 that "the_editor__sees_no_name_of_sound" names_no_sound
-exits 2 "the_editor__has_not_asked_for_sound" as ed open sound
-that "a_consent_to_camera__adds_nothing_to_sound" is "$(as ed --json open sound --reason x |
+exits 2 "the_editor__has_not_asked_for_sound" as ed unlock sound
+that "a_consent_to_camera__adds_nothing_to_sound" is "$(as ed --json unlock sound --reason x |
     python3 -c 'import json,sys; print(json.load(sys.stdin)["yes"])')" 0
 exits 5 "a_trustee__restores_nothing" as ana restore camera/A001 "$work/no"
-exits 5 "a_trustee__opens_nothing" as ana open camera --reason me
+exits 5 "a_trustee__opens_nothing" as ana unlock camera --reason me
 that "nothing__was_written_by_any_of_these" test ! -e no
 
 # --- forgotten again, and granted on
 that "locker_close__forgets_it" as ed locker close camera
 exits 5 "restore__is_refused_then" as ed restore camera/A001 "$work/no"
-exits 2 "open__does_not_count_old_consents" as ed open camera
+exits 2 "open__does_not_count_old_consents" as ed unlock camera
 id=$(asks ed camera "the new cut")
-exits 6 "open__asks_and_waits_again" as ed open camera
+exits 6 "open__asks_and_waits_again" as ed unlock camera
 that "approve__of_one_again" as ana approve "$id" --yes
 that "approve__of_another_again" as cy approve "$id" --yes
-that "open__opens_it_with_new_consents" says "is unlocked here" as ed open camera
+that "open__opens_it_with_new_consents" says "is unlocked here" as ed unlock camera
 as fay person new --name Fay --out cards/fay.card --no-passphrase >/dev/null
 exits 5 "locker_grant__wants_somebody_invited" as ed locker grant camera cards/fay.card
 that "invite__of_a_second_editor" as maker invite cards/fay.card
@@ -200,11 +200,11 @@ rm -rf homes/maker homes/cap homes/cy homes/fay cam.kit snd.kit early.kit keeper
 exits 5 "that_editor__restores_nothing_yet" as gus restore camera/A001 "$work/no"
 id=$(asks gus camera "after the raid")
 that "open__asks_after_the_raid" test -n "$id"
-exits 6 "open__does_not_count_what_was_said_to_another" as gus open camera
+exits 6 "open__does_not_count_what_was_said_to_another" as gus unlock camera
 that "approve__of_one_after_the_raid" as bo approve "$id" --yes
-exits 6 "open__wants_two_after_the_raid" as gus open camera
+exits 6 "open__wants_two_after_the_raid" as gus unlock camera
 that "approve__of_two_after_the_raid" as ana approve "$id" --yes
-that "open__opens_after_the_raid" says "is unlocked here" as gus open camera
+that "open__opens_after_the_raid" says "is unlocked here" as gus unlock camera
 that "restore__brings_every_byte_after_the_raid" as gus restore camera/A001 "$work/back-3"
 that "what_came_back__is_the_card" same card back-3
 that "sound__is_shut_all_the_same" fails 5 "is locked on this machine" as gus restore sound/S001 \
@@ -213,7 +213,7 @@ that "sound__is_shut_all_the_same" fails 5 "is locked on this machine" as gus re
 # --- the first editor's machine is lost too; a copy from before the opening collects the answers
 mv homes/ed homes/ed-after && mv homes/ed-before homes/ed
 exits 5 "an_older_home__restores_nothing_yet" as ed restore camera/A001 "$work/no"
-that "open__collects_what_was_said_before" says "is unlocked here" as ed open camera
+that "open__collects_what_was_said_before" says "is unlocked here" as ed unlock camera
 that "restore__brings_every_byte_to_it" as ed restore camera/A001 "$work/back-4"
 that "what_came_to_it__is_the_card" same card back-4
 

@@ -19,10 +19,10 @@ that "trustee_accept__may_be_said_twice" says "already accepted" \
     as bo trustee accept cards/bo.invite --out bo-2.ack
 that "trustee_accept__of_the_third" as cy trustee accept cards/cy.invite --out cy.ack
 mv away keepers
-that "acks__takes_several" as maker acks --in ana.ack --in bo-2.ack
+that "acks__takes_several" as maker acks ana.ack bo-2.ack
 that "acks__knows_who_came_before" as maker acks bo.ack cy.ack
-exits 2 "acks__refuses_what_is_no_text" as maker acks --in cards/ana.invite
-exits 2 "acks__refuses_a_card" as maker acks --in cards/ana.card
+exits 2 "acks__refuses_what_is_no_text" as maker acks cards/ana.invite
+exits 2 "acks__refuses_a_card" as maker acks cards/ana.card
 that "invite__of_the_editor" as maker invite cards/ed.card
 that "person_accept__of_the_editor" as ed person accept cards/ed.invite
 that "kit__is_made" as maker kit camera --out cam.kit --new-no-passphrase
@@ -31,18 +31,18 @@ that "offload__is_safe" as cap offload card --kit cam.kit --to camera --roll A00
 
 # --- asking and answering without any keeper
 mv keepers away
-exits 6 "open__wants_keepers_or_a_file" as ed open camera --reason "the cut"
-that "open__writes_a_request" as ed open camera --reason "the cut: فیلم" --out req.txt
+exits 6 "open__wants_keepers_or_a_file" as ed unlock camera --reason "the cut"
+that "open__writes_a_request" as ed unlock camera --reason "the cut: فیلم" --out req.txt
 short() { test "$(wc -m <"$1")" -le 1500; }
 that "a_request__has_at_most_3000_characters" test "$(wc -m <req.txt)" -le 3000
 that "a_request__is_plain_ascii" sh -c '! LC_ALL=C grep -q "[^ -~]" req.txt'
-exits 2 "open__writes_over_nothing" as ed open camera --out req.txt
-that "open__writes_the_same_request_again" as ed open camera --out req-2.txt
+exits 2 "open__writes_over_nothing" as ed unlock camera --out req.txt
+that "open__writes_the_same_request_again" as ed unlock camera --out req-2.txt
 that "that__is_the_same_request" is "$(as ed identify req.txt)" "$(as ed identify req-2.txt)"
 exits 2 "approve__wants_to_know_where_the_answer_goes" as ana approve --in req.txt --yes
 that "approve__asks_to_vouch_for_an_unknown_key" fails 5 "--vouch" as ana approve --in req.txt \
     --out no.txt --yes
-six_words() { as ed --json open camera --out req-3.txt >.said-1 && words=$(field words .said-1) &&
+six_words() { as ed --json unlock camera --out req-3.txt >.said-1 && words=$(field words .said-1) &&
     says "$words" as ana approve --in req.txt --out no.txt --yes; }
 that "approve__shows_the_words_that_the_editor_sees" six_words
 that "approve__wrote_no_answer_then" test ! -e no.txt
@@ -59,16 +59,16 @@ cp -a homes/ed homes/shut
 again() { rm -rf homes/ed && cp -a homes/shut homes/ed; }
 
 # --- taking answers
-that "open__takes_one" fails 6 "1 of the 2" as ed open camera --in ana.txt
-that "open__takes_one_twice" fails 6 "1 of the 2" as ed open camera --in ana.txt
-that "open__takes_a_no" fails 6 "1 refused" as ed open camera --in cy.txt
-that "open__goes_on_with_what_it_took" says "is unlocked here" as ed open camera --in bo.txt
+that "open__takes_one" fails 6 "1 of the 2" as ed unlock camera --in ana.txt
+that "open__takes_one_twice" fails 6 "1 of the 2" as ed unlock camera --in ana.txt
+that "open__takes_a_no" fails 6 "1 refused" as ed unlock camera --in cy.txt
+that "open__goes_on_with_what_it_took" says "is unlocked here" as ed unlock camera --in bo.txt
 again
-that "open__takes_several_files" says "is unlocked here" as ed open camera --in cy.txt --in bo.txt \
-    --in ana.txt
+that "open__takes_several_files" says "is unlocked here" \
+    as ed unlock camera --in cy.txt --in bo.txt --in ana.txt
 again
 cat ana.txt cy.txt bo.txt >all.txt
-that "open__takes_several_in_one_letter" says "is unlocked here" as ed open camera --in all.txt
+that "open__takes_several_in_one_letter" says "is unlocked here" as ed unlock camera --in all.txt
 
 # --- what mail programs do
 cat >damage.py <<'CODE'
@@ -107,7 +107,7 @@ for way in $(python3 damage.py list req.txt); do
     rm -f out.txt
     that "a_request__survives_$way" as ana approve --in damaged-req.txt --out out.txt --vouch --yes
     again
-    that "an_answer__survives_$way" fails 6 "1 of the 2" as ed open camera --in damaged-ans.txt
+    that "an_answer__survives_$way" fails 6 "1 of the 2" as ed unlock camera --in damaged-ans.txt
 done
 
 # --- what is wrong with a text
@@ -124,7 +124,7 @@ sys.stdout.write(text[:at] + ("B" if text[at] != "B" else "C") + text[at + 1:])'
 change req.txt >changed-req.txt
 change ana.txt >changed-ans.txt
 answer() { as ana approve --in "$1" --out out.txt --vouch --yes; }
-take() { as ed open camera --in "$1"; }
+take() { as ed unlock camera --in "$1"; }
 again
 that "approve__says_that_a_request_is_cut_short" fails 2 "is incomplete" answer cut-req.txt
 that "open__says_that_an_answer_is_cut_short" fails 2 "is incomplete" take cut-ans.txt
@@ -138,27 +138,28 @@ that "approve__says_that_there_is_no_file" fails 3 "" answer nowhere.txt
 that "open__says_that_there_is_no_file" fails 3 "" take nowhere.txt
 : >empty.txt
 that "open__says_that_the_file_is_empty" fails 2 "" take empty.txt
-that "a_good_letter__counts_beside_a_bad_one" says "is unlocked here" as ed open camera \
+that "a_good_letter__counts_beside_a_bad_one" says "is unlocked here" as ed unlock camera \
     --in cut-ans.txt --in ana.txt --in bo.txt
 again
 that "approve__wrote_nothing_of_these" test ! -e out.txt
 
 # --- an answer that is for somebody, or something, else
-that "the_maker__asks_too" as maker open camera --reason mine --out maker-req.txt
+that "the_maker__asks_too" as maker unlock camera --reason mine --out maker-req.txt
 that "approve__knows_the_makers_key" as ana approve --in maker-req.txt --out maker-ana.txt --yes
 that "an_answer_for_somebody_else__is_refused" fails 5 "somebody else" take maker-ana.txt
 cat maker-ana.txt ana.txt bo.txt >mixed.txt
-that "answers_behind_a_bad_one__count" says "is unlocked here" as ed open camera --in mixed.txt
+that "answers_behind_a_bad_one__count" says "is unlocked here" as ed unlock camera --in mixed.txt
 again
 printf '\377\376m\0i\0x\0 \0\063\006\r\0\n\0' >reason.txt # as Notepad saves it
-that "the_editor__asks_for_sound" as ed open sound --reason-file reason.txt --out sound-req.txt
+that "the_editor__asks_for_sound" as ed unlock sound --reason-file reason.txt --out sound-req.txt
 that "approve__of_sound" says "reason: mix س" \
     as ana approve --in sound-req.txt --out sound-ana.txt --vouch --yes
 that "an_answer_for_another_locker__is_refused" fails 5 "not match any request" take sound-ana.txt
-that "that_answer__counts_where_it_belongs" fails 6 "1 of the 2" as ed open sound --in sound-ana.txt
+that "that_answer__counts_where_it_belongs" fails 6 "1 of the 2" \
+    as ed unlock sound --in sound-ana.txt
 mv homes/ed homes/ed-asked
 cp -a homes/shut homes/ed
-as ed open camera --reason other --again --out other-req.txt >/dev/null 2>&1
+as ed unlock camera --reason other --again --out other-req.txt >/dev/null 2>&1
 as bo approve --in other-req.txt --out other-bo.txt --vouch --yes >/dev/null 2>&1
 rm -rf homes/ed && mv homes/ed-asked homes/ed
 that "an_answer_to_a_request_of_another_home__is_refused" fails 5 "not match any request" take \
@@ -174,14 +175,15 @@ that "the_story__has_another_production" founding second 2 ana bo cy
 that "invite__to_the_other" as maker invite cards/ed.card
 that "person_accept__of_the_other" as ed person accept cards/ed.invite --production second
 mv keepers away
-that "the_editor__asks_there" as ed --production second open camera --reason x --out second-req.txt
+that "the_editor__asks_there" \
+    as ed --production second unlock camera --reason x --out second-req.txt
 that "a_request_of_another_production__is_refused" fails 5 "another production" answer \
     second-req.txt
 
 
 # --- words that no shell keeps
 asked() {
-    at_terminal colour -- ed --production second open camera --again --out again.txt >.heard
+    at_terminal colour -- ed --production second unlock camera --again --out again.txt >.heard
     cat .heard
     grep -q "created request" .heard && [ -s again.txt ]
 }

@@ -75,7 +75,7 @@ that "approve__waits_for_a_reply" answers bo approve "$request" --yes
 that "a_second_trustee__approves" answers cy approve "$request" --yes
 that "replies__are_carried_in" reply cy bo
 that "a_reply__shows_no_name" no_names bo.reply
-opened() { near ed open camera && restores ed R1; }
+opened() { near ed unlock camera && restores ed R1; }
 that "the_locker__opens" opened
 before=$(stored)
 that "a_reply__carried_in_twice_adds_nothing" gives added 0 near zubeida mail carry bo.reply
@@ -107,10 +107,10 @@ foreign() {
 that "files__of_another_production_are_refused" foreign
 
 # --- a member by mail, who is then revoked (MAIL-4)
-member_asks() { post zubeida && answers zubeida open sound --reason mix && reply zubeida; }
+member_asks() { post zubeida && answers zubeida unlock sound --reason mix && reply zubeida; }
 that "a_member__asks_by_mail" member_asks
 thief() {
-    answers zubeida open camera --reason more && far zubeida mail reply --out stolen.reply &&
+    answers zubeida unlock camera --reason more && far zubeida mail reply --out stolen.reply &&
         near zubeida mail make --out stolen &&
         near zubeida invite cards/bo.card --out stolen.invite &&
         cp -a keepers keepers.before && near maker person revoke zubeida && post bo
@@ -169,16 +169,17 @@ that "forget__deletes_the_copy" gives had true far cy mail forget
 
 # --- a text, a new administrator and new trustees (MAIL-11)
 signed() {
-    as maker voice --out voice && echo "We go on." >letter.txt && near ed say letter.txt
+    as maker signers --out voice && echo "We go on." >letter.txt && near ed sign letter.txt
     post bo cy && answers bo approve "$(id_of letter.txt)" --yes &&
-        answers cy approve "$(id_of letter.txt)" --yes && reply bo cy && near ed say letter.txt &&
+        answers cy approve "$(id_of letter.txt)" --yes && reply bo cy && near ed sign letter.txt &&
         "$SAFELIGHT" release check letter.txt --voice voice/VOICE.txt
 }
 that "a_letter__is_signed_by_mail" signed
 appointed() {
-    answers bo order maker cards/ed.card && vote=$(field order .json) &&
+    answers bo motion maker cards/ed.card && vote=$(field order .json) &&
         answers bo approve "$vote" --yes && reply bo && post cy &&
-        answers cy approve "$vote" --yes && reply cy && gives ended 1 near ed order settle --undo 0
+        answers cy approve "$vote" --yes && reply cy &&
+        gives ended 1 rejecting 0 near ed motion settle
 }
 that "an_administrator__is_proposed_and_appointed_by_mail" appointed
 dealt() {
@@ -203,7 +204,7 @@ taken_over() {
     done
     reply omid mina nils && post bo cy && answers bo approve "$vote" --yes &&
         answers cy approve "$vote" --yes && reply bo cy &&
-        gives next "done" near ed order show "$vote"
+        gives next "done" near ed motion show "$vote"
 }
 that "new_trustees__take_over_by_mail" taken_over
 kept() { post bo && far bo requests && ls homes/bo/productions/film/share-*; }
@@ -213,7 +214,7 @@ that "the_keepers__do" erased
 new_quorum() {
     request=$(asks ed sound "the mix") && post mina omid && answers mina approve "$request" --yes &&
         answers omid approve "$request" --yes && reply mina omid &&
-        gives open true near ed open sound
+        gives open true near ed unlock sound
 }
 that "the_new_quorum__opens_a_locker" new_quorum
 that "check__finds_every_keeper_in_order" near ed check

@@ -40,7 +40,7 @@ reads() { fails 0 "$1" as ed --json testimony list; }
 published() { as ed release make "$1" && "$SAFELIGHT" release check "$1" --voice paper/VOICE.txt; }
 trustees_look() { as ana requests && as bo requests; }
 items() { # KIND: the IDs of undecided work
-    as ed --json kit believe | python3 -c 'import json, sys
+    as ed --json confirm | python3 -c 'import json, sys
 print(",".join(one["id"] for one in json.load(sys.stdin)["undecided_work"]
                if one["kind"] == sys.argv[1]))' "$1"
 }
@@ -60,7 +60,7 @@ that "  and_it_is_read" reads "fay is free"
 that "requests__lists_her_release" fails 0 "text $night" trustees_look
 that "vouch__does_not_skip_the_wait" fails 5 "add --now" as ana approve "$night" --yes --vouch
 DAY=6
-goes_on() { as thief alive && states thief "a confession" && leaves_film thief dawn 1; }
+goes_on() { as thief check-in && states thief "a confession" && leaves_film thief dawn 1; }
 that "her_key__checks_in_and_writes_more" without 2 goes_on
 that "trustees__count_the_days" trustees_look
 DAY=11
@@ -69,7 +69,7 @@ that "  and_a_festival_verifies_it" published night
 
 # --- P3: one person's No does not bind a quorum
 dawn=$(id_of dawn/RELEASE.txt)
-that "the_administrator__closes_the_key" as maker kit believe "$(items text)" --reject-all
+that "the_administrator__closes_the_key" as maker confirm "$(items text)" --reject-all
 that "requests__lists_no_rejected_text" is "$(as cy requests 2>&1 | grep -c "text $dawn")" 0
 that "a_prefix__finds_no_unseen_rejected_text" fails 3 "" as cy approve "$dawn" --vouch --now
 that "  but_the_whole_id_does" fails 5 author-rejected \
@@ -84,7 +84,7 @@ last_work() {
 }
 takes_office() {
     newcomer person "$1" && appoint "$1" ana bo && as ana invite "cards/$1.card" &&
-        as "$1" person accept "cards/$1.invite" --yes && as "$1" motion settle --undo 0
+        as "$1" person accept "cards/$1.invite" --yes && rejecting 0 as "$1" motion settle
 }
 that "the_old_key__revokes_everybody" without 2 last_work
 that "a_successor__takes_office" without 1 takes_office hal
@@ -98,8 +98,8 @@ DAY=17
 that "trustees__count_its_days" trustees_look
 that "a_quorum__appoints_again" takes_office ida
 decides() {
-    as ida kit believe "$(items text),$(items statement)" &&
-        as ida kit believe "$(items revocation)" --reject
+    as ida confirm "$(items text),$(items statement)" &&
+        as ida confirm "$(items revocation)" --reject
 }
 that "the_administrator__confirms_only_what_she_prepared" decides
 ordinary() {

@@ -9,9 +9,9 @@
 witness() {
     as "$1" person new --name "$1" --out "cards/$1.card" --no-passphrase &&
         as maker invite "cards/$1.card" && as "$1" person accept "cards/$1.invite" &&
-        echo "the words of $1" >said.txt && as "$1" record add said.txt --to sound --for trustees
+        echo "the words of $1" >said.txt && as "$1" testimony add said.txt --to sound --for trustees
 }
-statement_of() { as ed record list 2>&1 | sed -n "s/.*by '$1'.*\(text-[0-9a-f]*\).*/\1/p"; }
+statement_of() { as ed testimony list 2>&1 | sed -n "s/.*by '$1'.*\(text-[0-9a-f]*\).*/\1/p"; }
 lacks() { # TEXT COMMAND...
     text=$1
     shift
@@ -23,14 +23,14 @@ that "the_story__has_another" witness ibis
 heron=$(statement_of heron) ibis=$(statement_of ibis)
 
 # --- with the journal
-that "open__asks_with_a_false_reason" as ed open "$ibis" --reason "heron denies the film"
+that "open__asks_with_a_false_reason" as ed unlock "$ibis" --reason "heron denies the film"
 that "requests__names_the_author" says "statement by 'ibis', who signed" as ana requests
 that "requests__marks_the_reason_as_a_claim" says "the requester's claim" as ana requests
 that "requests__names_the_author_in_json" says '"statement":{"author":"ibis"' as ana --json requests
 
 # --- without a keeper
-that "open__writes_the_request" as ed open "$ibis" --out ibis.txt
-that "open__writes_another" as ed open "$heron" --reason "it is needed" --out heron.txt
+that "open__writes_the_request" as ed unlock "$ibis" --out ibis.txt
+that "open__writes_another" as ed unlock "$heron" --reason "it is needed" --out heron.txt
 hides() { ! sed '/^-/d' "$1" | base64 -d 2>/dev/null | grep -aE "$2"; }
 that "the_file__shows_no_name_and_no_reason" hides ibis.txt 'ibis|heron denies'
 that "the_file__has_one_size" is "$(wc -c <ibis.txt)" "$(wc -c <heron.txt)"
@@ -52,9 +52,9 @@ that "approve__names_the_author_without_a_keeper" says "statement by 'ibis', who
 that "approve__says_what_it_cannot_check" says "cannot check whether the author" \
     as bo approve --in old.txt --out bo.txt --vouch --yes
 mv away keepers
-that "open__takes_both_answers" as ed open "$ibis" --in ana.txt --in bo.txt
-that "record_list__has_that_statement" says "the words of ibis" as ed --json record list
-that "record_list__has_no_other" lacks "the words of heron" as ed --json record list
+that "open__takes_both_answers" as ed unlock "$ibis" --in ana.txt --in bo.txt
+that "record_list__has_that_statement" says "the words of ibis" as ed --json testimony list
+that "record_list__has_no_other" lacks "the words of heron" as ed --json testimony list
 
 # --- the author's key is revoked
 that "person_revoke__of_a_witness" as maker person revoke heron

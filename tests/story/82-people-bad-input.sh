@@ -55,11 +55,11 @@ that "a_production__counts_in_letters" fails 2 "the production name is 1 charact
     as new trustee accept none.invite --production "$(georgian 22)"
 that "open__counts_a_reason_in_letters_first" \
     fails 2 "is 2 characters too long: only the first 200 fit" \
-    as new open camera --reason "$(georgian 202)"
+    as new unlock camera --reason "$(georgian 202)"
 georgian 203 >reason
 that "open__counts_a_reason_in_a_file_too" \
     fails 2 "is 3 characters too long: only the first 200 fit" \
-    as new open camera --reason-file reason
+    as new unlock camera --reason-file reason
 exits 2 "person_new__wants_a_place_for_the_card" as new person new --name N --no-passphrase
 that "no_home__was_made_of_these" test ! -e homes/new/identity.txt
 exits 2 "card_show__knows_what_is_no_card" "$SAFELIGHT" person show words
@@ -193,12 +193,12 @@ exits 3 "refuse__knows_the_requests" as ana refuse abcdef012345
 exits 2 "refuse__wants_at_least_6_digits" as ana refuse abcde
 exits 5 "approve__is_for_trustees" as ed approve abcdef012345 --yes
 exits 5 "requests__is_for_trustees" as ed requests
-exits 3 "open__knows_the_lockers" as ed open cut --reason x
-exits 2 "open__wants_a_reason" as ed open camera
-exits 2 "open__wants_a_locker" as ed open
-exits 2 "open__wants_a_reason_of_up_to_600_bytes" as ed open camera \
+exits 3 "open__knows_the_lockers" as ed unlock cut --reason x
+exits 2 "open__wants_a_reason" as ed unlock camera
+exits 2 "open__wants_a_locker" as ed unlock
+exits 2 "open__wants_a_reason_of_up_to_600_bytes" as ed unlock camera \
     --reason "$(head -c 601 /dev/zero | tr '\0' x)"
-exits 2 "open__wants_days_that_are_a_number" as ed open camera --reason x --expires soon
+exits 2 "open__wants_days_that_are_a_number" as ed unlock camera --reason x --expires soon
 id=$(asks ed camera "to be looked at")
 that "open__asks_after_all_that" test -n "$id"
 typed() { # ANSWER: at a terminal ana is asked; the exit status
@@ -218,7 +218,7 @@ else
     skip "approve__takes_a_yes_at_the_terminal" "no expect on this machine"
 fi
 that "approve__is_the_yes_where_nobody_can_be_asked" as ana approve "$id"
-exits 6 "open__wants_more_than_one_yes" as ed open camera
+exits 6 "open__wants_more_than_one_yes" as ed unlock camera
 that "approve__takes_6_digits" as ana approve "$(echo "$id" | cut -c1-6)" --yes
 exits 2 "entry_show__wants_at_least_6_digits" as ed entry show abcde
 exits 3 "entry_show__knows_the_entries" as ed entry show abcdef012345

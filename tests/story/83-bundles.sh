@@ -58,14 +58,14 @@ that "another_kit__is_made" as admin kit camera --out witness.kit --new-no-passp
 on_set() {
     only c d && as ed person accept ed.invite && shoot ed MEMBER && shoot on-set HOME &&
         shoot set OLD --kit old.kit && shoot set NEW --kit new.kit && echo "I saw it" >text &&
-        as set record add --kit witness.kit --to camera text
+        as set testimony add --kit witness.kit --to camera text
 }
 that "the_set__has_the_other_disks" on_set
 only c
 that "a_kits_roll__comes_back_from_a_later_locker" restores camera-2/NEW
 that "a_members_roll__comes_back" restores camera/MEMBER
 that "the_roll_of_a_key_folder_on_set__comes_back" restores camera/HOME
-that "a_testimony__has_its_author" says witness abroad --json record list
+that "a_testimony__has_its_author" says witness abroad --json testimony list
 that "an_unknown_authors_roll__is_listed" says '"revoked":true' abroad --json ls camera # BUNDLE-8
 exits 3 "it__is_not_restored_unasked" restores camera/OLD
 that "it__is_restored_on_request" restores camera/OLD --revoked
@@ -99,13 +99,13 @@ long_history() {
     as admin kit camera --out new.kit --new-no-passphrase &&
         as admin kit camera --out witness.kit --new-no-passphrase && only c d &&
         shoot set NEW --kit new.kit && echo "I saw it" >text &&
-        as set record add --kit witness.kit --to camera text && only c &&
+        as set testimony add --kit witness.kit --to camera text && only c &&
         says bundle abroad entry list
 }
 if long_form; then
     that "a_long_history__needs_a_second_entry" long_history
     that "its_roll__comes_back" restores camera-20/NEW
-    that "its_testimony__has_its_author" says witness abroad --json record list
+    that "its_testimony__has_its_author" says witness abroad --json testimony list
     that "the_recovery_script__joins_the_pieces" by_script
 fi
 
@@ -120,7 +120,7 @@ appoint() {
     init --quorum 2 --trustee ana.card --trustee bo.card --trustee cy.card &&
         as ana trustee accept ana.invite && as bo trustee accept bo.invite && only a b &&
         member reza && as reza person accept reza.invite &&
-        two_approve as reza order maker reza.card && as reza order settle --undo 0 &&
+        two_approve as reza motion maker reza.card && as reza motion settle --reply none &&
         as reza locker new --instead-of camera &&
         as reza kit camera --out new.kit --new-no-passphrase && only c d &&
         shoot set NEW --kit new.kit && only c

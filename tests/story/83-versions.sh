@@ -1,40 +1,30 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: whoever makes a kit, an invitation or a key folder is told which version it
+# Goal of this test: the JSON of a new kit, invitation or key folder says which version it
 # needs. One of a later version is called newer, and only a damaged one is called damaged.
-# shellcheck disable=SC1091,SC2154,SC2317 # tap.sh sets $work, and calls these functions
+# shellcheck disable=SC1091,SC2317 # tap.sh calls these functions
 . "$SL_SOURCE/tests/story/tap.sh"
 
 as() { "$SAFELIGHT" --home "$@"; }
-names_version() { # HOME ARGUMENT...
-    if [ "$form" = json ]; then
-        as "$@" --json >said && grep '"needs_version":"0.3.0"' said
-    else
-        as "$@" >said && grep 'Safelight 0.3.0 or newer' said
-    fi
-}
+names_version() { as "$@" --json >said && grep '"needs_version":"0.3.0"' said; } # HOME ARGUMENT...
 disk() { mkdir "$1" && echo "$1=$PWD/$1,device=$1"; }
 
-for form in json text; do
-    mkdir "$work/$form" && cd "$work/$form" || exit 1
-    for who in ana ed; do
-        as $who person new --name $who --out $who.card --no-passphrase >said 2>&1
-    done
-    that "${form}__init_names_the_version" names_version other init film --no-passphrase --need 1 \
-        --locker camera --keeper "$(disk x)" --keeper "$(disk y)" --trustee ana.card \
-        --trustee ed.card --quorum 2 --one-arrest-blocks
-    as admin init film --no-passphrase --need 1 --locker camera --keeper "$(disk a)" \
-        --keeper "$(disk b)" >said 2>&1
-    copy_key as admin
-    that "${form}__invite_names_it" names_version admin invite ed.card --out member.invite
-    that "${form}__a_backup_names_it" names_version admin invite --me --out own.invite
-    that "${form}__kit_names_it" names_version admin kit camera --out cam.kit --new-no-passphrase
-    that "${form}__home_names_it" names_version admin home on-set --out set --new-no-passphrase
-    that "${form}__a_new_set_names_it" names_version admin keeper add --new-set "$(disk c)" \
-        "$(disk d)" --out set2.kit --new-no-passphrase
+for who in ana ed; do
+    as $who person new --name $who --out $who.card --no-passphrase >said 2>&1
 done
+that "json__init_names_the_version" names_version other init film --no-passphrase --need 1 \
+    --locker camera --keeper "$(disk x)" --keeper "$(disk y)" --trustee ana.card \
+    --trustee ed.card --quorum 2 --one-arrest-blocks
+as admin init film --no-passphrase --need 1 --locker camera --keeper "$(disk a)" \
+    --keeper "$(disk b)" >said 2>&1
+copy_key as admin
+that "json__invite_names_it" names_version admin invite ed.card --out member.invite
+that "json__a_backup_names_it" names_version admin invite --me --out own.invite
+that "json__kit_names_it" names_version admin kit camera --out cam.kit --new-no-passphrase
+that "json__home_names_it" names_version admin home on-set --out set --new-no-passphrase
+that "json__a_new_set_names_it" names_version admin keeper add --new-set "$(disk c)" \
+    "$(disk d)" --out set2.kit --new-no-passphrase
 as admin kit camera --name piped --out - --new-no-passphrase >piped.kit 2>said
-that "a_piped_kit__has_the_note_on_standard_error" grep 'or newer' said
 that "a_piped_kit__opens" as crew status --kit piped.kit
 
 refused_as() { # KIND EXIT UNWANTED-WORD HOME ARGUMENT...

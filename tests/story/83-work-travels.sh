@@ -76,14 +76,14 @@ that "the_phrase__then_works_with_that_disk" recovers c
 late_work() {
     only a b c && as admin kit revoke cam && only a b &&
         fails 7 blocked offload LATE && fails 7 blocked offload THEFT &&
-        echo "I saw it" >text && as set record add --kit cam.kit --to camera text &&
+        echo "I saw it" >text && as set testimony add --kit cam.kit --to camera text &&
         id=$(value "[r['entry'] for r in j['revoked_rolls'] if r['roll'] == 'THEFT']" \
-            admin status) && as admin kit believe "$id" --reject
+            admin status) && as admin confirm "$id" --reject
 }
 that "a_revoked_kit__goes_on_working" late_work
 has_the_work() { # KEEPER: its shards are of EARLY, LATE and the testimony's file
     only "$1" && restores admin LATE --revoked && is "$(shards "$1")" 3 &&
-        is "$(value "[w['kind'] for w in j['undecided_work']]" admin kit believe)" \
+        is "$(value "[w['kind'] for w in j['undecided_work']]" admin confirm)" \
             "testimony roll roll"
 }
 repaired() {
@@ -96,8 +96,8 @@ added() {
 that "fill__does_the_same" added
 that "the_phrase__works_with_a_later_disk" recovers d
 accepted() {
-    ids=$(value "[','.join(w['id'] for w in j['undecided_work'])]" admin kit believe) &&
-        as admin kit believe "$ids" && restores admin LATE &&
+    ids=$(value "[','.join(w['id'] for w in j['undecided_work'])]" admin confirm) &&
+        as admin confirm "$ids" && restores admin LATE &&
         is "$(value "[j['missing_entries']]" admin status)" 0
 }
 that "a_yes__needs_only_that_disk" accepted
@@ -131,9 +131,10 @@ seizure() { # FOLDER: the disks that have the seizure are lost, but the trustee 
 }
 settles() {
     as bo approve "$motion" --yes &&
-        is "$(value "sorted(w['kind'] for w in j['work'])" reza motion settle --undo 0)" \
+        is "$(value "sorted(w['kind'] for w in j['work'])" reza motion settle --dry-run)" \
             "invitation invitation invitation locker revocation revocation" &&
-        is "$(value "[len(j['undecided_work'])]" reza kit believe)" 0 &&
+        rejecting 0 as reza motion settle &&
+        is "$(value "[len(j['undecided_work'])]" reza confirm)" 0 &&
         fails 5 "already blocked" as reza person revoke ed &&
         fails 5 "already blocked" as reza kit revoke cam &&
         fails 0 camera-2 as reza locker list

@@ -106,13 +106,13 @@ one_share() { # in each production
     done
 }
 that "a_share__is_one_file" one_share
-id=$(as ed --json --production film open camera --reason x | python3 -c \
+id=$(as ed --json --production film unlock camera --reason x | python3 -c \
     'import json, sys; print(json.load(sys.stdin)["request"])')
 that "the_share__still_answers" as ana --production film approve "$id" --yes
 
 # --- a locker that was opened, and a request made by hand, change with the rest
 that "approve__of_a_second" as bo --production film approve "$id" --yes
-that "open__opens" as ed --production film open camera
+that "open__opens" as ed --production film unlock camera
 small_card card
 that "offload__brings_a_card" as cap offload card --kit cam.kit --to camera --roll A001
 that "passphrase_change__with_an_open_locker" change ed old old

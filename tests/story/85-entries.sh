@@ -15,7 +15,7 @@ that "offload__brings_a_card" as cap offload card --kit cam.kit --to camera --ro
 id=$(asks ed camera "the reason that is written down")
 that "approve__of_one" as ana approve "$id" --yes
 that "approve__of_another" as cy approve "$id" --yes
-that "open__opens" as ed open camera
+that "open__opens" as ed unlock camera
 
 # --- listed: all of it, for every member
 entry() { # WHO KIND: the ID of the newest of that kind
@@ -215,7 +215,7 @@ fi
 sed -n 's/^care [^ ]* \(AGE-SECRET-KEY-1[0-9A-Z]*\)$/\1/p' homes/ed/productions/film/vault.txt >care
 keys() { # name keys and tag keys of all sessions, from what the keepers hold (session.md)
     find keepers/1 -path '*/s/*' -type f | while read -r slip; do
-        "$SAFELIGHT" unseal -i care "$slip" 2>.heard >.slip
+        "$SAFELIGHT" decrypt -i care "$slip" 2>.heard >.slip
         python3 -c 'import sys
 slip = open(".slip", "rb").read()
 at = slip.find(b"SLSESS\n\0")

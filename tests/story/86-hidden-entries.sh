@@ -20,7 +20,7 @@ id=$(asks ed camera "the cut")
 that "requests__shows_it" says "the cut" as ana requests
 cp -a keepers asked
 that "approve__of_one" as ana approve "$id" --yes
-exits 6 "open__waits" as ed open camera
+exits 6 "open__waits" as ed unlock camera
 cp -a keepers whole
 answered() { # the keepers' slips that came with the answer, and with it alone
     (cd whole && find . -path '*/s/*' -type f) | while read -r slip; do
@@ -66,7 +66,7 @@ again
 # --- all of them turn the journal back
 for n in 1 2 3 4 5; do hide $n; done
 that "the_trustees_memory__finds_it_out" says "$gone" as ana requests
-that "the_editors_memory__finds_it_out" fails 2 "$gone" as ed open camera
+that "the_editors_memory__finds_it_out" fails 2 "$gone" as ed unlock camera
 that "status__counts_what_is_missing" counts ed missing_entries -gt 0
 for verb in "ls" "entry list" "locker list" "status"; do
     # shellcheck disable=SC2086 # a verb and its word
@@ -85,7 +85,7 @@ again
 
 that "all__is_as_it_was" counts ed missing_entries -eq 0
 that "a_second_consent__is_given" as cy approve "$id" --yes
-that "open__opens" says "is unlocked here" as ed open camera
+that "open__opens" says "is unlocked here" as ed unlock camera
 that "restore__brings_it_back" as ed restore camera/A001 "$work/back"
 that "it__is_the_card" same card back
 

@@ -47,7 +47,7 @@ that "invite__wrote_nothing_then" test ! -e cards/fay.invite
 id=$(asks maker sound "to grant it")
 that "approve__of_one" as ana approve "$id" --yes
 that "approve__of_another" as bo approve "$id" --yes
-that "open__opens_it_for_the_maker" says "is unlocked here" as maker open sound
+that "open__opens_it_for_the_maker" says "is unlocked here" as maker unlock sound
 that "invite__grants_what_is_open_here" as maker invite cards/fay.card --grant sound
 that "locker_close__forgets_it_at_the_makers" as maker locker close sound
 exits 5 "the_maker__restores_nothing_then" as maker restore sound/S001 "$work/no"

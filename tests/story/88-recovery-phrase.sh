@@ -38,7 +38,7 @@ that "it__is_the_same_key" is "$(as ed person show cards/ed-2.card | grep recipi
     "$(as ed person show cards/ed.card | grep recipient)"
 that "a_trustee__answers_it" says "is a member of this production" as ana invite cards/ed-2.card
 that "the_editor__is_back" says "trustees are ana, bo and cy" as ed person accept cards/ed-2.invite
-that "the_editor__asks_as_before" as ed open camera --reason "the cut"
+that "the_editor__asks_as_before" as ed unlock camera --reason "the cut"
 
 # --- Typing is hidden at this question, so nobody would notice a capital letter.
 answers_with_a_capital() {

@@ -28,7 +28,7 @@ stays_whole() {
 that "the_story__has_a_production" setup
 that "code__stays_whole_in_a_result" stays_whole "$code" invite ed.card
 that "code__stays_whole_in_a_question" stays_whole "$code" --home ed person accept ed.invite
-that "fingerprint__stays_whole" stays_whole '( [0-9a-f]{4}){8}' voice --mine --out signers
+that "fingerprint__stays_whole" stays_whole '( [0-9a-f]{4}){8}' signers --mine --out signers
 that "recovery_phrase__stays_whole" stays_whole '[0-9]+\. [a-z]+ [0-9]+' person words
 
 # Even six words of three letters do not fit into 24 columns.

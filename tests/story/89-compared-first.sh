@@ -71,7 +71,7 @@ that "trustee_accept__does_not_ask_without_a_terminal" setsid "$SAFELIGHT" --hom
     trustee accept cards/bo.invite
 that "person_accept__said_no_to_leaves_nothing" leaves_all 'no\r' ed person accept cards/ed.invite
 that "person_accept__goes_on_with_the_same_words" typing 'yes\r' ed person accept cards/ed.invite
-that "the_editor__asks" as ed open camera --reason "the cut"
+that "the_editor__asks" as ed unlock camera --reason "the cut"
 that "person_list__has_no_words_once_the_editor_wrote" is "$(words_for ed)" ""
 
 # --- an address that came later

@@ -75,7 +75,7 @@ that "health__is_good_after_the_repair" health_is good none "h['may_be_lost'] ==
 
 echo "what I saw" >text.txt
 find keepers/1 keepers/2 -type f >before.txt
-that "the_story__has_a_statement" leaves 0 abroad record add text.txt --to sound
+that "the_story__has_a_statement" leaves 0 abroad testimony add text.txt --to sound
 statement=$(find keepers/1 keepers/2 -type f | grep -vxFf before.txt)
 # shellcheck disable=SC2086 # a list of files
 rot $statement
@@ -86,7 +86,7 @@ that "repair__copies_it" leaves 0 abroad repair
 forge() {
     sed -n 's/^care [^ ]* //p' abroad/productions/*/vault.txt >journal.key
     for file in keepers/4/*/s/*/*; do
-        "$SAFELIGHT" unseal -i journal.key <"$file" >"entry.${file##*/}" || return 1
+        "$SAFELIGHT" decrypt -i journal.key <"$file" >"entry.${file##*/}" || return 1
     done
     python3 "$SL_SOURCE/tests/story/forge_shard.py" keepers/4/*/f/*/* entry.*
 }
@@ -120,7 +120,7 @@ find keepers/[12] -type f | grep -vxFf before.txt | xargs rm -f
 # shellcheck disable=SC2046 # a list of files
 rot $(find keepers/[34] -type f -path '*/f/*' | grep -vxFf before.txt)
 that "health__waits_for_a_decision" health_is weak decide
-that "the_roll__is_rejected" leaves 0 abroad kit believe --reject \
-    "$(abroad kit believe | grep -owE '[0-9a-f]{32}')"
+that "the_roll__is_rejected" leaves 0 abroad confirm --reject \
+    "$(abroad confirm --verbose | grep -owE '[0-9a-f]{32}')"
 that "repair__is_not_spoilt_by_it" leaves 0 abroad repair
 the_end

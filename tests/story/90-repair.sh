@@ -57,7 +57,7 @@ that lost__gives_it_up ends_with 0 "health: good" --lost camera/A001
 find keepers -type f >before.txt
 echo "what I saw" >text.txt
 statement_is_lost() {
-    abroad record add text.txt --to sound && abroad status &&
+    abroad testimony add text.txt --to sound && abroad status &&
         find keepers -type f | grep -vxFf before.txt | xargs rm -f
 }
 exits 5 lost_entries__is_refused_if_none_is_lost abroad repair --lost-entries

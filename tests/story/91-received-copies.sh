@@ -34,9 +34,9 @@ set_up() {
         person ed && as maker invite ed.card --grant camera &&
         as maker person words --way-back && on_paper maker >paper &&
         echo "They came at night." >text &&
-        id=$(as maker record add text --to camera 2>/dev/null |
+        id=$(as maker testimony add text --to camera 2>/dev/null |
             grep -oE '[0-9a-f]{12}' | head -n 1) &&
-        as maker record sort "$id" --heard self --may court &&
+        as maker testimony sort "$id" --heard self --may court &&
         cp -a keepers early && clone maker old && stores maker A001 &&
         as maker send --parcels parcels
 }
@@ -84,7 +84,7 @@ that the_recovered_key__restores reads back
 that the_phrase__works_with_the_copy from_paper paper lost --keeper to
 that that_key__restores_too reads lost
 that seized__needs_a_real_keeper fails 6 "does not count as one" as back seized ed
-exports() { as "$1" record export --for court --out export; }
+exports() { as "$1" testimony export --for court --out export; }
 that export__counts_no_answer fails 6 "no keeper answers" exports back
 for name in a b c; do as lost keeper lost "$name" >/dev/null 2>&1; done
 that export__counts_none_after_keeper_lost fails 6 "no keeper answers" exports lost

@@ -71,7 +71,7 @@ rm -rf keepers/1 keepers/2 keepers/3
 id=$(asks ed camera "after a raid")
 that "approve__of_one" as ana approve "$id" --yes
 that "approve__of_another" as cy approve "$id" --yes
-that "open__opens" as ed open camera
+that "open__opens" as ed unlock camera
 restored() { as ed restore camera/A001 back && same card back; }
 that "restore__through_the_new_keeper" restored
 that "check__by_name_now" fails 7 "not yet safe" as ed check A001

@@ -112,7 +112,7 @@ def ask(*args):
 for name in (verb["name"] for verb in json.loads(ask("help", "--json"))["verbs"]):
     if "--dry-run" in (text := ask(name, "--help")):
         forms = text.split("usage:")[1].split("\n\n")[0].split("safelight ")[1:]
-        print(forms[0].split()[0])  # A second name shows the help of the first.
+        print(forms[0].split()[0])
         for form in forms:
             if "--dry-run" in form:
                 print(re.match(r"\S+( [a-z][a-z-]*)?", form)[0])
@@ -179,7 +179,6 @@ $page maker testimony page --locker camera --out tell.html
 0 bo trustee accept cards/bo.invite --out bo.ack
 0 maker acks bo.ack
 0 maker kit list
-0 maker kit believe
 0 maker locker list
 0 maker locker new sound
 0 maker kit sound --out sound.kit --name sound --new-no-passphrase

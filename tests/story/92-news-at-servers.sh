@@ -59,7 +59,7 @@ set_up() {
         as maker invite cards/friend.card --grant camera &&
         as friend person accept cards/friend.invite --yes &&
         allow often && allow first && allow early && allow late &&
-        reads friend && cp -a homes/friend homes/unaware && as maker voice --out festivals &&
+        reads friend && cp -a homes/friend homes/unaware && as maker signers --out festivals &&
         mkdir night && echo film >night/night.mp4
 }
 that "the_story__has_three_disks" set_up

@@ -27,7 +27,7 @@ join() { # WHO
 }
 unlock() { # WHO LOCKER
     id=$(asks "$1" "$2" "the cut") && as ana approve "$id" --yes && as bo approve "$id" --yes &&
-        as "$1" open "$2"
+        as "$1" unlock "$2"
 }
 shoot() { # ROLL: the crew's command never changes
     clip "$1/CLIP/$1C001.MXF" "$2" &&
@@ -65,7 +65,7 @@ reads_nothing_new() {
     for what in camera/A002 camera-2/A002 camera-2 A002C001.MXF; do
         ! as ed restore "$what" stolen-2 --revoked || return 1
     done
-    [ ! -e stolen-2 ] && ! as ed open camera-2 --reason "let me in"
+    [ ! -e stolen-2 ] && ! as ed unlock camera-2 --reason "let me in"
 }
 that "the_seized_home__reads_no_new_card" reads_nothing_new
 

@@ -69,7 +69,7 @@ all stop
 that "approve__needs_a_keeper_to_find_the_request" fails 6 "" as bo approve "$id" --yes
 all start
 that "approve__of_another" as bo approve "$id" --yes
-that "open__opens_it" says "is unlocked here" as ed open camera
+that "open__opens_it" says "is unlocked here" as ed unlock camera
 
 # --- a letter for the trustees, while no daemon takes an entry of who may not write
 withhold() {
@@ -89,21 +89,21 @@ give_back() {
 }
 echo 'We show the film.' >letter.txt
 echo 'We show it again.' >second.txt
-that "voice__is_made" as maker voice --out filed
-that "say__asks_the_trustees" says "are asked" as maker say letter.txt
+that "voice__is_made" as maker signers --out filed
+that "say__asks_the_trustees" says "are asked" as maker sign letter.txt
 id=$(sha256sum letter.txt | cut -c-12)
 that "the_keepers__take_no_entries" withhold
 that "approve__of_a_letter_says_that_it_reached_nobody" fails 6 "has not reached any keeper yet" \
     as ana approve "$id" --yes
 that "approve__offers_the_signature_by_hand" said_too "--out TEXT.1.sig"
 that "say__tells_that_nobody_was_asked" fails 6 "has not reached any keeper yet" \
-    as ed say second.txt
+    as ed sign second.txt
 that "say__does_not_claim_it" sh -c '! grep "are asked" .heard'
 that "the_keepers__take_entries_again" give_back
-that "say__has_no_word_of_hers" fails 6 "0 of the 2" as maker say letter.txt
+that "say__has_no_word_of_hers" fails 6 "0 of the 2" as maker sign letter.txt
 that "send__brings_it" as ana send
-that "say__has_her_word_then" fails 6 "1 of the 2" as maker say letter.txt
-that "say__has_asked_meanwhile" fails 6 "0 of the 2" as ed say second.txt
+that "say__has_her_word_then" fails 6 "1 of the 2" as maker sign letter.txt
+that "say__has_asked_meanwhile" fails 6 "0 of the 2" as ed sign second.txt
 
 # --- a production whose people were invited before there was such a right
 older() { # none of the three lets anybody add entries: another hash stands there

@@ -18,7 +18,7 @@ from typing import Any
 WORK = pathlib.Path.cwd()
 COPY = WORK / "a copy"
 SCRIPT = os.environ["SL_SOURCE"] + "/src/jobs/testimony/check.sh"
-PROGRAM = [os.environ["SAFELIGHT"], "record", "verify"]
+PROGRAM = [os.environ["SAFELIGHT"], "testimony", "verify"]
 TOOLS = "sh openssl cat cmp cut dd dirname grep mkdir od rm sed sort tail tr wc"  # no date
 ENV = {"PATH": str(WORK / "tools"), "ROOTS": "tsa/root.pem", "SSL_CERT_FILE": "/nonexistent",
        "TMPDIR": str(WORK)}

@@ -101,7 +101,7 @@ def handed_over(*arguments):
     code = run("hand-over", *arguments, "--to=ed.card", "--out=out.age").returncode
     if not os.path.exists("out.age"):
         return code, []
-    plain = run("unseal", "-i", "ed/identity.txt", "out.age", home="ed", check=True).stdout
+    plain = run("decrypt", "-i", "ed/identity.txt", "out.age", home="ed", check=True).stdout
     if len(plain) < tarfile.BLOCKSIZE:
         return code, [plain.decode()]
     with tarfile.open(fileobj=io.BytesIO(plain), encoding="utf-8") as tar:

@@ -61,7 +61,6 @@ COMMANDS = {
     "keeper test": ("", ALL),
     "keeper try": ("missing", NOTHING),
     "kit": ("camera --out new", ALL),
-    "kit believe": (ID, ALL),
     "kit list": ("", ALL),
     "kit revoke": ("NAME", ALL),
     "letter make": ("text.txt --at 2 --out new", ALL),
@@ -80,7 +79,7 @@ COMMANDS = {
     "mhl verify": ("--roll A card", ALL),
     "motion": ("", ALL),
     "motion maker": ("ana.card", ALL),
-    "motion settle": ("--undo 0", ALL),
+    "motion settle": ("--reply none", ALL),
     "motion show": (ID, ALL),
     "motion trustees": ("ana.card bo.card --quorum 2", ALL),
     "mount": ("k3", ALL),
@@ -136,9 +135,6 @@ COMMANDS = {
     "version": ("", NOTHING),
     "web": ("missing", NOTHING),  # opens no key: tests/web/ checks what it passes on
 }
-# `record`, the second name of `testimony`, lists the same subcommands.
-COMMANDS |= {name.replace("testimony", "record"): row for name, row in COMMANDS.items()}
-UNLISTED = {"kit believe"}  # another name of `confirm`, without a usage line
 # An option, what it selects, a value that cannot work, what the error says, its variables.
 SELECTING: list[tuple[str, str, str, str, list[str]]] = [
     ("--home", HOME, "/dev/null/wrong-home", "wrong-home", ["SAFELIGHT_HOME"]),
@@ -200,13 +196,13 @@ def prepare() -> None:
          "--new-no-passphrase")
     must("--home", "locked", "--passphrase-file", "pass", "setup", "start", "next", "--situation",
          "alone")
-    must("--passphrase-file", "pass", "seal", "-p", "-o", "sealed.age", "text.txt")
+    must("--passphrase-file", "pass", "encrypt", "-p", "-o", "sealed.age", "text.txt")
     with open("names/LETTER.txt", "w", encoding="utf-8") as file:
         file.write(f"Sign.\n# printed with 2 names or more: {card['recipient']}\n")
     for name in "one", "two":
         with open("plain", "w", encoding="utf-8") as file:
             file.write(name.ljust(2048))
-        must("seal", "-r", card["recipient"], "-o", f"names/{name}", "plain")
+        must("encrypt", "-r", card["recipient"], "-o", f"names/{name}", "plain")
 
 
 def faults_of(command: str) -> Iterator[str]:
@@ -242,7 +238,7 @@ def main() -> bool:
     tried = {row[0] for row in SELECTING} | {word.split("=")[0] for word in OTHERS + ENDING}
     results: dict[str, list[str]] = {
         "every_common_option__is_tried": sorted(listed ^ tried),
-        "every_command__is_tried": sorted((commands_of_the_program() | UNLISTED) ^ set(COMMANDS))}
+        "every_command__is_tried": sorted(commands_of_the_program() ^ set(COMMANDS))}
     if not os.environ.get("SL_SHORT"):
         prepare()
         for command in COMMANDS:

@@ -23,13 +23,8 @@ def load(name):
 
 
 def command_of(verb):
-    """Returns the schema's name for either name of a command, or "" for an unknown command."""
-    names = sorted(path.stem for path in SCHEMAS.glob("*.json"))
-    if verb in names:
-        return verb
-    return next((name for name in names
-                 if verb in load(name).get("properties", {}).get("verb", {}).get("examples", ())),
-                "")
+    """Returns the schema's name for a command, or "" for an unknown command."""
+    return verb if (SCHEMAS / f"{verb}.json").exists() else ""
 
 
 def parts_of(schema, file, what):

@@ -82,7 +82,19 @@ from_paper() {
 
 # asks WHO LOCKER REASON: a request in the journal; its ID
 asks() {
-    as "$1" --json open "$2" --reason "$3" >.asked 2>.asking && field request .asked
+    as "$1" --json unlock "$2" --reason "$3" >.asked 2>.asking && field request .asked
+}
+
+# rejecting COUNT COMMAND...: a revocation with No for the first COUNT items of the key's work, and
+# Yes for the others
+rejecting() {
+    rejected_items=$1
+    shift
+    work_answers=$("$@" --dry-run --json 2>/dev/null </dev/null | python3 -c 'import json, sys
+print(*(item["id"] + ("=no" if place < int(sys.argv[1]) else "=yes")
+        for place, item in enumerate(json.load(sys.stdin).get("work", []))), "other=unsure",
+      sep=",")' "$rejected_items")
+    "$@" --answer "$work_answers"
 }
 
 # fails CODE TEXT COMMAND...: it ends with that code and says that text, wherever lines break

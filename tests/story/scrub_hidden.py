@@ -304,11 +304,11 @@ def export__names_what_it_leaves_out() -> None:
     keepers = (f"--keeper {name}={os.path.abspath(tempfile.mkdtemp(dir='.'))},device={name}"
                for name in ("one", "two"))
     safelight(f"init case {' '.join(keepers)} --need 1 --no-passphrase --locker notes")
-    safelight("record add text.txt unclear.m4a disguised.m4a")
+    safelight("testimony add text.txt unclear.m4a disguised.m4a")
     told, = json.loads(safelight("--json record list").stdout)["told"]
-    safelight(f"record sort {told['id']} --date 2020-01-01 --act threat-family --who A "
+    safelight(f"testimony sort {told['id']} --date 2020-01-01 --act threat-family --who A "
               "--heard self --summary summary.txt --may fund,files")
-    warnings = " ".join(safelight("record export --for fund --files --out fund").stderr.split())
+    warnings = " ".join(safelight("testimony export --for fund --files --out fund").stderr.split())
     assert re.search(r"'1.m4a' of testimony \w+ is not exported.*which sound track",
                      warnings), warnings
     assert re.search(r"'2.m4a' of testimony \w+: only sound track 2", warnings), warnings

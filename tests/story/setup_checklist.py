@@ -81,7 +81,7 @@ def accept(name, call=True):
 
 def join_and_ask(name):
     run(name, f"person accept {send(name)} --yes")
-    run(name, f"open camera --reason cut --out {name}.request")
+    run(name, f"unlock camera --reason cut --out {name}.request")
     assert taken(name + ".request") == [("request", name, False)]
 
 
@@ -123,7 +123,7 @@ def two_silent_trustees__do_not_keep_the_editor_from_the_film():
         for again in False, True:
             assert taken("saved.eml") == [("acceptance", name, again), ("answer", name, again)]
     assert [row("eddie")["next"], row("sara")["next"]] == ["send-answers", "make-kit"]
-    run("eddie", "open camera --in " + send("eddie"))
+    run("eddie", "unlock camera --in " + send("eddie"))
     kit()
     offload()
     restores("eddie")
@@ -149,7 +149,7 @@ def without_the_calls__nothing_is_encrypted_and_no_second_home_is_made():
     for command in ("offload anahita --to camera --roll A",
                     "home abroad --out copy --new-no-passphrase",
                     "person words --way-back", "invite --me --out me",
-                    "record page --locker camera --out tell.html"):
+                    "testimony page --locker camera --out tell.html"):
         run("director", command, "setup-hold")
     setup("close", "not-ready")
     setup("confirm cyrus")
@@ -245,7 +245,7 @@ def only_confirmed_and_unrevoked_editors__are_forwarded():
     run("anahita", "approve --in anahita.txt --yes --out answer")
     setup("take answer", "whose-file")
     setup("take answer --for anahita")
-    assert run("eddie", "open camera --in " + send("eddie"))["open"]
+    assert run("eddie", "unlock camera --in " + send("eddie"))["open"]
 
 
 @CASES.append

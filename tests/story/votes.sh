@@ -16,11 +16,11 @@ all_approve() {
     for approver in "$@"; do as "$approver" approve "$approved" --yes || return 1; done
 }
 
-# motion WHO ARGUMENT...: proposes `order ARGUMENT...`; its ID
+# motion WHO ARGUMENT...: proposes `motion ARGUMENT...`; its ID
 motion() {
     proposer=$1
     shift
-    as "$proposer" --json order "$@" >.motion 2>.proposing
+    as "$proposer" --json motion "$@" >.motion 2>.proposing
     field order .motion
 }
 
@@ -47,7 +47,7 @@ replace_trustees() {
 opens() {
     asker=$1 locker=$2
     shift 2
-    all_approve "$(asks "$asker" "$locker" "the cut")" "$@" && as "$asker" open "$locker"
+    all_approve "$(asks "$asker" "$locker" "the cut")" "$@" && as "$asker" unlock "$locker"
 }
 
 tiny_card() { mkdir -p "$1/XDROOT/Clip" && head -c 5000 /dev/urandom >"$1/XDROOT/Clip/C1.MXF"; }
@@ -62,8 +62,8 @@ signed_letter() {
     writer=$1 signers=$2/VOICE.txt letter=$(mktemp letter-XXXXXX.txt)
     shift 2
     echo "We go on: $letter" >"$letter"
-    as "$writer" say "$letter" && all_approve "$(id_of "$letter")" "$@" &&
-        as "$writer" say "$letter" && "$SAFELIGHT" release check "$letter" --voice "$signers"
+    as "$writer" sign "$letter" && all_approve "$(id_of "$letter")" "$@" &&
+        as "$writer" sign "$letter" && "$SAFELIGHT" release check "$letter" --voice "$signers"
 }
 
 # small_production: ana, bo and cy, of whom two open a locker and cy has not accepted yet; an

@@ -85,7 +85,7 @@ def text_and_dates(w):
 def unavailable(w):
     before = set(w.folder.glob("[EFHK]/**/*"))
     offload = ["offload", "K:\\", "--to=camera", "--roll", "A002"]
-    for command in (["keep", "serve"], ["mount", "K:\\"], ["record", "date"],
+    for command in (["keep", "serve"], ["mount", "K:\\"], ["testimony", "date"],
                     [*offload, "--clear"], [*offload, "--proxies"],
                     ["keeper", "add", "far=davs://127.0.0.1:1/film"]):
         done = w.run(*HOME, "--json", *command, env={"LANGUAGE": "fr"})
@@ -100,23 +100,24 @@ def timestamps(w):
     folder = w.drive("T")
     (folder / "text").write_text("A summons came.\n")
     added = re.search(r'"id":"(\w+)"',
-                      linux(w, "--json", "record", "add", folder / "text", "--to=camera").out)[1]
-    linux(w, "record", "sort", added, "--summary", folder / "text", "--heard=self", "--may=court")
+                      linux(w, "--json", "testimony", "add", folder / "text", "--to=camera").out)[1]
+    linux(w, "testimony", "sort", added, "--summary", folder / "text", "--heard=self",
+          "--may=court")
     server = w.spawn([sys.executable, TOP / "tests/servers/timestamp_authority.py", folder,
                       "berg", "tal"], stdin=subprocess.PIPE)
     while not (folder / "authorities").exists() and server.poll() is None:
         time.sleep(0.05)
     shutil.copy(folder / "authorities", w.folder / "H/home")
-    linux(w, "record", "date")
-    linux(w, "record", "export", "--for=court", "--out", folder / "court")
-    ours = w.run("record", "verify", "T:\\court", env={"ROOTS": "T:\\root.pem"})
-    theirs = linux(w, "record", "verify", folder / "court", env={"ROOTS": f"{folder}/root.pem"})
+    linux(w, "testimony", "date")
+    linux(w, "testimony", "export", "--for=court", "--out", folder / "court")
+    ours = w.run("testimony", "verify", "T:\\court", env={"ROOTS": "T:\\root.pem"})
+    theirs = linux(w, "testimony", "verify", folder / "court", env={"ROOTS": f"{folder}/root.pem"})
     check(ours.code == 0 and lines(ours) == lines(theirs), "verifies timestamps",
           f"{ours}\n{theirs}")
     (w.stick / "usr/local/ssl").mkdir(parents=True)
     shutil.copy(folder / "root.pem", w.stick / "usr/local/ssl/cert.pem")
-    ours = w.run("record", "verify", "T:\\court")
-    theirs = w.linux("record", "verify", folder / "court")
+    ours = w.run("testimony", "verify", "T:\\court")
+    theirs = w.linux("testimony", "verify", folder / "court")
     check(ours.code == 4 and lines(ours) == lines(theirs), "  and trusts no root on the stick",
           f"{ours}\n{theirs}")
 

@@ -42,13 +42,13 @@ def trustees(w):
     exits(5, "the editor cannot restore yet", run("ed", "restore", "camera/A001", "back"))
 
     reason = 'E:\\cut "two" از /media/E/x\\'
-    must(run("ed", "open", "camera", "--reason", reason), 0, 6)
+    must(run("ed", "unlock", "camera", "--reason", reason), 0, 6)
     request = run("ana", "requests", "--json").json["requests"][0]
     check(request["reason"] == reason, "a reason arrives as it was typed", request)
     check("از /media/E/x" in run("ana", "requests").out, "  and is not shown as a path")
     for who in names[:2]:
         must(run(who, "approve", request["request"], "--yes"))
-    exits(0, "two trustees unlock the locker", run("ed", "open", "camera"))
+    exits(0, "two trustees unlock the locker", run("ed", "unlock", "camera"))
     must(run("ed", "restore", "camera/A001", "back"))
     same(card, w.stick / "back", "the editor restores the card")
 
@@ -62,16 +62,17 @@ def record(w):
                       "berg", "tal"], stdin=subprocess.PIPE)
     linux(*init_arguments(w, linux=True), "--no-passphrase")
     (w.stick / "text.txt").write_text("They took the disks.\n")
-    added = must(w.run("record", "add", "S:\\text.txt", "--to=camera", "--json"),
+    added = must(w.run("testimony", "add", "S:\\text.txt", "--to=camera", "--json"),
                  0, 7).json["told"][0]["id"]
-    exits(0, "the exe sorts a testimony", w.run("record", "sort", added, "--summary", ".\\text.txt",
-                                                "--heard", "self", "--may", "court"))
+    exits(0, "the exe sorts a testimony",
+          w.run("testimony", "sort", added, "--summary", ".\\text.txt",
+                "--heard", "self", "--may", "court"))
     while not (tsa / "authorities").exists() and server.poll() is None:
         time.sleep(0.1)
     shutil.copy(tsa / "authorities", w.stick / "safelight-home")
-    linux("record", "date")
-    linux("record", "export", "--for", "court", "--out", "court")
-    verify = "record", "verify", "S:\\court\\", "--roots", "T:\\root.pem"
+    linux("testimony", "date")
+    linux("testimony", "export", "--for", "court", "--out", "court")
+    verify = "testimony", "verify", "S:\\court\\", "--roots", "T:\\root.pem"
     exits(0, "the exe verifies an export and its timestamps", w.run(*verify))
     for file in (w.stick / "court").rglob("*.txt"):
         file.write_bytes(file.read_bytes().replace(b"took", b"left"))

@@ -42,9 +42,10 @@ for release in "format-1", "c955554", "58d9246":
                  for p in (top / "back").rglob("*") if p.is_file()}
         check(wanted and wanted <= found, "  with every checksum", wanted - found)
         if release == "58d9246":
-            texts = [t["text"].strip() for t in run("ed", "record", "list", "--json").json["told"]]
+            texts = [t["text"].strip()
+                     for t in run("ed", "testimony", "list", "--json").json["told"]]
             check((top / "told-on-set.txt").read_text().strip() in texts, "  reads the record")
-            must(run("ed", "open", "sound", "--reason", "the mix"))
+            must(run("ed", "unlock", "sound", "--reason", "the mix"))
             trustees = "mina", "ana2"
         else:
             exits(0, "  verifies a release",
@@ -55,5 +56,5 @@ for release in "format-1", "c955554", "58d9246":
             requests = run(who, "requests", "--json").json["requests"]
             must(run(who, "approve", "--yes",
                      next(r["request"] for r in requests if r["locker"] == "sound")))
-        exits(0, "  unlocks a locker with its trustees", run("ed", "open", "sound"))
+        exits(0, "  unlocks a locker with its trustees", run("ed", "unlock", "sound"))
 finish()

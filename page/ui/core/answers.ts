@@ -19,7 +19,6 @@ export interface Answer {
     error_message?: Message;
     warning_messages?: Message[];
     /** Only from a job that makes a kit or an invitation. */
-    needs_version?: string;
     /** The HTTP status with which the host refused the job. */
     status?: number;
     crash?: string;

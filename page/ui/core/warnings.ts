@@ -32,30 +32,20 @@ const NEWS_KINDS = [...REPORTED_ONCE, ...WITHOUT_SCREEN];
 const news = sessionState(() => ({ seen: new Set<string>(), unread: [] as Message[] }));
 
 /** Prefers the answer of a run, which has room for more warnings than the host keeps. */
-function allWarningsOf(from: Source): Message[] {
+export function warningsOf(from: Source): Message[] {
     if (from === undefined || !("errand" in from))
         return from?.warning_messages ?? [];
     const answer = from.card ? undefined : session.answers.get(from.run); // It covers all cards.
     return answer?.warning_messages ?? from.warnings.map((line) => answerOf<Message>(line));
 }
 
-/** Leaves out those that only scripts need, such as that a disk is away. */
-export function warningsOf(from: Source): Message[] {
-    return allWarningsOf(from).filter((message) => !message.values?.routine);
-}
-
 function countOmitted(from: Source) {
     return from !== undefined && "errand" in from
-        ? from.warnings.length + from.warnings_omitted - allWarningsOf(from).length : 0;
+        ? from.warnings.length + from.warnings_omitted - warningsOf(from).length : 0;
 }
 
 export function warnedOf(from: Source, ...kinds: string[]) {
     return warningsOf(from).some((message) => hasKind(message, ...kinds));
-}
-
-/** Even if the message is not for people. */
-export function reported(from: Source, kind: string) {
-    return allWarningsOf(from).some((message) => hasKind(message, kind));
 }
 
 export function warningsAbout(from: Source, keeper: string) {

@@ -129,7 +129,7 @@ function libraryHead(library: Library) {
 /** The player and the pictures have jobs that give no answer while the library is open. */
 function noteKeeperWarning({ warnings }: Library, line: string) {
     const message = answerOf<Message>(line), keeper = message.values?.keeper;
-    if (keeper !== undefined && !message.values?.routine &&
+    if (keeper !== undefined &&
         !warnings.some((one) => one.kind === message.kind && one.values?.keeper === keeper))
         warnings.push(message);
 }

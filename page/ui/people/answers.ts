@@ -241,7 +241,7 @@ export interface PeopleAnswers extends
     Record<KitJob | "reply" | "reply-again" | "grant" | "acceptance-file" |
         "replace-locker" | "confirm-locker" | "mail-reply" | "mail-forget", Answer> {
     "way-back": { way_back_lacking?: string[] };
-    "people": { people?: ListedPerson[] };
+    "people": { people?: ListedPerson[], untrusted_entries?: number };
     "kits": { kits?: ListedKit[] };
     "mail-state": MailState;
     "requests": { requests?: LockerRequest[], texts?: TextToSign[], orders?: Motion[] };

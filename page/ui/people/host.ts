@@ -31,8 +31,7 @@ export interface TeamHost {
     /** Finds a kit that was just made. */
     noteKit(disk?: Disk): Promise<unknown>;
     /** Makes a kit on this laptop for the replacement of a locker. */
-    newKitHere?(locker: SeizedLocker, holders: Holder[], key: Key):
-        Promise<Key & { needs_version?: string } | undefined>;
+    newKitHere?(locker: SeizedLocker, holders: Holder[], key: Key): Promise<Key | undefined>;
     showPages?(): Promise<unknown>;
 }
 

@@ -21,7 +21,7 @@ import { copyKey } from "../setup/finish";
 import { oldKitsPassphrase } from "../setup/old_kits_passphrase";
 import { newPassphrase } from "../setup/passphrase";
 import { type KitJob } from "./answers";
-import { explainFailure, neededVersion, tell } from "./parts";
+import { explainFailure, tell } from "./parts";
 import { replaceUnusableLockers } from "./replacement";
 
 /** The fields for {each}. */
@@ -108,7 +108,7 @@ function kitMadeView(name: string, disk: Disk | undefined, made: MadeKit, asked:
             : big(disk ? say(_("It is on the USB stick %s."), disk.name)
                 : say(_("From now on, back up cards with %s."), name + ".kit")),
         warning(_("Give the passphrase by telephone or in person. Never send it with the kit.")),
-        neededVersion(made), asked ? warningNotes(made, "news-lost") : warningNotes(made),
+        asked ? warningNotes(made, "news-lost") : warningNotes(made),
         made.download && button("save", _("Save the file again"), made.download.saveAgain)];
 }
 

@@ -163,13 +163,6 @@ export function explainFailure(title: View, answer: Answer) {
         button("continue", _("Back"), () => done(undefined), "main"), journalNotes(answer)]);
 }
 
-/** For whoever has made a kit or an invitation. */
-export function neededVersion({ needs_version: version }: Partial<Answer>) {
-    return version !== undefined && soft(
-        say(_("Use new kits and invitations with Safelight %s or newer. Older ones cannot read all rolls."),
-            version));
-}
-
 /** An answer, with the file that the job has written if it succeeded. */
 export type WithFile<T> = T & { blob?: Blob };
 

@@ -20,7 +20,7 @@ import { eachField } from "./kit";
 import { motionEffects, motionPeople, motionTitle } from "./motions";
 import {
     askFiles, compareCode, decisionColumns, explainFailure, journalNotes,
-    neededVersion, runForFile, sendFile, tell,
+    runForFile, sendFile, tell,
 } from "./parts";
 import { askGrants, lockersToGrant } from "./team_changes";
 import { type Team } from "./team_state";
@@ -185,7 +185,7 @@ export async function invitePerson(team: Team, file?: Blob) {
     else
         await sendFile("invited", made.blob, ".invite", () => [
             heading(say(_("Send this invitation to %s"), made.alias)),
-            big(_("If they have no keeper, send them a journal file too.")), neededVersion(made)],
+            big(_("If they have no keeper, send them a journal file too."))],
         () => [big(_("Then call them, and read them this code:")), sixNumbers(made),
             inviterCode(made), warningNotes(made)]);
 }

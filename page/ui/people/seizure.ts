@@ -22,7 +22,7 @@ import {
     type Holder, type ListedKit, type ListedPerson, type OldKits, type Seizure,
 } from "./answers";
 import { eachField, makeCrewKit } from "./kit";
-import { decisionColumns, failureBox, neededVersion } from "./parts";
+import { decisionColumns, failureBox } from "./parts";
 import { readLockers } from "./request";
 import { blockedTitle, keptWorkNote, revocationNotes, revocationTitle } from "./revocation";
 import { distinctName, holderRole } from "./roster";
@@ -145,7 +145,7 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
     const footage = replaced.find((one) => one.kit_name === "camera");
     const { keepers = [] } = await loadStatus(key), { newKitHere } = host.team;
     const offersKit = answer.steps.some(({ step }) => step === "new-kit");
-    let kit: Key & { needs_version?: string } | undefined;
+    let kit: Key | undefined;
     const renew = footage && offersKit && newKitHere && (async () => {
         kit = await newKitHere(footage, [...holders.people, ...holders.kits], key);
     });
@@ -160,7 +160,7 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
                 kit ? big(say(_("From now on, back up cards with %s."), kit.name)) : renew &&
                     button("new-kit", _("Make a new kit for this laptop"), () => done(renew),
                         "main"),
-                stepList(answer, holders, keepers, key, done), kit && neededVersion(kit),
+                stepList(answer, holders, keepers, key, done),
                 small(say(_("You find these buttons again under “%s”."), _("Lost or taken?"))),
                 button("read", _("OK"), () => done(BACK))])]);
         if (task === BACK)

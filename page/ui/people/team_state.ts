@@ -13,7 +13,6 @@ import { big, heading } from "../core/parts";
 import { BACK, moment, question } from "../core/screen";
 import { sessionState } from "../core/session";
 import { loadStatus, type Question, type Status } from "../core/status";
-import { reported } from "../core/warnings";
 import { world } from "../core/world";
 import {
     type ListedKit, type ListedPerson, type LockerRequest, type Motion, type OldKits,
@@ -85,8 +84,7 @@ async function withHolders(team: Team, fields: JobFields): Promise<Team> {
     const status = kits.length > 0 && key.lockers.some((one) => one.replaced_by)
         ? await statusForOldKits(key, kits, fields) : undefined;
     host.team.noteOldKits(status ?? {});
-    const work = [...people, ...kits].some((one) => one.revoked) ||
-        reported(persons, "journal-untrusted")
+    const work = [...people, ...kits].some((one) => one.revoked) || persons.untrusted_entries
         ? await run("undecided-work", fields, key) : undefined;
     // Only a former administrator's key adds people, kits and keepers that can get a No.
     const refused = people.some((one) => one.revoked && one.role === "maker")

@@ -15,7 +15,7 @@ import { bytesOf } from "../core/paths";
 import { type Back, BACK, draw, question, type View, within } from "../core/screen";
 import { say } from "../core/text";
 import { appComparison } from "../people/app_comparison";
-import { codeCheck, neededVersion, runForFile } from "../people/parts";
+import { codeCheck, runForFile } from "../people/parts";
 import { type SetupPerson } from "./answers";
 import { openStep, type SetupStep, type StepCard } from "./rows";
 import { changeSetup, peopleWithRole, reloadSetup, runSetup, type Setup } from "./setup";
@@ -59,7 +59,6 @@ async function messageCard(setup: Setup, to: Addressee): Promise<StepCard> {
         made.message),
         to.send === "app" && !blob && big(say(_("Attach the file of this page: %s."), file)),
         to.send === "app" && appComparison(),
-        to.send === "invitation" && neededVersion(made),
         to.send === "kit" && warning(
             _("Hand over the kit. Say its passphrase in a call; never write it in a message.")),
         blob && file.endsWith(".txt") && small(say(_("The file for %1$s is %2$s."), to.name, file)),

@@ -23,7 +23,7 @@ import { unlock } from "../core/unlock";
 import { warningNotes } from "../core/warnings";
 import { type Disk, world } from "../core/world";
 import { eachField, footageLockers, tellNoLockerForKit } from "../people/kit";
-import { neededVersion, tell } from "../people/parts";
+import { tell } from "../people/parts";
 import { writePhrase } from "../people/recovery_phrase";
 import { replaceUnusableLockers } from "../people/replacement";
 import { showSetupStep } from "./alone";
@@ -159,7 +159,7 @@ function showReady(kit: Key, keySticks: Disk[], made: Answer, status?: Status) {
         soft(kit.disk ? _("A kit backs up cards, but cannot read the film.")
             : _("This laptop can now back up cards, but cannot read the backups.")),
         button("on", _("Back up your first card"), () => goTo("backup"), "main large"),
-        warningNotes(made), neededVersion(made)]);
+        warningNotes(made)]);
 }
 
 /** Ends with the new kit open, and every other key closed. */

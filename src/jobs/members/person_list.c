@@ -297,7 +297,7 @@ sl_rc sl_person_list_needs_kit(const struct sl_journal *j, bool *ret, struct sl_
 }
 
 sl_rc sl_person_list(struct sl *sl, const struct sl_home_at *at, sl_person_each *each, void *ctx,
-                     struct sl_err *err)
+                     uint64_t *untrusted_entries, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -310,5 +310,7 @@ sl_rc sl_person_list(struct sl *sl, const struct sl_home_at *at, sl_person_each 
     SL_TRY(sl_journal_list_authors(j, &people, &count, err));
     sl_rc rc = list_people(sl, prod.home, prod.vault, j, people, count, each, ctx, err);
     free(people);
+    if (rc == SL_OK)
+        *untrusted_entries = j->untrusted;
     return rc;
 }

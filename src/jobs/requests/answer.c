@@ -30,30 +30,24 @@
 
 /* ---- finding the request that the user selected ---- */
 
-/* the requests that match a typed prefix, either by hash or by ID */
-struct prefix_matches {
+/* the requests whose hash begins with a typed prefix */
+struct request_search {
+    const char *prefix;
     unsigned count;
     char hash[SL_REQUEST_ID_TEXT];        /* hash of the last match */
     const struct sl_journal_entry *entry; /* entry of the last match, if it can be answered */
 };
 
-struct request_search {
-    const char *prefix;
-    /* `by_id` matches the ID that the request's author chose, which is accepted for
-     * compatibility. */
-    struct prefix_matches by_hash, by_id;
-};
-
-static void note_matching_request(struct prefix_matches *matches, const char *hash,
+static void note_matching_request(struct request_search *search, const char *hash,
                                   const struct sl_journal_entry *entry)
 {
-    if (matches->count == 0 || strcmp(matches->hash, hash) != 0) {
-        matches->count++;
-        matches->entry = NULL;
-        (void)snprintf(matches->hash, sizeof matches->hash, "%s", hash);
+    if (search->count == 0 || strcmp(search->hash, hash) != 0) {
+        search->count++;
+        search->entry = NULL;
+        (void)snprintf(search->hash, sizeof search->hash, "%s", hash);
     }
     if (entry != NULL)
-        matches->entry = entry;
+        search->entry = entry;
 }
 
 static bool starts_with(const char *text, const char *prefix)
@@ -63,14 +57,12 @@ static bool starts_with(const char *text, const char *prefix)
 
 /* A request that this trustee was shown counts as a match even if it has left the journal. Its
  * author may have replaced it with another, and can easily make a short prefix match. */
-static void match_prefix_to_shown_request(void *ctx, const char *hash, const char *id)
+static void match_prefix_to_shown_request(void *ctx, const char *hash)
 {
     struct request_search *search = ctx;
 
     if (starts_with(hash, search->prefix))
-        note_matching_request(&search->by_hash, hash, NULL);
-    if (starts_with(id, search->prefix))
-        note_matching_request(&search->by_id, hash, NULL);
+        note_matching_request(search, hash, NULL);
 }
 
 /* The ID of a text is its SHA-256. */
@@ -82,26 +74,21 @@ static void match_prefix_to_text_entry(const struct sl_journal_entry *e,
     sl_hex_encode((struct sl_view){ e->fields->subject_hash, sizeof e->fields->subject_hash },
                   hash);
     if (starts_with(hash, search->prefix))
-        note_matching_request(&search->by_hash, hash, e);
+        note_matching_request(search, hash, e);
 }
 
-/* An author can choose any ID, so an untrusted request with a matching ID also makes the prefix
- * ambiguous. */
 static void match_prefix_to_request_entry(struct trustee_context *trustee,
                                           const struct sl_journal_entry *e,
                                           struct request_search *search)
 {
-    bool trusted = e->trust == SL_TRUST_YES;
-    char hash[SL_REQUEST_ID_TEXT], id[SL_ID_TEXT];
+    char hash[SL_REQUEST_ID_TEXT];
     struct loaded_request loaded = { 0 };
 
-    if (e->kind == SL_ENTRY_REQUEST && sl_requests_load_entry(trustee, e, &loaded, NULL) == SL_OK) {
+    if (e->kind == SL_ENTRY_REQUEST && e->trust == SL_TRUST_YES &&
+        sl_requests_load_entry(trustee, e, &loaded, NULL) == SL_OK) {
         sl_history_request_hash_hex(&loaded.request, hash);
-        sl_id_text(&loaded.request.id, id);
-        if (trusted && starts_with(hash, search->prefix))
-            note_matching_request(&search->by_hash, hash, e);
-        if (starts_with(id, search->prefix))
-            note_matching_request(&search->by_id, hash, trusted ? e : NULL);
+        if (starts_with(hash, search->prefix))
+            note_matching_request(search, hash, e);
     }
     sl_buf_clear(&loaded.bytes);
 }
@@ -113,10 +100,10 @@ static void match_prefix_to_untrusted_texts(const struct sl_journal *j,
 {
     const struct sl_journal_entry *e = NULL;
 
-    if (search->by_hash.count > 1 || search->by_hash.entry != NULL || search->by_id.entry != NULL)
+    if (search->count > 1 || search->entry != NULL)
         return;
-    if (search->by_hash.count == 1)
-        search->prefix = search->by_hash.hash;
+    if (search->count == 1)
+        search->prefix = search->hash;
     const enum sl_requester_trust worst = strlen(search->prefix) == SL_HEX_LEN(SL_SHA256_BYTES)
                                               ? SL_REQUESTER_REJECTED
                                               : SL_REQUESTER_UNDECIDED;
@@ -141,21 +128,19 @@ static sl_rc find_request_by_id(struct trustee_context *trustee, const char *id,
     while ((text = sl_trusted_next_entry(trustee->journal, SL_ENTRY_TEXT, text)) != NULL)
         match_prefix_to_text_entry(text, &search);
     match_prefix_to_untrusted_texts(trustee->journal, &search);
-    const struct prefix_matches *matches =
-        search.by_hash.count > 0 ? &search.by_hash : &search.by_id;
-    if (matches->count > 1)
+    if (search.count > 1)
         return sl_fail(err, SL_E_USAGE,
                        _("more than one current or earlier request begins with '%s'\n"
                          "  use the id shown by: safelight requests"),
                        id);
-    if (matches->entry == NULL)
+    if (search.entry == NULL)
         return sl_fail_as(
             err, SL_E_MISSING, SL_TAG("request-outdated"),
             _("no request that can be answered begins with '%s'\n  see: safelight requests"), id);
-    loaded->entry = matches->entry;
-    loaded->is_text_to_sign = matches->entry->kind == SL_ENTRY_TEXT;
+    loaded->entry = search.entry;
+    loaded->is_text_to_sign = search.entry->kind == SL_ENTRY_TEXT;
     return loaded->is_text_to_sign ? SL_OK
-                                   : sl_requests_load_entry(trustee, matches->entry, loaded, err);
+                                   : sl_requests_load_entry(trustee, search.entry, loaded, err);
 }
 
 static sl_rc load_request_file(struct trustee_context *trustee, const struct sl_answer_job *job,

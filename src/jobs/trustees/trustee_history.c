@@ -100,14 +100,11 @@ static void report_recorded_request(void *ctx, const uint8_t hash[SL_SHA256_BYTE
                                     struct sl_view record)
 {
     const struct lister *lister = ctx;
-    char hash_hex[SL_REQUEST_ID_TEXT] = "", id[SL_ID_TEXT] = "";
-    const uint8_t *space = record.len > 0 ? memchr(record.at, ' ', record.len) : NULL;
+    char hash_hex[SL_REQUEST_ID_TEXT] = "";
 
+    (void)record;
     sl_hex_encode((struct sl_view){ hash, SL_SHA256_BYTES }, hash_hex);
-    if (space != NULL)
-        (void)snprintf(id, sizeof id, "%.*s", (int)(record.at + record.len - space - 1),
-                       (const char *)space + 1);
-    lister->each(lister->ctx, hash_hex, id);
+    lister->each(lister->ctx, hash_hex);
 }
 
 sl_rc sl_history_list_requests(const struct sl_production *prod, sl_history_each *each, void *ctx,

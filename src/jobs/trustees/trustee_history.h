@@ -30,8 +30,7 @@ sl_rc sl_history_note_shown(const struct sl_production *prod, const struct sl_re
 sl_rc sl_history_get_answer(const struct sl_production *prod, const struct sl_request *r,
                             enum sl_history_answer *ret, struct sl_err *err);
 
-/* Calls `each` for every request that was shown here, with its hash and the ID that its author
- * chose, both in hex. */
-typedef void sl_history_each(void *ctx, const char *hash, const char *id);
+/* Calls `each` for every request that was shown here, with its hash in hex. */
+typedef void sl_history_each(void *ctx, const char *hash);
 sl_rc sl_history_list_requests(const struct sl_production *prod, sl_history_each *each, void *ctx,
                                struct sl_err *err);

@@ -260,7 +260,8 @@ static void default_to_env_passphrase(struct sl_cli *c)
         c->at.from = c->env_passphrase;
 }
 
-void sl_cli_append_option_value(struct sl_cli *c, const struct sl_cli_option *option,
+/* Each list has capacity for as many values as there are arguments. */
+static void append_option_value(struct sl_cli *c, const struct sl_cli_option *option,
                                 const char *value)
 {
     const char **list = c->option_values + (*option->list - c->option_values);
@@ -291,7 +292,7 @@ static sl_rc apply_command_option(struct sl_cli *c, const struct sl_cli_option *
     if (option->text != NULL)
         *option->text = get_optarg_converting_paths(option->name);
     if (option->list != NULL)
-        sl_cli_append_option_value(c, option, get_optarg_converting_paths(option->name));
+        append_option_value(c, option, get_optarg_converting_paths(option->name));
     if (option->number != NULL)
         return sl_cli_parse_number(optarg, option->max, option_name, option->number, err);
     if (option->fd == NULL)

@@ -47,7 +47,6 @@ enum sl_cli_group {
     SL_CLI_KEEPERS,
     SL_CLI_TOOLS,
     SL_CLI_GROUP_COUNT, /* number of groups */
-    SL_CLI_UNLISTED,    /* a second name of a listed command */
 };
 const char *sl_cli_group_title(enum sl_cli_group group);
 
@@ -107,10 +106,6 @@ sl_rc sl_cli_parse_common_options(struct sl_cli *c, struct sl_err *err);
  * after the first option from `options`, which must pass SL_CLI_CHECK_OPTION_TABLE(). */
 sl_rc sl_cli_parse_options_before_command(struct sl_cli *c, const struct sl_cli_option *options,
                                           struct sl_err *err);
-/* Appends a value to a repeatable option. Each list has capacity for as many values as there are
- * arguments. */
-void sl_cli_append_option_value(struct sl_cli *c, const struct sl_cli_option *option,
-                                const char *value);
 
 /* Stores the positional arguments, at least `min` and at most `max`, in ret[]; the rest of ret is
  * unchanged. `usage` describes them for the error message ("CARD"). */

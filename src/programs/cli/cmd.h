@@ -60,8 +60,8 @@ SL_CLI_DECLARE_COMMAND(check_in);
 SL_CLI_DECLARE_COMMAND(passphrase);
 SL_CLI_DECLARE_COMMAND(mhl);
 SL_CLI_DECLARE_COMMAND(scrub);
-SL_CLI_DECLARE_COMMAND(seal);
-SL_CLI_DECLARE_COMMAND(unseal);
+SL_CLI_DECLARE_COMMAND(encrypt);
+SL_CLI_DECLARE_COMMAND(decrypt);
 SL_CLI_DECLARE_COMMAND(help);
 SL_CLI_DECLARE_COMMAND(version);
 
@@ -145,7 +145,6 @@ void sl_cli_print_verification_code(struct sl_cli_out *o, const char *label, con
 void sl_cli_json_verification_code(struct sl_json_writer *writer, const char *key,
                                    const char *code);
 /* These name the version of Safelight that is sure to read a new kit, invitation or key folder. */
-void sl_cli_print_needed_version(struct sl_cli_out *o);
 void sl_cli_needed_version_json(struct sl_json_writer *writer);
 void sl_cli_print_invitation(struct sl_cli_out *o, const struct sl_cli_invitation *invitation);
 /* Prints how to compare verification codes. `call_advice` is a full sentence that says whom to

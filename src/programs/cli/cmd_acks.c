@@ -6,20 +6,17 @@
 #include <stdlib.h>
 
 #include "base/message.h"
-#include "base/user_paths.h"
 #include "cli/cmd.h"
 
 const char *sl_cmd_acks_help(void)
 {
     return _("import trustees' acknowledgements that came as files\n"
              "\n"
-             "usage: safelight acks [--in] FILE...\n"
+             "usage: safelight acks FILE...\n"
              "\n"
              "For the administrator. Each FILE was written by\n"
              "`safelight trustee accept --out FILE` or by `trustee voice`. It is checked, and\n"
-             "then added to the journal in that trustee's name.\n"
-             "\n"
-             "      --in FILE   an acknowledgement (may be repeated)\n");
+             "then added to the journal in that trustee's name.\n");
 }
 
 static void show_imported_acks(struct sl_cli *c, const char *const *files, size_t count,
@@ -60,15 +57,9 @@ sl_rc sl_cmd_acks(struct sl_cli *c, struct sl_err *err)
 {
     const char *const *files = NULL;
     size_t count = 0;
-    const struct sl_cli_option options[] = {
-        { "in", .list = &files, .count = &count },
-        { 0 },
-    };
 
-    SL_TRY(sl_cli_parse_options(c, options, err));
-    for (int i = optind; i < c->argc; i++)
-        sl_cli_append_option_value(c, options, sl_user_path_to_internal(c->argv[i]));
-    if (count == 0)
+    SL_TRY(sl_cli_parse_common_options(c, err));
+    if (sl_cli_get_one_or_more_args(c, "FILE...", &files, &count, NULL) != SL_OK)
         return sl_fail(err, SL_E_USAGE,
                        _("missing argument: the files in which the trustees confirm that they "
                          "accepted their invitations"));

@@ -21,8 +21,6 @@ const char *sl_cmd_check_in_help(void)
              "Nothing happens automatically if you stop checking in: the trustees are asked to\n"
              "decide.\n"
              "\n"
-             "`safelight alive` is another name for this command.\n"
-             "\n"
              "      --dry-run  do not check in; show your check-ins, statements and requests\n"
              "                 for signatures so far\n");
 }

@@ -30,8 +30,6 @@ const char *sl_cmd_confirm_help(void)
              "recognise: a yes is final. If you do not know, press Enter, which changes\n"
              "nothing. Nothing is ever deleted. Other members can read the questions.\n"
              "\n"
-             "`safelight kit believe` is another name for this command.\n"
-             "\n"
              "      --rejected        ask again about what got a no\n"
              "      --reject-all      block all unconfirmed work of this key, now and later\n"
              "      --reject-unknown  the same for all unknown keys\n"
@@ -41,11 +39,10 @@ const char *sl_cmd_confirm_help(void)
              "      --dry-run         show the questions or the work; change nothing\n");
 }
 
-static struct sl_json_writer *begin_json(struct sl_cli *c)
-{
-    return strcmp(c->command, "kit") == 0 ? sl_cli_json_begin_subcommand(&c->out, "kit", "believe")
-                                          : sl_cli_json_begin(&c->out, "confirm");
-}
+struct confirm_args {
+    bool reject, reject_all, reject_unknown, rejected, dry_run;
+    struct sl_cli_reply_options reply;
+};
 
 /* ---- the questions ---- */
 
@@ -94,12 +91,11 @@ sl_rc sl_cli_confirm_ask_new_questions(struct sl_cli_replies *replies, struct sl
     return SL_OK;
 }
 
-/* Scripts that run `kit believe` may read the IDs from its text. */
 static void print_work(struct sl_cli *c, const struct sl_work_list *list)
 {
     const struct sl_cli_work_view view = { .c = c, .list = list, .style = SL_CLI_WORK_IDS };
 
-    if (c->out.verbose || (strcmp(c->command, "kit") == 0 && !sl_cli_can_ask(&c->out)))
+    if (c->out.verbose)
         sl_cli_work_print_items(&view, _("to see everything, add --verbose"));
     if (list->question_count == 0)
         sl_cli_print(&c->out, "%s", _("There is nothing to answer.\n"));
@@ -115,8 +111,7 @@ static void report_limits(struct sl_cli *c, const struct sl_work_reader *reader)
                              (uintmax_t)reader->dropped_entries);
 }
 
-static sl_rc run_questions(struct sl_cli *c, const struct sl_cli_confirm_args *args,
-                           struct sl_err *err)
+static sl_rc run_questions(struct sl_cli *c, const struct confirm_args *args, struct sl_err *err)
 {
     SL_AUTO_CLEAR(work_list) list = { 0 };
     SL_AUTO_CLEAR(cli_replies) replies = { .c = c };
@@ -142,7 +137,7 @@ static sl_rc run_questions(struct sl_cli *c, const struct sl_cli_confirm_args *a
                              args->rejected ? "confirm --rejected" : "confirm");
     report_limits(c, &reader);
 
-    struct sl_json_writer *writer = begin_json(c);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "confirm");
     sl_cli_work_json(writer, args->rejected ? "rejected_work" : "undecided_work", &list, false);
     sl_cli_replies_json(writer, &list);
     sl_cli_work_silent_keepers_json(writer, reader.silent, reader.silent_count);
@@ -256,7 +251,7 @@ static void write_decision_json(const struct decision_run *run, const struct sl_
 {
     static const char *const DECISION_NAMES[] = { "", "accept", "reject", "reject-all",
                                                   "reject-unknown" };
-    struct sl_json_writer *writer = begin_json(run->c);
+    struct sl_json_writer *writer = sl_cli_json_begin(&run->c->out, "confirm");
     const struct sl_work_item first =
         done->work.count > 0 ? done->work.items[0] : (struct sl_work_item){ 0 };
 
@@ -360,8 +355,8 @@ static sl_rc decide_by_ids(struct sl_cli *c, enum sl_decision decision, const ch
 
 /* ---- the command ---- */
 
-sl_rc sl_cli_confirm_run(struct sl_cli *c, const struct sl_cli_confirm_args *args,
-                         const char *const *ids, size_t id_count, struct sl_err *err)
+static sl_rc run_confirm(struct sl_cli *c, const struct confirm_args *args, const char *const *ids,
+                         size_t id_count, struct sl_err *err)
 {
     const enum sl_decision decision = args->reject_unknown ? SL_DECISION_REJECT_UNKNOWN
                                       : args->reject_all   ? SL_DECISION_REJECT_KEY
@@ -391,13 +386,21 @@ sl_rc sl_cli_confirm_run(struct sl_cli *c, const struct sl_cli_confirm_args *arg
 
 sl_rc sl_cmd_confirm(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_cli_confirm_args args = { 0 };
-    const struct sl_cli_option options[] = { SL_CLI_CONFIRM_OPTIONS(&args), { 0 } };
+    struct confirm_args args = { 0 };
+    const struct sl_cli_option options[] = {
+        { "reject", .flag = &args.reject },
+        { "reject-all", .flag = &args.reject_all },
+        { "reject-unknown", .flag = &args.reject_unknown },
+        { "rejected", .flag = &args.rejected },
+        { "dry-run", .flag = &args.dry_run },
+        SL_CLI_REPLY_OPTION(&args.reply),
+        { 0 },
+    };
     const char *const *ids = NULL;
     size_t id_count = 0;
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     if (sl_cli_get_one_or_more_args(c, "[ID...]", &ids, &id_count, NULL) != SL_OK)
         id_count = 0;
-    return sl_cli_confirm_run(c, &args, ids, id_count, err);
+    return run_confirm(c, &args, ids, id_count, err);
 }

@@ -101,7 +101,6 @@ sl_rc sl_cmd_home(struct sl_cli *c, struct sl_err *err)
                      : _("a new key folder was created in '%s': it can read everything that your "
                          "current key folder can read\n"),
                  sl_cli_escape(job.out).text);
-    sl_cli_print_needed_version(&c->out);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "home");
     sl_json_put_string(writer, "kind", SUBCOMMANDS[subcommand]);
     sl_cli_json_name(writer, "out", "out64", job.out);

@@ -51,7 +51,6 @@ static void show_invitation(struct sl_cli *c, const struct sl_invited *result, b
               "phrase can decrypt it\n"
               "Give it to a friend to keep. To see the recovery phrase: safelight person words\n"),
             sl_cli_escape(result->out).text);
-        sl_cli_print_needed_version(&c->out);
         return;
     }
     sl_cli_print_invitation(&c->out, &invitation);

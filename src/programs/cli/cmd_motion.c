@@ -53,8 +53,6 @@ const char *sl_cmd_motion_help(void)
              "over by running approve ID once more. The lockers and the footage do not change,\n"
              "and the old shares are erased.\n"
              "\n"
-             "`safelight order` is another name for this command.\n"
-             "\n"
              "      --out FILE   show: write the motion's text to this new file\n"
              "      --quorum T   trustees: new trustees needed to unlock a locker\n"
              "      --dealers A,B\n"
@@ -63,7 +61,6 @@ const char *sl_cmd_motion_help(void)
              "      --reply ID=REPLY\n"
              "                   settle, in a script: yes or no to the question with this ID;\n"
              "                   the others get Enter, as all do with --reply none\n"
-             "      --undo N     settle, in a script: no to the first N items, yes to the rest\n"
              "      --answer ID=ANSWER\n"
              "                   settle: yes, no or unsure (see `safelight help seized`)\n"
              "      --answer-file FILE\n"
@@ -339,7 +336,7 @@ struct takeover {
     char names[32][SL_ALIAS_MAX + 1]; /* of the previous administrators */
 };
 
-/* "runs" is the list up to its last change, so --undo counts the same items in both. */
+/* "runs" is the list up to its last change. */
 static sl_rc ask_about_previous_admin(void *who, struct sl_work_list *list, struct sl_err *err)
 {
     struct takeover *t = who;

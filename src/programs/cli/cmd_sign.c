@@ -27,8 +27,6 @@ const char *sl_cmd_sign_help(void)
              "`ssh-keygen -Y verify`, which most systems have. A signature is permanent: it\n"
              "cannot be revoked.\n"
              "\n"
-             "`safelight say` is another name for this command.\n"
-             "\n"
              "      --mine           sign at once in your own name, not for a film, with a key\n"
              "                       that belongs to no production\n"
              "      --out FILE       write the text to FILE exactly as it is signed, with\n"

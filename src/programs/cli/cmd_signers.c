@@ -29,8 +29,6 @@ const char *sl_cmd_signers_help(void)
              "found themselves, and compare the fingerprint that this command prints. The\n"
              "fingerprint is the beginning of the file's SHA-256, as any system shows it.\n"
              "\n"
-             "`safelight voice` is another name for this command.\n"
-             "\n"
              "      --out DIR       the folder to write to\n"
              "      --mine          your personal signers file, which belongs to no film\n"
              "      --without NAME  permanently leave out a trustee who has published no\n"

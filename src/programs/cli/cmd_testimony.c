@@ -57,8 +57,6 @@ static const char HELP[] = gettext_noop(
     "timestamp authorities signed it, and when. It needs no key folder and no\n"
     "network.\n"
     "\n"
-    "`safelight record` is another name for this command.\n"
-    "\n"
     "      --kit FILE      add: use this kit, on a write-only machine\n"
     "      --to LOCKER     add: the locker (default: `notes`); not the footage's,\n"
     "                      which an editor can read\n"

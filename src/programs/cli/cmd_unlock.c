@@ -24,8 +24,6 @@ const char *sl_cmd_unlock_help(void)
              "are still missing. The request (--out) and the answers (--in) can also be\n"
              "exchanged as files, and then no keeper is needed.\n"
              "\n"
-             "`safelight open` is another name for this command.\n"
-             "\n"
              "      --reason TEXT       your reason, for the trustees to read. Omit it to be\n"
              "                          asked, which keeps it out of the shell's history\n"
              "      --reason-file FILE  read the reason from FILE (- is standard input)\n"

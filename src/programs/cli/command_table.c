@@ -64,19 +64,10 @@ static const struct sl_cli_command COMMANDS[] = {
     { "mhl", SL_CLI_TOOLS, HANDLERS(mhl) },
     { "identify", SL_CLI_TOOLS, HANDLERS(identify) },
     { "split", SL_CLI_TOOLS, HANDLERS(split) },
-    { "encrypt", SL_CLI_TOOLS, HANDLERS(seal) },
-    { "decrypt", SL_CLI_TOOLS, HANDLERS(unseal) },
+    { "encrypt", SL_CLI_TOOLS, HANDLERS(encrypt) },
+    { "decrypt", SL_CLI_TOOLS, HANDLERS(decrypt) },
     { "help", SL_CLI_TOOLS, HANDLERS(help) },
     { "version", SL_CLI_TOOLS, HANDLERS(version) },
-    /* Scripts depend on these second names, so they must never be removed. */
-    { "seal", SL_CLI_UNLISTED, HANDLERS(seal) },
-    { "unseal", SL_CLI_UNLISTED, HANDLERS(unseal) },
-    { "open", SL_CLI_UNLISTED, HANDLERS(unlock) },
-    { "order", SL_CLI_UNLISTED, HANDLERS(motion) },
-    { "say", SL_CLI_UNLISTED, HANDLERS(sign) },
-    { "voice", SL_CLI_UNLISTED, HANDLERS(signers) },
-    { "alive", SL_CLI_UNLISTED, HANDLERS(check_in) },
-    { "record", SL_CLI_UNLISTED, HANDLERS(testimony) },
 };
 #endif
 
@@ -99,8 +90,8 @@ const struct sl_cli_command *sl_cli_command_at(size_t index)
     return index < sizeof COMMANDS / sizeof *COMMANDS ? &COMMANDS[index] : NULL;
 }
 
-/* The names that other programs have for the same task. They are only suggested, so that each
- * command has one name to learn. */
+/* The names that people may try for the same task. They are only suggested, so that each command
+ * has one name to learn. */
 static const char *guess_command(const char *name)
 {
     static const struct {
@@ -145,6 +136,14 @@ static const char *guess_command(const char *name)
         { "grant", "locker grant" },
         { "join", "person accept" },
         { "accept", "person accept" },
+        { "seal", "encrypt" },
+        { "unseal", "decrypt" },
+        { "open", "unlock" },
+        { "order", "motion" },
+        { "say", "sign" },
+        { "voice", "signers" },
+        { "alive", "check-in" },
+        { "record", "testimony" },
     };
 
     for (size_t i = 0; i < sizeof GUESSES / sizeof *GUESSES; i++)

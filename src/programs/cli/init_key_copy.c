@@ -340,7 +340,6 @@ static sl_rc distribute_keys(struct sl_cli *c, struct sl_cli_init_plan *plan,
     SL_TRY(make_kit_for_this_machine(c, plan, err));
     sl_cli_print(&c->out, "%s",
                  _("This machine can now offload cards, but cannot read any footage.\n"));
-    sl_cli_print_needed_version(&c->out);
     if (copy_path[0] != '\0')
         sl_cli_print_wrapped(
             &c->out, "%s",

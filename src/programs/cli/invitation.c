@@ -12,13 +12,6 @@
  * Raise this with each new format of either (docs/reference/compatibility.md). */
 #define NEEDED_VERSION "0.3.0"
 
-void sl_cli_print_needed_version(struct sl_cli_out *o)
-{
-    sl_cli_print_wrapped(
-        o, _("  use it with Safelight %s or newer: older ones cannot read all rolls\n"),
-        NEEDED_VERSION);
-}
-
 void sl_cli_needed_version_json(struct sl_json_writer *writer)
 {
     sl_json_put_string(writer, "needs_version", NEEDED_VERSION);
@@ -47,7 +40,6 @@ void sl_cli_print_invitation(struct sl_cli_out *o, const struct sl_cli_invitatio
                  invitation->trustee ? _("invitation for trustee '%s': '%s'\n")
                                      : _("invitation for '%s': '%s'\n"),
                  alias.text, out.text);
-    sl_cli_print_needed_version(o);
     sl_cli_print_verification_code(o, _("verification code (contact file): "),
                                    invitation->contact_code);
     sl_cli_print_verification_code(o, _("verification code (invitation):   "),

@@ -136,7 +136,6 @@ sl_rc sl_cli_add_set(struct sl_cli *c, struct sl_set_add *job, struct sl_err *er
     if (r.kit_path[0] != '\0') {
         sl_cli_print_wrapped(&c->out, _("Back up the next cards with the new kit: %s\n"),
                              sl_cli_escape(r.kit_path).text);
-        sl_cli_print_needed_version(&c->out);
         sl_cli_print_wrapped(&c->out, "%s",
                              _("Keep the old kit until its disks are updated and its parcels are "
                                "packed. Each other crew needs a new kit too (safelight kit).\n"));

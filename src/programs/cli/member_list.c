@@ -162,10 +162,13 @@ sl_rc sl_cli_list_key_holders(struct sl_cli *c, struct sl_json_writer *writer, b
                               struct sl_err *err)
 {
     struct member_printer printer = { .out = &c->out, .writer = writer, .lists_kits = kits };
+    uint64_t untrusted_entries = 0;
 
     sl_json_begin_array(writer, kits ? "kits" : "people");
-    sl_rc rc = sl_person_list(c->sl, &c->at, show_key_holder, &printer, err);
+    sl_rc rc = sl_person_list(c->sl, &c->at, show_key_holder, &printer, &untrusted_entries, err);
     sl_json_end(writer);
+    if (rc == SL_OK && !kits)
+        sl_json_put_u64(writer, "untrusted_entries", untrusted_entries);
     /* Only the list of kits can be empty: there is always an administrator. */
     if (rc == SL_OK && printer.count == 0)
         sl_cli_print(&c->out, "%s", _("no kits\n"));

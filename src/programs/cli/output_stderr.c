@@ -103,44 +103,12 @@ static bool track_repeated_warning(struct sl_cli_out *o, const char *text,
     return false;
 }
 
-/* Scripts that were written for earlier releases expect these as warnings. People get them as a
- * note at most, because neither a disk that is away nor a blocked key's work is a fault. */
-static bool is_warning_for_scripts(enum sl_level level, const struct sl_meaning *meaning)
-{
-    static const char *const KINDS[] = { "keeper-unreachable", "keeper-failed", "no-packing-list",
-                                         "journal-untrusted" };
-
-    for (size_t i = 0; level != SL_SAY_WARNING && i < sizeof KINDS / sizeof *KINDS; i++)
-        if (strcmp(meaning->kinds[0], KINDS[i]) == 0)
-            return true;
-    return false;
-}
-
-/* The screens leave out a message with this value. */
-static struct sl_meaning mark_as_routine(struct sl_meaning meaning)
-{
-    static const char VALUE[] = "0routine#1\0";
-    size_t end = 0;
-
-    while (end < sizeof meaning.values && meaning.values[end] != '\0')
-        end += strnlen(meaning.values + end, sizeof meaning.values - end) + 1;
-    if (end + sizeof VALUE <= sizeof meaning.values)
-        memcpy(meaning.values + end, VALUE, sizeof VALUE);
-    return meaning;
-}
-
 void sl_cli_report_message(struct sl_cli_out *o, enum sl_level level, const char *text,
                            const struct sl_meaning *meaning)
 {
     static const char *const level_names[] = { "detail", "info", "warning" };
     bool highlight = o->stderr_colours && level == SL_SAY_WARNING;
 
-    if (o->progress == SL_CLI_PROGRESS_JSON && is_warning_for_scripts(level, meaning)) {
-        const struct sl_meaning routine = mark_as_routine(*meaning);
-        if (!track_repeated_warning(o, text, &routine))
-            print_json_message_to_stderr(o, level_names[SL_SAY_WARNING], text, &routine);
-        return;
-    }
     if ((level == SL_SAY_DETAIL && !o->verbose) || (level != SL_SAY_WARNING && o->quiet))
         return;
     const bool is_for_people = !o->json && o->progress != SL_CLI_PROGRESS_JSON;

@@ -187,7 +187,7 @@ static void print_unconfirmed(struct sl_cli *c, const struct sl_buf *names, bool
         sl_cli_format_suggested_command(c, "confirm", "", command);
     sl_cli_print_wrapped(&c->out, _("Unconfirmed: %.*s.\n"), (int)names->len,
                          (const char *)names->at);
-    if (strcmp(c->command, "confirm") == 0 || strcmp(c->command, "kit") == 0)
+    if (strcmp(c->command, "confirm") == 0)
         return; /* It has just asked. */
     sl_cli_print(&c->out,
                  administrator ? _("  To answer: %s\n")

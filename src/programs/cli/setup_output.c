@@ -96,8 +96,6 @@ void sl_cli_setup_print_checklist(struct sl_cli_out *o, const struct sl_checklis
         const struct sl_checklist_person_row *p = &report->people[i];
         sl_cli_print_wrapped(o, "%s %s: %s\n", p->role, p->name,
                              describe_checklist_step(p->next_step));
-        if (strcmp(p->file_to_send, "invitation") == 0)
-            sl_cli_print_needed_version(o);
         if (p->invitation_code[0] != '\0' && !p->confirmed && strcmp(p->next_step, "restart") != 0)
             sl_cli_print_verification_code(o, _("code of the invitation:"), p->invitation_code);
         if (p->request_code[0] != '\0')

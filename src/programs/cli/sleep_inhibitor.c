@@ -25,8 +25,7 @@ static bool can_run_long(const char *command)
 {
     static const char *const NAMES[] = { "offload", "send",    "restore",   "receive", "check",
                                          "repair",  "keeper",  "hand-over", "report",  "scrub",
-                                         "mhl",     "release", "rehearse",  "encrypt", "decrypt",
-                                         "seal",    "unseal" };
+                                         "mhl",     "release", "rehearse",  "encrypt", "decrypt" };
 
     for (size_t i = 0; i < sizeof NAMES / sizeof *NAMES; i++)
         if (strcmp(command, NAMES[i]) == 0)

@@ -9,12 +9,12 @@
 #include "cli/work_output.h"
 
 struct sl_cli_work_options {
-    const char *undo, *answer_file;
+    const char *answer_file;
     const char *const *answers;
     size_t answer_count;
 };
 #define SL_CLI_WORK_OPTIONS(o)                                                                     \
-    { "undo", .text = &(o)->undo }, { "answer-file", .text = &(o)->answer_file },                  \
+    { "answer-file", .text = &(o)->answer_file },                                                  \
     {                                                                                              \
         "answer", .list = &(o)->answers, .count = &(o)->answer_count                               \
     }

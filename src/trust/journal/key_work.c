@@ -120,7 +120,7 @@ static sl_rc group_acts(struct sl_key_work *work, struct sl_err *err)
     return SL_OK;
 }
 
-/* The order must not depend on the order of reading, because `--undo N` follows a dry run. */
+/* The order must not depend on the order of reading, so that every run shows the same list. */
 static int compare_items(const void *a, const void *b)
 {
     const struct sl_key_work_item *x = a, *y = b;
@@ -234,8 +234,8 @@ static bool can_lose_trust(const struct sl_journal *j, const struct sl_journal_e
            (e->kind != SL_ENTRY_REVOKED || sl_decision_is_cancellable_change(j, e));
 }
 
-/* Unseen work comes first. For an administrator, the kind matters more: `--undo N` must reach a
- * thief's invitation without rejecting a withdrawal of consent, a statement or footage. */
+/* Unseen work comes first. For an administrator, the kind matters more: a thief's invitation must
+ * not be hidden behind withdrawals of consent, statements or footage. */
 static unsigned choose_group(const struct sl_key_work_item *item, bool by_admin)
 {
     const unsigned rank = item->kind == SL_WORK_ROLL ? 2u : item->kind > SL_WORK_DECISION ? 1u : 0u;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight encrypt (also named `seal`): writes an age file, as `age` does.
+ * safelight encrypt: writes an age file, as `age` does.
  */
 #include <string.h>
 #include <unistd.h>
@@ -8,7 +8,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cmd_seal_help(void)
+const char *sl_cmd_encrypt_help(void)
 {
     return _("encrypt a file to recipients or with a passphrase (age)\n"
              "\n"
@@ -16,8 +16,6 @@ const char *sl_cmd_seal_help(void)
              "\n"
              "Writes an age v1 file, which `age -d` can also decrypt. If IN is omitted or '-',\n"
              "standard input is read. If OUT is omitted or '-', standard output is written.\n"
-             "\n"
-             "`safelight seal` is another name for this command.\n"
              "\n"
              "  -r, --recipient AGE1...     encrypt to this recipient; may be repeated\n"
              "  -R, --recipients-file FILE  encrypt to each recipient in FILE, one per line;\n"
@@ -38,7 +36,7 @@ static sl_rc refuse_binary_on_terminal(const struct sl_seal *job, struct sl_err 
     return SL_OK;
 }
 
-sl_rc sl_cmd_seal(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_encrypt(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_seal job = { 0 };
     const struct sl_cli_option options[] = {

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight decrypt (also named `unseal`): decrypts an age file, as `age -d` does.
+ * safelight decrypt: decrypts an age file, as `age -d` does.
  */
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cmd_unseal_help(void)
+const char *sl_cmd_decrypt_help(void)
 {
     return _("decrypt a file (age)\n"
              "\n"
@@ -16,8 +16,6 @@ const char *sl_cmd_unseal_help(void)
              "option. If IN is omitted or '-', standard input is read. If OUT is omitted or\n"
              "'-', standard output is written.\n"
              "\n"
-             "`safelight unseal` is another name for this command.\n"
-             "\n"
              "  -i, --identity FILE  private keys (AGE-SECRET-KEY-1...), one per line, as\n"
              "                       age-keygen writes them, or such a file encrypted with a\n"
              "                       passphrase; may be repeated; '-': standard input\n"
@@ -26,7 +24,7 @@ const char *sl_cmd_unseal_help(void)
              "      --force          replace OUT if it exists\n");
 }
 
-sl_rc sl_cmd_unseal(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_decrypt(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_unseal job = { 0 };
     const struct sl_cli_option options[] = {
