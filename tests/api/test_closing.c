@@ -4,6 +4,7 @@
  * but `open` ends it, and what closing cannot reach is said.
  */
 #include "api/dishonest_member.h"
+#include "base/hex.h"
 #include "trustees/unlock_answers.h"
 
 static bool shut(struct team *c, const char *locker)

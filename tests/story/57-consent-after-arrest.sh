@@ -120,7 +120,11 @@ settle() {
         as next person accept cards/next.invite --yes && mkdir keepers/3 keepers/4 &&
         as next ls && appoint next ana bo && as maker keeper add "$(disk 3)" &&
         as maker keeper add "$(disk 4)" && as maker person revoke ed &&
-        as next motion settle --answer unseen=unsure
+        as next motion settle --answer "$(yes_for_seen_work)"
+}
+yes_for_seen_work() {
+    as next --json motion settle --dry-run | python3 -c 'import json, sys
+print(*(w["id"] + "=yes" for w in json.load(sys.stdin)["work"] if not w["unseen"]), sep=",")'
 }
 decide() { # KIND [OPTION]: answers the first open question of this kind
     as next --json confirm >.work 2>/dev/null

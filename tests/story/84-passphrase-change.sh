@@ -87,7 +87,7 @@ that "all__opens_under_the_new_one" works all new
 that "the_old_one__is_refused" refused ana old
 that "the_old_one__is_refused_at_the_editors" refused ed old
 for film in film:first second:other; do # a request in each
-    with new ed --production "${film%:*}" open sound --reason "${film#*:}" >.heard 2>&1
+    with new ed --production "${film%:*}" unlock sound --reason "${film#*:}" >.heard 2>&1
 done
 that "requests__are_of_all_productions" requests_of_all with new ana
 by_descriptor() { as ana --passphrase-fd 7 "$@" 7<new; }

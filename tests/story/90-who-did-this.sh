@@ -111,7 +111,8 @@ flood() {
 }
 kit_testifies() { as cap testimony add text.txt --kit cam.kit --to sound; }
 that a_revoked_kit__floods flood
-that the_list__says_what_it_leaves_out fails 0 "not printed: 2 of the 11" as ed confirm
+that the_list__says_what_it_leaves_out fails 0 "not printed: 1 of the 10" \
+    as maker confirm "$(undecided id | cut -d' ' -f2)" --reject-all --dry-run
 that "  and_the_flood_hides_no_other_kind" shown "backs up the roll" --verbose
 that verbose__prints_all is "$(as ed confirm --verbose 2>&1 | grep -c ' ID ')" 11
 ids=$(undecided id ed)

@@ -305,7 +305,7 @@ def export__names_what_it_leaves_out() -> None:
                for name in ("one", "two"))
     safelight(f"init case {' '.join(keepers)} --need 1 --no-passphrase --locker notes")
     safelight("testimony add text.txt unclear.m4a disguised.m4a")
-    told, = json.loads(safelight("--json record list").stdout)["told"]
+    told, = json.loads(safelight("--json testimony list").stdout)["told"]
     safelight(f"testimony sort {told['id']} --date 2020-01-01 --act threat-family --who A "
               "--heard self --summary summary.txt --may fund,files")
     warnings = " ".join(safelight("testimony export --for fund --files --out fund").stderr.split())

@@ -16,11 +16,10 @@ import { begin, ending, type JobFields, type JobKey, UPLOAD_BYTES } from "../cor
 import { type Key, keyOf } from "../core/keys";
 import { problemOf } from "../core/messages";
 import { goOutside } from "../core/navigation";
-import { big, heading, sixNumbers, soft, warning } from "../core/parts";
+import { big, heading, sixNumbers, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { type Back, BACK, moment, never, question, stage, type View, within } from "../core/screen";
 import { session } from "../core/session";
-import { say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
 import { isParcel } from "../parcels/dropped";

@@ -96,7 +96,7 @@ static void print_work(struct sl_cli *c, const struct sl_work_list *list)
     const struct sl_cli_work_view view = { .c = c, .list = list, .style = SL_CLI_WORK_IDS };
 
     if (c->out.verbose)
-        sl_cli_work_print_items(&view, _("to see everything, add --verbose"));
+        sl_cli_work_print_items(&view, "");
     if (list->question_count == 0)
         sl_cli_print(&c->out, "%s", _("There is nothing to answer.\n"));
 }
