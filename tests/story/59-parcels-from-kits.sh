@@ -88,7 +88,7 @@ night() { # NUMBER WARNINGS-OF-KIT-TWO ABSENT-KEEPER KEEPER KEEPER
     only "$4" "$5" && shoot one "B$1" a.mov --without "k$3" &&
         shoot two "C$1" a.mov --without "k$3" || return 1
     with_json 0 with one send --parcels out && cat .heard && is "$(warnings)" 0 &&
-        yields 0 "j.unknown_packs > 0 and len(messages) / 2 == said('earlier-kit') == $2" \
+        yields 0 "j.unknown_packs > 0 and len(messages) == said('earlier-kit') == $2" \
             with two send --parcels out
 }
 only 1 2 3

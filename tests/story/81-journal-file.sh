@@ -179,7 +179,7 @@ appointed() {
     answers bo motion maker cards/ed.card && vote=$(field order .json) &&
         answers bo approve "$vote" --yes && reply bo && post cy &&
         answers cy approve "$vote" --yes && reply cy &&
-        gives ended 1 rejecting 0 near ed motion settle
+        rejecting 0 as ed --json motion settle >.json && is "$(field ended .json)" 1
 }
 that "an_administrator__is_proposed_and_appointed_by_mail" appointed
 dealt() {
