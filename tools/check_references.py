@@ -4,7 +4,7 @@
 named beside it. Each file that a comment names exists: in the same folder, or by its path from the
 top, a layer, include/ or tests/. Headers of other projects (linux/magic.h) are ignored.
 Among the documents, only the compatibility page names a commit: a reader of any other page has no
-use for one.
+use for one. A promise that is cited in brackets, such as (P4), is on the page of promises.
 
 usage: check_references.py [SOURCE-FOLDER]
 """
@@ -18,6 +18,7 @@ COMMENT = re.compile(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'', re
 FILE = re.compile(r"(?<![\w./*<-])((?:[\w-]+/)*[\w-]+\.[ch])\b(?!\(|\.\w)")
 FOLDERS = ("src", "include", "tests", "page", "windows", "bench")
 COMPATIBILITY = "docs/reference/compatibility.md"
+PROMISES = "docs/security/promises.md"
 RELEASE = re.compile(r"^\| `([0-9a-f]{7,40})` \|", re.M)
 
 
@@ -69,11 +70,20 @@ def named_commits(top: pathlib.Path) -> list[str]:
             if commit.search(line)]
 
 
+def unknown_promises(top: pathlib.Path) -> list[str]:
+    """Only brackets make a citation, because P2 is also a camera's format."""
+    stated = {name for page in top.glob(PROMISES)
+              for name in re.findall(r"\*\*(P\d+) ", page.read_text("utf-8"))}
+    return [f"{path.relative_to(top)}: {name} is not in {PROMISES}"
+            for path in c_text.sources(top, *FOLDERS, suffixes=(".c", ".h", ".py", ".sh", ".ts"))
+            for name in re.findall(r"\((P\d+)\)", path.read_text("utf-8")) if name not in stated]
+
+
 def main() -> None:
     """Follow every pointer."""
     top = c_text.root()
     count, bad = named_functions(top)
-    bad += named_commits(top)
+    bad += named_commits(top) + unknown_promises(top)
     files = c_text.sources(top, *FOLDERS)
     for path in files:
         bad += lost(top, path)
