@@ -31,7 +31,7 @@ send="send --parcels parcels --kit cam.kit"
 receive="receive downloads received"
 restore="restore camera --proxies restored"
 
-reads sender sheets/parcels.md guide/05-send-abroad.md "In a terminal"
+reads sender sheets/parcels.md guide/11-in-a-terminal.md "Send footage abroad"
 has_seen "$send" "$receive" "$restore" "send --arrived 48210-93758 --kit cam.kit"
 that "the_production__has_a_kit" set_up
 that "the_first_card__is_backed_up" shoot A001

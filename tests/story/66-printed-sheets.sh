@@ -15,7 +15,7 @@ command -v python3 >/dev/null || no_story "no python3 here"
 mkdir ana set
 
 # --- a trustee, the third of three
-reads ana sheets/trustee.md guide/09-trustees.md "A trustee's commands"
+reads ana sheets/trustee.md guide/11-in-a-terminal.md "A trustee's commands"
 has_seen "home abroad"
 that "the_sheet__has_commands" test "$(wc -l <.commands)" -ge 10
 page() { # a program that was built after page/build has it
@@ -134,9 +134,9 @@ that "the_sheet__has_no_other_command" left_out
 # --- the camera assistant, with the kit and its passphrase
 reads set sheets/camera-assistant.md
 that "this_sheet__has_no_command" left_out
-that "  and_leads_to_the_guide" grep -qF "(../guide/04-each-day.md#in-a-terminal)" "$sheet"
-reads set guide/04-each-day.md
-sed -n 's/^crew\$ //p' "$sheet" >>.commands
+that "  and_leads_to_the_guide" grep -qF "(../guide/11-in-a-terminal.md#each-day)" "$sheet"
+reads set guide/11-in-a-terminal.md
+sed -n 's/^crew\$ //p' "$sheet" | sort -u -o .commands - .commands
 echo 'tape on until it says so' >set.words
 that "the_production__gives_a_kit" as maker kit camera --out set/cam.kit \
     --new-passphrase-file set.words

@@ -31,7 +31,7 @@ shoots() { # ROLL
 that "the_production__has_an_editor" begins
 that "  and_two_rolls" shoots A001
 that "  of_two_days" shoots A002
-reads ed sheets/editor.md guide/06-edit-and-restore.md "An editor's commands"
+reads ed sheets/editor.md guide/11-in-a-terminal.md "An editor's commands"
 mount=edit
 has_seen "ls camera" "restore camera --proxies $mount" \
     "restore camera --used-in $mount/cut.xml $mount"
