@@ -101,11 +101,16 @@ struct sl_keeper_add {
     sl_rc (*confirm)(void *confirmer, struct sl_err *err);
     void *confirmer;
 };
+struct sl_absent_disks {
+    unsigned count;
+    char names[32][65];
+};
 /* Administrator only: add a keeper to an existing production, record it in the journal, and fill
  * it. A second call resumes. Fails like sl_keeper_fill_one(), or with SL_E_USAGE or SL_E_REFUSED
- * before anything is changed. */
-sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
-                        struct sl_err *err);
+ * before anything is changed. *absent lists the disks of the keeper's set that are elsewhere. They
+ * may hold rolls that no connected keeper knows of, so it must be filled from them too. */
+sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
+                        struct sl_absent_disks *absent, struct sl_err *err);
 
 struct sl_keeper_move {
     struct sl_home_at at;
@@ -127,17 +132,16 @@ struct sl_keeper_move {
  * new credentials. */
 sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct sl_err *err);
 
+struct sl_keeper_fill {
+    struct sl_home_at at;
+    const char *alias;
+    bool dry_run;
+    bool quick; /* do not read the shards that were verified before */
+};
 /* Fill an added keeper with the data that it lacks, from the other keepers. SL_E_BROKEN: some data
  * cannot be rebuilt or is disputed, and the rest was sent. SL_E_UNSAFE: everything was sent, but
  * not everything was verified. */
-sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
-                         bool dry_run, struct sl_filled *ret, struct sl_err *err);
-
-/* Mark keeper `alias` as permanently lost, in this home only. After that, nothing waits for it, it
- * is not counted, and new kits omit it. Its data is still read whenever it answers, and
- * sl_keeper_fill_one() removes the mark. SL_E_REFUSED: this is a kit or a write-only home, or no
- * keeper would remain. */
-sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
+sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_keeper_fill *job, struct sl_filled *ret,
                          struct sl_err *err);
 
 /* ---- listing and testing keepers ---- */
@@ -179,7 +183,7 @@ struct sl_keeper_trial {
 };
 struct sl_keeper_tried {
     const char *kind; /* "sftp", "webdav", "s3", "keep", or "" if unknown */
-    char place[4096]; /* with its labels, for sl_keeper_add_one() */
+    char place[4096]; /* with its labels, for sl_set_add_keeper() */
     char host[256], account[128];
     const char *missing[4]; /* the fields that a test still needs */
     unsigned missing_count;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: restores the clips that a cut uses, and reports a result for each of them. Include
+ * Public API: the result of a restore for each clip that a cut uses. Include
  * this header in addition to safelight.h. docs/reference/cuts.md explains the results.
  */
 #ifndef SAFELIGHT_CUT_H
@@ -57,11 +57,5 @@ struct sl_cut_report { /* empty if the cuts could not be read; names are not esc
     bool is_awaited; /* sl_parcels_receive() now asks the sender for what is missing */
 };
 void sl_cut_report_clear(struct sl_cut_report *report);
-
-/* Like sl_restore_tree(), and fills *report if the job has `used_in`. The caller clears *report,
- * even after a failure. SL_E_MISSING: video is or may be missing, or a cut yields nothing; the
- * rest was restored. */
-sl_rc sl_restore_cut(struct sl *sl, const struct sl_restore *job, struct sl_restored *ret,
-                     struct sl_cut_report *report, struct sl_err *err);
 
 #endif

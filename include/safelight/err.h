@@ -6,13 +6,10 @@
 #ifndef SAFELIGHT_ERR_H
 #define SAFELIGHT_ERR_H
 
-/* On a type whose value must be looked at. C before C23 has no word for that; clang has its own.
- * A macro, because clang-format 14 trips over the brackets. */
-#if (defined(__cplusplus) && __cplusplus >= 201703L) ||                                            \
-    (defined(__STDC_VERSION__) && __STDC_VERSION__ > 201710L)
+/* For a type whose value must not be ignored. Frama-C reads C11, which has no such attribute, and
+ * clang-format 14 cannot parse its brackets outside a macro. */
+#if __STDC_VERSION__ > 201710L
 #define SL_MUST_USE [[nodiscard]]
-#elif defined(__clang__)
-#define SL_MUST_USE __attribute__((warn_unused_result))
 #else
 #define SL_MUST_USE
 #endif

@@ -56,7 +56,7 @@ struct sl_health {
 /* More about a struct sl_health. */
 struct sl_health_detail {
     uint64_t undecided; /* rolls of revoked or unknown keys that are neither trusted nor rejected */
-    char entry[33];     /* if `roll` is one of these: its ID for sl_kit_decide(); otherwise "" */
+    char entry[33];     /* if `roll` is one of these: its ID for sl_work_decide_items(); or "" */
     bool spooled;       /* some of what `roll` lacks is in this home's spool */
     uint32_t blocked;   /* bit i: this home's last attempt to repair keeper i failed */
     int obstacle;       /* enum sl_repair_obstacle: why it failed at `keeper` */
@@ -92,8 +92,5 @@ const struct sl_health *sl_status_health(const struct sl_status_rolls *rolls);
 const struct sl_health_detail *sl_status_health_detail(const struct sl_status_rolls *rolls);
 sl_rc sl_status_roll_health(const struct sl_status_rolls *rolls, size_t number,
                             struct sl_roll_health *ret, struct sl_err *err);
-
-/* SL_OK if the level is good, SL_E_UNSAFE if it is unknown or weak, otherwise SL_E_BROKEN. */
-sl_rc sl_health_rc(const struct sl_health *h);
 
 #endif

@@ -26,7 +26,7 @@ struct sl_status_disks {
     uint64_t spot_checked[32]; /* rolls that were looked for in this run, without a listing */
     char folders[32][33];      /* the name of each keeper's folder */
     bool has_set_to_close;     /* an older set still counts for majorities */
-    bool known_only;           /* from sl_status_show_without_journal() */
+    bool known_only;           /* the depth is SL_STATUS_WITHOUT_JOURNAL */
     /* Keepers that lack this person's recovery record, or a grant by or to them, as last seen. */
     uint32_t lack_recovery_record, lack_grant;
     bool needs_kit; /* since a loss, no valid kit writes to enough keepers of the set in use */
@@ -55,10 +55,5 @@ struct sl_roll_holders {
 const struct sl_status_disks *sl_status_get_disks(const struct sl_status_rolls *rolls);
 sl_rc sl_status_roll_holders(const struct sl_status_rolls *rolls, size_t number,
                              struct sl_roll_holders *ret, struct sl_err *err);
-
-/* Like sl_status_show(), but takes the same time for any length of journal. It reports no rolls and
- * no health, and its rotation counts only the rolls that this key offloaded here. */
-sl_rc sl_status_show_without_journal(struct sl *sl, const struct sl_home_at *at,
-                                     sl_status_shown *show, void *who, struct sl_err *err);
 
 #endif

@@ -96,16 +96,25 @@ struct sl_work_question {
 struct sl_seized_done;
 struct sl_key_revoke {
     struct sl_home_at at;
-    const char *name;
-    bool kit;   /* false: a member */
-    bool again; /* the key is already revoked: trust all its work, and ask nothing */
+    const char *name; /* an alias, or a prefix of the key */
+    bool kit;         /* false: a member */
+    bool again;       /* the key is already revoked: trust all its work, and ask nothing */
     bool dry_run;
     const struct sl_work_question *question; /* NULL: every answer is Yes */
     /* Receives a member's replaced lockers (safelight/seized.h). The caller zeroes it first, and
      * clears it, even after a failure. May be NULL. */
     struct sl_seized_done *replaced;
 };
-/* Works like sl_member_revoke() or sl_kit_revoke_one(), but only work with a Yes stays trusted. */
+struct sl_member_revoked {
+    uint64_t sessions, parts; /* the key's sessions and parts of rolls that remain trusted */
+    unsigned locker_count;
+    /* lockers granted to the key or requested by it, which it may still read */
+    char lockers[64][65];
+};
+/* Revoke a kit or a member, and replace the lockers that the member may be able to read. Only work
+ * with a Yes stays trusted; later sessions of the key are listed, but marked as untrusted.
+ * SL_E_MISSING: no key has that name. SL_E_USAGE: several have. SL_E_REFUSED: the key is already
+ * revoked and `again` is not set, or it is a key from the production's setup. */
 sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
                         struct sl_member_revoked *ret, struct sl_err *err);
 
@@ -150,9 +159,11 @@ struct sl_work_decide {
     sl_rc (*confirm)(void *who, const struct sl_work_decided *plan, struct sl_err *err);
     void *who;
 };
-/* Records one answer for several items, with the errors of sl_kit_decide(). One bad ID stops the
- * job before it writes anything. Work that already has a Yes is skipped with a warning, unless all
- * work has. The caller clears ret->work, even after a failure. */
+/* Records one answer for several items. Nothing is deleted, and rejected work can still be accepted
+ * later. One bad ID stops the job before it writes anything. Work that already has a Yes is skipped
+ * with a warning, unless all work has. SL_E_MISSING: there is no such work. SL_E_REFUSED: it is
+ * already trusted, or is untrusted for a reason other than its key. SL_E_RETRY: parts of a roll are
+ * missing. The caller clears ret->work, even after a failure. */
 sl_rc sl_work_decide_items(struct sl *sl, const struct sl_work_decide *job,
                            struct sl_work_decided *ret, struct sl_err *err);
 

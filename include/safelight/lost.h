@@ -24,7 +24,10 @@ struct sl_keeper_doubt {
     bool confirmed;        /* this call has recorded the confirmation */
     bool until_seen;       /* the key is write-only, so its mark ends when the disk is found */
 };
-/* Works like sl_keeper_lost_one(), and then reads the keepers that answer. */
+/* Mark a keeper as permanently lost, in this home only, and then read the keepers that answer.
+ * Nothing waits for a lost keeper, it is not counted, and new kits omit it. Its data is still read
+ * whenever it answers, and sl_keeper_fill_one() removes the mark. SL_E_REFUSED: no keeper would
+ * remain, or a write-only key names a server or a connected disk. */
 sl_rc sl_keeper_loss_record(struct sl *sl, const struct sl_keeper_loss *job,
                             struct sl_keeper_doubt *ret, struct sl_err *err);
 /* Removes the mark of a keeper that need not be reachable, such as a disk that went abroad. */

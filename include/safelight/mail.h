@@ -76,10 +76,4 @@ struct sl_mail_state {
 sl_rc sl_mail_state(struct sl *sl, const struct sl_home_at *at, struct sl_mail_state *ret,
                     struct sl_err *err);
 
-/* Works like sl_accept_invitation(), but checks the invitation against the journal file `mail`, and
- * opens that file. The same person must have made both, so that one verification code covers
- * them. */
-sl_rc sl_accept_by_mail(struct sl *sl, const struct sl_accept *job, const char *mail,
-                        struct sl_accepted *ret, struct sl_err *err);
-
 #endif

@@ -42,7 +42,6 @@ struct sl_mhl_finding_line {
     size_t path_bytes;
     /* which hash in which manifest differs, why something is unreadable, or ""; escaped */
     const char *detail;
-    bool of_file; /* false: the finding is about a history or manifest */
 };
 typedef sl_rc sl_mhl_each_line(void *who, const struct sl_mhl_finding_line *line,
                                struct sl_err *err);

@@ -152,7 +152,6 @@ struct sl_request_line {
     const char *production; /* its name in this home; set only in listings */
     unsigned sent;          /* number of requests by this requester; set only in listings */
 };
-typedef sl_rc sl_request_each(void *who, const struct sl_request_line *line, struct sl_err *err);
 /* What a request would unlock. The requester cannot choose any of these values. */
 struct sl_request_subject {
     bool later;        /* a locker that was created after the production was set up */
@@ -169,35 +168,24 @@ struct sl_request_subject {
 };
 typedef sl_rc sl_request_subject_each(void *who, const struct sl_request_line *line,
                                       const struct sl_request_subject *subject, struct sl_err *err);
-/* List the requests of one production, or of all productions in the home if `at` names none. */
-sl_rc sl_request_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each, void *who,
-                      struct sl_err *err);
-/* sl_asked_list() lists the requests, and then every text that the trustees are asked to sign
- * (voice.h). */
-struct sl_text_line;
+struct sl_text_line; /* voice.h */
 typedef sl_rc sl_text_each(void *who, const struct sl_text_line *line, struct sl_err *err);
-sl_rc sl_asked_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each,
-                    sl_text_each *text, void *who, struct sl_err *err);
-/* sl_asked_newest() is like sl_asked_list(), but lists only this many of each person's newest
- * requests and texts, because someone who has seized a home can send thousands. Each line's `sent`
- * gives the total. */
-#define SL_ASKED_NEWEST 8u
-sl_rc sl_asked_newest(struct sl *sl, const struct sl_home_at *at, sl_request_each *each,
-                      sl_text_each *text, void *who, struct sl_err *err);
-
-/* sl_asked() combines these listings, and after the texts lists every motion that is waiting for a
- * vote (order.h). */
-struct sl_order_shown;
+struct sl_order_shown; /* order.h */
 typedef sl_rc sl_order_each(void *who, const struct sl_order_shown *line, struct sl_err *err);
+
+#define SL_ASKED_NEWEST 8u
 struct sl_asked_job {
-    struct sl_home_at at;
-    bool newest; /* as sl_asked_newest() */
-    sl_request_each *request;
-    sl_text_each *text;
-    sl_order_each *order;
+    struct sl_home_at at; /* if it names no production: all those in the home */
+    /* List only SL_ASKED_NEWEST of each person's requests and texts, because someone who has seized
+     * a home can send thousands. Each line's `sent` gives the total. */
+    bool newest;
+    sl_request_subject_each *subject;
+    sl_text_each *text;   /* may be NULL */
+    sl_order_each *order; /* may be NULL */
     void *who;
-    sl_request_subject_each *subject; /* not NULL: called instead of `request` */
 };
+/* List the requests to unlock a locker, then the texts that the trustees are asked to sign, and
+ * then the motions that are waiting for a vote. */
 sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err);
 
 struct sl_answer_job {
@@ -211,26 +199,25 @@ struct sl_answer_job {
     bool yes;
     /* Called with the request before it is approved. SL_OK continues; any other code stops the
      * operation and is returned. NULL: continue. */
-    sl_rc (*confirm)(void *who, const struct sl_request_line *line, struct sl_err *err);
+    sl_request_subject_each *confirm_subject;
     /* The user vouches for the sender. For a request in `in` from a key that this home does not
      * know: its verification code was compared. For a text sent before the requester's key was
      * revoked: the user knows that it is genuine. */
     bool vouch;
     void *who;
-    /* Like `confirm`, for a text to be signed. It is used if `id` names a text, or if `in` is a
-     * text and `out` ends in ".sig". */
+    /* Like `confirm_subject`, for a text to be signed. It is used if `id` names a text, or if `in`
+     * is a text and `out` ends in ".sig". */
     sl_text_each *confirm_text;
+    sl_order_each *confirm_order; /* likewise, if `id` names a motion (order.h) */
     /* sign even if the text's days without a check-in have not passed: the user knows more than the
      * journal */
     bool now;
     /* For a release: the folder with the film that the trustee watched. Nothing is signed unless
      * the text lists exactly its files. NULL: no comparison. */
     const char *watched;
-    sl_order_each *confirm_order; /* like `confirm`, if `id` names a motion (order.h) */
     /* For the locker of a joint letter (joint.h): a folder with its encrypted names. Without this
      * folder, or with too few names in it, the request cannot be approved. */
     const char *names;
-    sl_request_subject_each *confirm_subject; /* not NULL: called instead of `confirm` */
 };
 /* The result of sl_answer_request(). That function returns SL_E_REFUSED if the request has expired,
  * is for another production or is from someone who may not ask, or if the locker's proof is

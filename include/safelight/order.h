@@ -78,33 +78,16 @@ sl_rc sl_order_list(struct sl *sl, const struct sl_home_at *at,
 sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id, const char *out,
                      struct sl_order_shown *ret, struct sl_err *err);
 
-/* One run in which a previous administrator, whom this home's owner replaced, changed the
- * production's membership. Runs that nobody else had seen are listed first, then those that others
- * have known for the shortest time, whatever dates they claim. */
-struct sl_order_run {
-    char who[65];    /* the previous administrator */
-    int64_t claimed; /* claimed time of the run's first change */
-    bool unseen;
-    char text[1200]; /* its changes, one per line; each line ends with a newline */
-    const struct sl_meaning *meanings; /* one for each line of `text` */
-};
-typedef sl_rc sl_order_run_each(void *who, const struct sl_order_run *run, struct sl_err *err);
 struct sl_order_settle {
     struct sl_home_at at;
-    unsigned undone; /* cancel this many runs from the start of the list */
-    bool dry_run;    /* list the runs, but revoke no key */
-    sl_order_run_each *each;
-    /* Called after all runs are listed, to ask how many of the first to cancel. NULL: use
-     * `undone`. */
-    sl_rc (*choose)(void *who, unsigned runs, unsigned *undone, struct sl_err *err);
-    void *who;
-    /* If set, it is asked about all their work (key_work.h), and replaces `undone`, `each` and
-     * `choose`. */
+    bool dry_run; /* ask the question, but revoke no key */
+    /* It is asked about all work of the previous administrators (key_work.h). NULL: every answer is
+     * Yes. */
     const struct sl_work_question *question;
 };
 struct sl_order_settled {
     unsigned makers; /* administrators whose keys this call revoked; 0: none was left */
-    unsigned runs, undone;
+    unsigned undone; /* items with a No */
     /* Their keys are closed, so work that appears later raises no question. Otherwise the next
      * members say why not. */
     bool closed;
@@ -112,8 +95,8 @@ struct sl_order_settled {
     unsigned silent_count;
     char silent[32][65]; /* the keepers that did not answer */
 };
-/* Permanently revoke the previous administrators' keys. Their changes remain valid, except for the
- * cancelled runs. SL_E_REFUSED: this person is not an administrator appointed by the trustees. */
+/* Permanently revoke the previous administrators' keys. Only their work with a Yes stays
+ * trusted. SL_E_REFUSED: this person is not an administrator appointed by the trustees. */
 sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
                       struct sl_order_settled *ret, struct sl_err *err);
 

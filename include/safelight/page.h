@@ -41,14 +41,13 @@ sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
 
 struct sl_hand_over {
     struct sl_home_at at;
-    const char *what; /* "camera/A001/CLIP/C0001.MP4"; a folder or a roll is sent as a tar */
-    const char *to;   /* the recipient's contact file */
-    const char *out;  /* a new age file; "-": standard output */
+    const char *to;  /* the recipient's contact file */
+    const char *out; /* a new age file; "-": standard output */
     bool dry_run;
     bool revoked;    /* as in struct sl_restore */
     bool one_thread; /* as in struct sl_restore */
     uint64_t most;   /* maximum bytes in one tar; 0: SL_PAGE_CLIP_MAX */
-    /* As in struct sl_restore: paths, clip names or patterns in place of `what`; and cuts. */
+    /* As in struct sl_restore: paths, clip names or patterns; and cuts. */
     const char *const *words;
     size_t word_count;
     const char *const *used_in;
@@ -69,15 +68,12 @@ struct sl_handed_over {
 #define SL_HANDED_FILES_MAX 99u
 void sl_handed_name(const char *out, unsigned number, char *ret, size_t room);
 
-/* Restore a clip, folder or roll and encrypt it to one person, without writing plaintext to any
- * disk. `out` gets its final name only after every byte is verified to be the card's. SL_E_USAGE:
- * `what` is a whole locker, a file in the folder is too large, or `to` is not a contact file.
- * SL_E_RETRY: an unreachable keeper may have the missing data. Other failures are those of
- * sl_restore_tree(). */
-sl_rc sl_hand_over_clip(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,
-                        struct sl_err *err);
-/* The same, and fills *report and fails as sl_restore_cut() in safelight/cut.h does. */
-struct sl_cut_report;
+struct sl_cut_report; /* safelight/cut.h */
+/* Restore clips, folders or rolls and encrypt them to one person, without writing plaintext to any
+ * disk. Anything but a single file is sent as a tar. `out` gets its final name only after every
+ * byte is verified to be the card's. SL_E_USAGE: an argument is a whole locker, a file in a folder
+ * is too large, or `to` is not a contact file. SL_E_RETRY: an unreachable keeper may have the
+ * missing data. *report and the other failures are those of sl_restore_cut(). */
 sl_rc sl_hand_over_cut(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,
                        struct sl_cut_report *report, struct sl_err *err);
 

@@ -20,14 +20,20 @@ struct sl_person_shown {
     char words[SL_WORDS_TEXT]; /* verification code of the contact file, to compare aloud */
     char recipient[64];        /* "age1..." */
 };
+/* A motion for a new administrator holds only the key, so the trustees compare the verification
+ * code of the key, and not that of the file. */
+struct sl_contact_shown {
+    struct sl_person_shown person;
+    char key_words[SL_WORDS_TEXT]; /* the same in all contact files of one key */
+};
 /* Create the person's identity in the home, unless it exists, and write its contact file. The
  * contact file is public; the identity never leaves the home. */
-sl_rc sl_person_make(struct sl *sl, const struct sl_person_new *job, struct sl_person_shown *ret,
-                     struct sl_err *err);
+sl_rc sl_contact_make(struct sl *sl, const struct sl_person_new *job, struct sl_contact_shown *ret,
+                      struct sl_err *err);
 
 /* Read a contact file. SL_E_BROKEN: it is not a contact file, or it was altered. */
-sl_rc sl_card_look(struct sl *sl, const char *path, struct sl_person_shown *ret,
-                   struct sl_err *err);
+sl_rc sl_contact_look(struct sl *sl, const char *path, struct sl_contact_shown *ret,
+                      struct sl_err *err);
 
 /* ---- invitations ---- */
 struct sl_invite {
@@ -100,9 +106,12 @@ struct sl_accepted {
  *
  * A trustee appointed by a motion (order.h) gets the share from the pieces that the old trustees
  * dealt. If one has not dealt yet, the result is SL_E_RETRY with ret->production set and number 0.
- * To fetch the share for an invitation accepted earlier, set job->invitation to NULL. */
-sl_rc sl_accept_invitation(struct sl *sl, const struct sl_accept *job, struct sl_accepted *ret,
-                           struct sl_err *err);
+ * To fetch the share for an invitation accepted earlier, set job->invitation to NULL.
+ *
+ * Unless `mail` is NULL, the invitation is checked against that journal file (mail.h), which is
+ * then opened. The same person must have made both, so that one verification code covers them. */
+sl_rc sl_accept_by_mail(struct sl *sl, const struct sl_accept *job, const char *mail,
+                        struct sl_accepted *ret, struct sl_err *err);
 
 /* Check a trustee's share against the commitments again, without revealing anything. */
 sl_rc sl_share_verify(struct sl *sl, const struct sl_home_at *at, struct sl_accepted *ret,
@@ -123,13 +132,16 @@ sl_rc sl_acks_take(struct sl *sl, const struct sl_home_at *at, const char *const
 struct sl_kit_make {
     struct sl_home_at at; /* the administrator's home */
     const char *const *lockers;
-    size_t locker_count; /* at least one */
+    size_t locker_count; /* at least one, unless `for_this_machine` */
     const char *out;     /* must not exist */
     const char *alias;   /* its name in the journal; NULL: the name of `out` without ".kit" */
     struct sl_passphrase_from new_from;
     bool new_no_passphrase;
     /* make it even if t acceptances have not unlocked the test locker yet */
     bool before_acceptance;
+    /* `out` is in the folder of a home, which is created if necessary. No lockers then means all,
+     * and another name is chosen if that of `out` is in use. */
+    bool for_this_machine;
 };
 struct sl_kit_made {
     char alias[65];
@@ -141,61 +153,15 @@ struct sl_kit_made {
  * trustees, until the key has a copy or a tested recovery phrase. */
 sl_rc sl_kit_make_one(struct sl *sl, const struct sl_kit_make *job, struct sl_kit_made *ret,
                       struct sl_err *err);
-/* sl_kit_revoke_one() revokes a kit. Sessions that its key starts afterwards are listed, but marked
- * as untrusted. With `again`, the kit is already revoked, and everything that it has written so far
- * becomes trusted, whoever held the key. SL_E_MISSING: no kit has that name. SL_E_REFUSED: it is
- * already revoked, and `again` is not set. */
-struct sl_kit_revoked {
-    uint64_t sessions, parts; /* its sessions and parts of rolls that remain trusted */
-};
-sl_rc sl_kit_revoke_one(struct sl *sl, const struct sl_home_at *at, const char *alias, bool again,
-                        struct sl_kit_revoked *ret, struct sl_err *err);
 
-/* sl_kit_believe_roll() marks the existing parts of one roll written with a revoked key as trusted,
- * and nothing else by that key. `entry` is the ID of the roll's last part as `status` shows it, or
- * at least 32 digits of that ID. SL_E_MISSING: there is no such roll. SL_E_REFUSED: it is already
- * trusted, or is untrusted for a reason other than its key. SL_E_RETRY: parts of it are missing. */
-struct sl_kit_believed {
-    char author[65]; /* alias of the kit or person */
-    int64_t claimed; /* claimed time of its last part */
-    uint64_t sessions;
+/* The administrator's decision on work of a revoked or unknown key. These values are stored: see
+ * docs/format/access-entries.md. */
+enum sl_decision {
+    SL_DECISION_ACCEPT = 1,
+    SL_DECISION_REJECT = 2,
+    SL_DECISION_REJECT_KEY = 3,     /* all work of that key that is not accepted, now or later */
+    SL_DECISION_REJECT_UNKNOWN = 4, /* the same for every unknown key */
 };
-sl_rc sl_kit_believe_roll(struct sl *sl, const struct sl_home_at *at, const char *entry,
-                          struct sl_kit_believed *ret, struct sl_err *err);
-
-/* sl_kit_decide() records the administrator's decision on a roll, or on a withdrawal of consent,
- * that was written with a revoked or unknown key. `entry` and the errors are as above. Nothing is
- * deleted, and rejected work can still be accepted later. */
-enum sl_decision { /* stored: see docs/format/access-entries.md */
-                   SL_DECISION_ACCEPT = 1,
-                   SL_DECISION_REJECT = 2,
-                   SL_DECISION_REJECT_KEY =
-                       3, /* all work of that key that is not accepted, now or later */
-                   SL_DECISION_REJECT_UNKNOWN =
-                       4, /* the same for every unknown key; `entry` is not used */
-};
-struct sl_kit_decided {
-    struct sl_kit_believed work;
-    bool withdrawal; /* the entry is about a testimony, not a roll */
-};
-sl_rc sl_kit_decide(struct sl *sl, const struct sl_home_at *at, const char *entry,
-                    enum sl_decision decision, struct sl_kit_decided *ret, struct sl_err *err);
-
-/* ---- members ---- */
-
-/* The result of revoking an invited person, which works like revoking a kit. The person keeps
- * access to their lockers. */
-struct sl_member_revoked {
-    uint64_t sessions, parts; /* their sessions and parts of rolls that remain trusted */
-    unsigned locker_count;
-    /* lockers granted to them or requested by them, which they may still read */
-    char lockers[64][65];
-};
-/* Revoke a member, and replace the lockers that they may be able to read. `name` is an alias, or a
- * prefix of their key. SL_E_REFUSED: the key is already revoked and `again` is not set, or it is a
- * key from the production's setup. SL_E_USAGE: several people have that name. */
-sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *name, bool again,
-                       struct sl_member_revoked *ret, struct sl_err *err);
 
 /* Write a verification code as six numbers, for people who do not read English. Each number is a
  * word's position in the word list, counted from 1. Gives "" if `words` is not a verification

@@ -108,11 +108,6 @@ struct sl_disk_loaded {
 sl_rc sl_send_to_disk(struct sl *sl, const struct sl_send_disk *job, struct sl_disk_loaded *ret,
                       struct sl_err *err);
 
-/* Like sl_send_spool(), but takes the keepers' addresses from `newer` (may be NULL), another kit
- * file of the same production. A kit never learns that a keeper has moved since the kit was
- * made. */
-sl_rc sl_send_where(struct sl *sl, const struct sl_home_at *at, const char *newer,
-                    struct sl_sent *ret, struct sl_err *err);
 /* The disks that were behind, and got rolls from the other connected disks. */
 struct sl_updated_disk {
     char name[65];
@@ -134,19 +129,21 @@ struct sl_offload_update {
     unsigned unfinished;
     int64_t *unfinished_times;
 };
-/* sl_send_as() is like sl_send_where(). With `stay`, it runs until the spool is empty or it is
- * stopped, and retries unreachable keepers every few seconds. All three functions also update
- * each connected disk that was away during an offload with this key. */
 struct sl_send {
     struct sl_home_at at;
+    /* Another kit file of the same production, which supplies the keepers' addresses; or NULL. A
+     * kit never learns that a keeper has moved since the kit was made. */
     const char *newer;
-    bool stay;
-    bool dry_run;                 /* only report what waits, and what an update would copy */
+    bool stay;    /* retry unreachable keepers until the spool is empty, or until sl_stop() */
+    bool dry_run; /* only report what waits, and what an update would copy */
     struct sl_updated *updated;   /* filled even after a failure; may be NULL */
     struct sl_rotation *rotation; /* the state afterwards (safelight/rotation.h); may be NULL */
     bool disks_only;              /* what waits for a server keeps waiting */
 };
+/* Upload the spool to the keepers, and update each connected disk that was away during an offload
+ * with this key. SL_E_RETRY: something is still waiting. */
 sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, struct sl_err *err);
+
 /* A production in a home on a connected disk, either in the disk's top folder or one level below.
  * If a home has several copies, only the first is listed. Nothing is unlocked to detect this. */
 struct sl_plugged_home {
@@ -179,10 +176,5 @@ sl_rc sl_home_held_copy(struct sl_home_held *h, const char *disk, char ret[SL_KI
 /* Until sl_end(), remember a passphrase that unlocked a home or was chosen for one, and try it
  * first on the next home. A home and its copy have the same passphrase. */
 void sl_keep_passphrase(struct sl *sl);
-
-/* Like sl_kit_make_one(), but writes into the folder of a home that may not exist yet. If no
- * lockers are given, the kit can write to all of them. */
-sl_rc sl_kit_make_here(struct sl *sl, const struct sl_kit_make *job, struct sl_kit_made *ret,
-                       struct sl_err *err);
 
 #endif

@@ -106,8 +106,6 @@ sl_rc sl_record_show(struct sl *sl, const struct sl_home_at *at, const char *id,
  * previous review, and is stored again as a whole. Its strings must outlive the call. */
 typedef sl_rc sl_record_ask(void *who, const struct sl_record_line *line,
                             struct sl_record_sorted *as, struct sl_err *err);
-sl_rc sl_record_sort(struct sl *sl, const struct sl_home_at *at, const char *id, sl_record_ask *ask,
-                     void *who, struct sl_err *err);
 
 struct sl_record_sorting {
     struct sl_home_at at;
@@ -118,9 +116,12 @@ struct sl_record_sorting {
      * if no reachable keeper has the text. */
     const char *may;
 };
-/* Like sl_record_sort(). Both return SL_E_RETRY if consent is withdrawn and at most half of the
- * keepers have the withdrawal. */
-sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, struct sl_err *err);
+/* Review a testimony. *ask_again is set before job->ask is called: the consent depends on a blocked
+ * or unconfirmed key (ASK-5). If it is true, the callback must change as->may only for an answer
+ * that the reviewer has chosen anew: any other pointer there says that the witness was asked.
+ * SL_E_RETRY: consent is withdrawn, and at most half of the keepers have the withdrawal. */
+sl_rc sl_consent_review(struct sl *sl, const struct sl_record_sorting *job, bool *ask_again,
+                        struct sl_err *err);
 
 /* ---- timestamping ---- */
 
@@ -159,11 +160,22 @@ struct sl_record_exported {
     unsigned amended;  /* texts that are held back, because an addition is not reviewed yet */
     bool incomplete;
 };
+/* A testimony that is left out of an export until a trusted reviewer has asked its witness, or has
+ * reviewed an addition to it. */
+struct sl_consent_held {
+    const char *id;     /* its name for sl_consent_review(): the id, or ID~FINGERPRINT */
+    const char *reason; /* "consent-lost"; "undecided" (withdrawal, file); "addition-unreviewed" */
+    const char *author; /* alias of the key that is not trusted; "" if it is unknown */
+    const char *entry;  /* the ID of that key's entry if it is undecided, or "" */
+};
+typedef void sl_consent_each_held(void *who, const struct sl_consent_held *held);
 /* Export testimonies. SL_E_REFUSED: the author has not allowed the export of a named testimony, or
  * none may be exported. SL_E_RETRY: fewer than half of the keepers answer, or an entry that is
- * known to exist is at none of them. Nothing is written in these cases. */
-sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
-                         struct sl_record_exported *ret, struct sl_err *err);
+ * known to exist is at none of them. Nothing is written in these cases. `each` is called before
+ * anything is written, also if the export is then refused. It may be NULL. */
+sl_rc sl_consent_export(struct sl *sl, const struct sl_record_export *job,
+                        sl_consent_each_held *each, void *who, struct sl_record_exported *ret,
+                        struct sl_err *err);
 
 /* ---- verifying an export ---- */
 

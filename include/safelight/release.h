@@ -86,8 +86,9 @@ struct sl_release_made {
  * signatures. SL_OK: enough have signed, and every file still matches. SL_E_RETRY: signatures are
  * missing. SL_E_USAGE: the message names what cannot be released as it is. SL_E_REFUSED: the
  * message says whose name appears in a file, or what has changed. */
-sl_rc sl_make_release(struct sl *sl, const struct sl_release_make *job, struct sl_release_made *ret,
-                      struct sl_err *err);
+sl_rc sl_make_release_with(struct sl *sl, const struct sl_release_make *job,
+                           const struct sl_sign_options *options, struct sl_release_made *ret,
+                           struct sl_err *err);
 
 /* ---- withdrawing a release ---- */
 
@@ -103,8 +104,9 @@ struct sl_release_against {
  * SL_OK: the withdrawal is valid according to the files in the folder. SL_E_RETRY: signatures are
  * missing. In *ret, `need` is one higher for each objection, and `signers` excludes trustees who
  * objected. */
-sl_rc sl_withdraw_release(struct sl *sl, const struct sl_release_against *job,
-                          struct sl_said_letter *ret, struct sl_err *err);
+sl_rc sl_withdraw_release_with(struct sl *sl, const struct sl_release_against *job,
+                               const struct sl_sign_options *options, struct sl_said_letter *ret,
+                               struct sl_err *err);
 /* Record one trustee's permanent objection to every withdrawal of this release: write OBJECTION.txt
  * and its signature into the folder. No keeper needs to be reachable. */
 sl_rc sl_object_release(struct sl *sl, const struct sl_release_against *job,

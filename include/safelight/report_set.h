@@ -27,7 +27,7 @@ struct sl_report_totals {
 };
 
 struct sl_report_rolls {
-    struct sl_report_get get; /* `roll` is ignored */
+    struct sl_report_get get;
     const char *const *names; /* rolls, lockers and patterns; none: every roll */
     size_t name_count;
     const char *day; /* "2027-01-31", "today" or "yesterday", in local time; NULL: any day */
@@ -37,15 +37,17 @@ struct sl_report_rolls {
 
 struct sl_report_rolls_got {
     struct sl_report_got got; /* has a verdict only if `single` */
-    bool single;              /* one roll was named: the result is that of sl_report_fetch() */
+    bool single;              /* one roll was named, so this is that roll's own report */
     bool written;             /* the report of a set was written, perhaps despite a failure */
     char day[16], zone[16];   /* "2027-01-31" or ""; "UTC+03:30" */
     struct sl_report_totals totals;
 };
 
-/* Writes one report for the selected rolls. SL_E_MISSING: a name or the day matches no roll, and
- * nothing is written; or, with the reason code "report-partial", the report was written and says
- * what it lacks. */
+/* Writes one report for the selected rolls, with each current verdict as `status ROLL` gives it. A
+ * file gets its final name only when it is complete, and never replaces an existing file.
+ * SL_E_MISSING: a name or the day matches no roll, or the single roll has no report, and nothing is
+ * written; or, with the reason code "report-partial", the report was written and says what it
+ * lacks. */
 sl_rc sl_report_fetch_rolls(struct sl *sl, const struct sl_report_rolls *job,
                             struct sl_report_rolls_got *ret, struct sl_err *err);
 

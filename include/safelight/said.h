@@ -1,15 +1,30 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the result of signing a text, which says who has signed it. Include <safelight.h>,
+ * Public API: the options for signing a text, and who has signed it. Include <safelight.h>,
  * not this file.
  */
 #ifndef SAFELIGHT_SAID_H
 #define SAFELIGHT_SAID_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 /* a file's fingerprint, for reading aloud: 32 digits of its SHA-256, in groups of four */
 #define SL_DIGITS_TEXT 40u
+
+/* For signing in steps: show the exact text, ask the trustees, and collect the signatures later.
+ * Every member may be zero. A file may be "-", which is read after the passphrase. */
+struct sl_sign_options {
+    /* file with the lines "# film: ", "# cut: " and "# contact: " of a release, or "# reason: " of
+     * a withdrawal */
+    const char *details;
+    const char *expect;    /* refuse a release whose list has another SHA-256 */
+    const char *signature; /* file or saved mail whose valid signatures are stored with the text */
+    bool collect;          /* do not ask the trustees */
+    /* Gets the exact text, and whether the journal had a request to sign it before this call. */
+    void (*text)(void *who, const char *text, size_t len, bool requested);
+    void *who;
+};
 
 struct sl_said_letter {
     char text[4097];      /* path of the signed letter */

@@ -49,13 +49,4 @@ sl_rc sl_set_add(struct sl *sl, const struct sl_set_add *job, struct sl_set_repo
 sl_rc sl_set_close(struct sl *sl, const struct sl_home_at *at, struct sl_set_report *ret,
                    struct sl_err *err);
 
-struct sl_absent_disks {
-    unsigned count;
-    char names[32][65];
-};
-/* Works like sl_keeper_add_one(), and lists the disks of the keeper's set that are elsewhere. They
- * may hold rolls that no connected keeper knows of, so it must be filled from them too. */
-sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
-                        struct sl_absent_disks *absent, struct sl_err *err);
-
 #endif

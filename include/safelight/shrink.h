@@ -43,11 +43,6 @@ struct sl_shrink { /* for one card; starts as zeros */
 };
 void sl_shrink_clear(struct sl_shrink *shrink);
 
-/* Gives only the estimate for `card`. It needs no key and no keeper, and writes nothing. The
- * caller clears *ret. */
-sl_rc sl_shrink_preview(struct sl *sl, const struct sl_offload *job, const char *card,
-                        struct sl_shrink *ret, struct sl_err *err);
-
 struct sl_shrink_trial {
     bool tried; /* false: the card has no video clip */
     bool works; /* if not, `why` has the reason */
@@ -61,8 +56,9 @@ struct sl_shrink_trial {
     uint64_t frames_made, work_ms;
 };
 
-/* Like sl_shrink_preview(). If `trial` is not NULL, it also shrinks the card's largest video clip
- * for about 15 seconds, and discards the result. */
+/* Gives only the estimate for `card`. It needs no key and no keeper, and stores nothing. The caller
+ * clears *ret. If `trial` is not NULL, it also shrinks the card's largest video clip for about 15
+ * seconds, and discards the result. */
 sl_rc sl_shrink_measure(struct sl *sl, const struct sl_offload *job, const char *card,
                         struct sl_shrink *ret, struct sl_shrink_trial *trial, struct sl_err *err);
 

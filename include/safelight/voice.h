@@ -25,8 +25,9 @@ struct sl_say {
  * signed, or the request was made. SL_E_RETRY: signatures are missing, and *ret says whose.
  * SL_E_USAGE: the message says what is wrong with the letter and how to fix it, and nothing is
  * written. No file is ever overwritten. */
-sl_rc sl_say_letter(struct sl *sl, const struct sl_say *job, struct sl_said_letter *ret,
-                    struct sl_err *err);
+sl_rc sl_say_letter_with(struct sl *sl, const struct sl_say *job,
+                         const struct sl_sign_options *options, struct sl_said_letter *ret,
+                         struct sl_err *err);
 
 /* ---- the trustee's side ---- */
 

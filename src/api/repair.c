@@ -4,6 +4,7 @@
  * the production's health.
  */
 #include "audit/repair.h"
+#include "audit/health.h"
 
 #include "base/message.h"
 #include "context/access_copies.h"

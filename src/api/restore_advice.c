@@ -209,8 +209,8 @@ void sl_restore_advice_explain_not_found(struct sl *sl, const struct sl_producti
 /* A cut names its clips, and reports those that it misses. */
 static bool may_mean_unlisted_rolls(const struct sl_restore *job, const struct sl_journal *j)
 {
-    const char *const *args = job->words != NULL ? job->words : &job->what;
-    const size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;
+    const char *const *args = job->words;
+    const size_t count = job->word_count;
     bool is_open_ended = count == 0;
 
     for (size_t i = 0; i < count; i++) {
@@ -259,8 +259,8 @@ void sl_restore_advice_warn_of_unsent_original(struct sl *sl, const struct sl_re
 /* An argument that does not begin with a locker may mean any of them. */
 static bool may_mean_newer_parts(const struct sl_restore *job, const struct sl_journal *j)
 {
-    const char *const *args = job->words != NULL ? job->words : &job->what;
-    const size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;
+    const char *const *args = job->words;
+    const size_t count = job->word_count;
 
     for (size_t i = 0; i < count; i++) {
         char first[SL_ALIAS_MAX + 2];

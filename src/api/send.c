@@ -144,21 +144,6 @@ static sl_rc fail_data_still_waiting(const struct sl_production *prod, struct sl
                       names);
 }
 
-sl_rc sl_send_spool(struct sl *sl, const struct sl_home_at *at, struct sl_sent *ret,
-                    struct sl_err *err)
-{
-    return sl_send_where(sl, at, NULL, ret, err);
-}
-
-/* Sends the spool, using the keepers' addresses from `new_kit` unless it is NULL. */
-sl_rc sl_send_where(struct sl *sl, const struct sl_home_at *at, const char *new_kit,
-                    struct sl_sent *ret, struct sl_err *err)
-{
-    const struct sl_send job = { .at = *at, .newer = new_kit };
-
-    return sl_send_as(sl, &job, ret, err);
-}
-
 static sl_rc count_spool(const struct sl_production *prod, struct sl_sent *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(spool) *spool = NULL;

@@ -115,9 +115,8 @@ static inline sl_rc evening_on_verdict(void *, const struct sl_queued *queued,
 
 static inline sl_rc evening_offload(uint32_t cards)
 {
-    struct sl_offload job = world_offload_job(&desk.w, NULL);
+    struct sl_offload job = world_offload_job(&desk.w);
 
-    job.card = NULL;
     job.unplug = evening_answer;
     job.unplugged = &desk.unplugged;
     job.more_cards = evening_on_event;

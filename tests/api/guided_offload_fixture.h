@@ -294,15 +294,15 @@ static inline void desk_plug_all(void)
 
 static inline sl_rc desk_offload(const char *roll)
 {
-    struct sl_offload job = world_offload_job(&desk.w, roll);
+    struct sl_offload job = world_offload_job(&desk.w);
 
-    job.card = desk.m.disks[CARD].path;
     job.unplug = desk_answer;
     job.unplugged = &desk.unplugged;
     desk.asked = desk.asked_again = 0;
     memset(desk.asked_for, 0, sizeof desk.asked_for);
     memset(desk.read_back, 0, sizeof desk.read_back);
-    const sl_rc rc = world_offload_as(&desk.w, &desk.m.os, &job, &desk.v);
+    const struct sl_queued card = { desk.m.disks[CARD].path, roll };
+    const sl_rc rc = world_offload_from(&desk.w, &desk.m.os, &job, card, &desk.v);
     CHECK(!desk.v.safe || (desk.unplugged.card && desk.v.said_disks > 0)); /* PAGE-1 */
     return rc;
 }

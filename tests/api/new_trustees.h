@@ -55,8 +55,9 @@ static inline sl_rc claim(struct heirs *h, const struct sl_os *os, const char *w
     struct sl *sl = world_start(&h->c.w, os);
     struct sl_accept job = { .at = world_at(&h->c.w, who), .trustee = true };
 
-    return sl == NULL ? h->c.w.rc
-                      : world_finish(&h->c.w, sl, sl_accept_invitation(sl, &job, ret, &h->c.w.err));
+    return sl == NULL
+               ? h->c.w.rc
+               : world_finish(&h->c.w, sl, sl_accept_by_mail(sl, &job, NULL, ret, &h->c.w.err));
 }
 
 /* ---- how far it is ---- */

@@ -145,10 +145,10 @@ static inline void hunt_clear_begin(struct machine *m, uint64_t seed)
 static inline sl_rc hunt_clear_offload(struct world *w, const struct sl_os *os,
                                        struct sl_verdict *v)
 {
-    struct sl_offload job = world_offload_job(w, "A001");
+    struct sl_offload job = world_offload_job(w);
 
     job.clear = true;
-    return world_offload_as(w, os, &job, v);
+    return world_offload_as(w, os, &job, "A001", v);
 }
 
 static const char *const HUNT_CLIPS[] = { "CLIP/a.bin", "b", "CLIP/C0001.MXF" };

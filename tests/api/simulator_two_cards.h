@@ -57,13 +57,12 @@ static inline sl_rc hunt_offload_both(struct world *w, const struct sl_os *os, u
 {
     struct hunt_queue q = { .ret = ret, .wanted = hunt_wants_second(seed) ? "B001" : "A001" };
     char first[FOLDER_TEXT];
-    struct sl_offload job = world_offload_job(w, NULL);
+    struct sl_offload job = world_offload_job(w);
     struct sl *sl = world_start(w, os);
 
     if (sl == NULL)
         return w->rc;
-    (void)snprintf(first, sizeof first, "%s", job.card);
-    job.card = NULL;
+    (void)snprintf(first, sizeof first, "%s", world_card(w, NULL).card);
     const struct sl_queued cards[] = { { first, "A001" },
                                        { world_path(w, &HUNT_SECOND[1]), "B001" } };
     *ret = (struct sl_verdict){ 0 };

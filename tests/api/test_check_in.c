@@ -74,7 +74,8 @@ static sl_rc sign(struct team *c, const char *who, bool now)
                           &(struct sl_answer_job){ .id = THE_FILM_ID, .yes = true, .now = now });
 }
 
-static sl_rc no_request(void *who, const struct sl_request_line *line, struct sl_err *err)
+static sl_rc no_request(void *who, const struct sl_request_line *line,
+                        const struct sl_request_subject *, struct sl_err *err)
 {
     (void)who;
     (void)line;
@@ -93,10 +94,11 @@ static struct sl_text_line look(struct team *c, const char *who)
     struct sl *sl = world_start(&c->w, world_with_calendar());
     struct sl_home_at at = world_at(&c->w, who);
     struct sl_text_line line = { 0 };
+    const struct sl_asked_job listing = {
+        .at = at, .subject = no_request, .text = keep_line, .who = &line
+    };
 
-    CHECK_EQ(
-        world_finish(&c->w, sl, sl_asked_list(sl, &at, no_request, keep_line, &line, &c->w.err)),
-        SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
     line.text = NULL; /* it is gone */
     return line;
 }
@@ -231,9 +233,10 @@ static void look_and_die(void *who)
     struct sl *sl = world_start(&here->w, os);
     struct sl_home_at at = world_at(&here->w, "t1");
     struct sl_text_line line;
-    CHECK_EQ(world_finish(&here->w, sl,
-                          sl_asked_list(sl, &at, no_request, keep_line, &line, &here->w.err)),
-             SL_OK);
+    const struct sl_asked_job listing = {
+        .at = at, .subject = no_request, .text = keep_line, .who = &line
+    };
+    CHECK_EQ(world_finish(&here->w, sl, sl_asked(sl, &listing, &here->w.err)), SL_OK);
 }
 
 /* Wherever a look dies, what was counted before stays, and no day counts twice. */
@@ -400,7 +403,9 @@ static sl_rc make_on(struct team *c, const struct sl_os *os, const char *cut, un
                                          .if_silent = if_silent };
     static struct sl_release_made made;
 
-    return world_finish(&c->w, sl, sl_make_release(sl, &job, &made, &c->w.err));
+    return world_finish(
+        &c->w, sl,
+        sl_make_release_with(sl, &job, &(struct sl_sign_options){ 0 }, &made, &c->w.err));
 }
 
 static void make_and_die(void *who)
@@ -428,9 +433,11 @@ static void look_at_all(struct team *c, unsigned *texts)
 {
     struct sl *sl = world_start(&c->w, world_with_calendar());
     struct sl_home_at at = world_at(&c->w, "t1");
+    const struct sl_asked_job listing = {
+        .at = at, .subject = no_request, .text = waits, .who = texts
+    };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_asked_list(sl, &at, no_request, waits, texts, &c->w.err)),
-             SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
 }
 
 /* Wherever asking dies: whoever goes on with the list that lies there asks nobody to sign now. */

@@ -3,7 +3,6 @@
  * A key that writes testimony forges turns, ids and names. A restored home can still withdraw
  * consent, and never opens or exports another text than the one that was meant.
  */
-#include <safelight/consent.h>
 #include <safelight/seized.h>
 
 #include "api/recovered_key_folder.h"
@@ -66,7 +65,8 @@ static sl_rc allow(struct scene *s, const char *home, const char *name, const ch
     char copy[32];
 
     (void)snprintf(copy, sizeof copy, "%s", may);
-    return world_finish(w, sl, sl_record_sort(sl, &at, name, set_may, copy, &w->err));
+    const struct sl_record_sorting review = { .at = at, .id = name, .ask = set_may, .who = copy };
+    return world_finish(w, sl, sl_consent_review(sl, &review, &(bool){ false }, &w->err));
 }
 
 /* How many texts an export for a court has. If any, the first must be the true one. */
@@ -80,7 +80,7 @@ static unsigned exported(struct scene *s, const char *home)
     const struct sl_record_export job = { .at = world_at(w, home),
                                           .court = true,
                                           .out = world_path(w, "out") };
-    sl_rc rc = world_finish(w, sl, sl_record_hand_out(sl, &job, &got, &w->err));
+    sl_rc rc = world_finish(w, sl, sl_consent_export(sl, &job, NULL, NULL, &got, &w->err));
     CHECK(rc == SL_OK || (rc == SL_E_REFUSED && world_said(w, "nothing can be exported")));
     if (rc == SL_OK)
         CHECK(world_same_bytes(world_path(w, "me.jpg"), world_path(w, "out/1/1.jpg")));
@@ -257,13 +257,11 @@ static void same_id__hides_no_text_and_stops_no_withdrawal(void)
 
 static void close_key(struct world *w, const char *entry)
 {
-    struct sl_kit_decided done;
     struct sl *sl = world_start(w, NULL);
     const struct sl_home_at at = world_at(w, "maker");
 
-    CHECK_EQ(
-        world_finish(w, sl, sl_kit_decide(sl, &at, entry, SL_DECISION_REJECT_KEY, &done, &w->err)),
-        SL_OK);
+    CHECK_EQ(world_finish(w, sl, world_decide(sl, &at, entry, SL_DECISION_REJECT_KEY, &w->err)),
+             SL_OK);
 }
 
 static void reject_advised_key(struct world *w)
@@ -345,7 +343,8 @@ static void flood__stops_the_export_until_the_key_is_closed(void)
         const struct sl_record_export job = { .at = world_at(w, TEAM_EDITOR),
                                               .court = true,
                                               .out = world_path(w, "out") };
-        CHECK_EQ(world_finish(w, sl, sl_record_hand_out(sl, &job, &got, &w->err)), SL_E_RETRY);
+        CHECK_EQ(world_finish(w, sl, sl_consent_export(sl, &job, NULL, NULL, &got, &w->err)),
+                 SL_E_RETRY);
     }
     reject_advised_key(w);
     CHECK_EQ(exported(&s, TEAM_EDITOR), 1);
@@ -522,7 +521,8 @@ static void plant_statement(struct scene *s, const char *who, uint16_t seed, boo
     inside_leave(&in);
 }
 
-static sl_rc keep_locker(void *who, const struct sl_request_line *line, struct sl_err *err)
+static sl_rc keep_locker(void *who, const struct sl_request_line *line,
+                         const struct sl_request_subject *, struct sl_err *err)
 {
     (void)err;
     (void)snprintf(who, 64, "%s", line->locker);
@@ -550,7 +550,8 @@ static void short_name__of_two_statements_opens_neither(void)
     CHECK_EQ(team_open_as(&s.c, NULL, RESTORED, &open, NULL), SL_OK);
     struct sl *sl = world_start(w, NULL);
     const struct sl_home_at at = world_at(w, "t1");
-    CHECK_EQ(world_finish(w, sl, sl_request_list(sl, &at, keep_locker, shown, &w->err)), SL_OK);
+    const struct sl_asked_job listing = { .at = at, .subject = keep_locker, .who = shown };
+    CHECK_EQ(world_finish(w, sl, sl_asked(sl, &listing, &w->err)), SL_OK);
     CHECK(strcmp(shown, open.locker) == 0);
     CHECK(team_answer(&s.c, NULL, "t1", true) == SL_OK &&
           team_answer(&s.c, NULL, "t2", true) == SL_OK);

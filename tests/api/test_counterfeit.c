@@ -35,13 +35,13 @@ static void use_administrators_key(void)
 
 static sl_rc offload(const char *roll, unsigned packs)
 {
-    struct sl_offload job = world_offload_job(&desk.w, roll);
+    struct sl_offload job = world_offload_job(&desk.w);
 
     desk_plug_all();
     for (unsigned i = 0; i < KEEPERS; i++)
         desk.m.disks[i].away = (desk.user.stays_out >> i & 1) != 0;
     desk_card((uint64_t)roll[0], (size_t)packs * PACK_BYTES);
-    return current == PLAIN ? world_offload_as(&desk.w, &desk.m.os, &job, &desk.v)
+    return current == PLAIN ? world_offload_as(&desk.w, &desk.m.os, &job, roll, &desk.v)
                             : desk_offload(roll);
 }
 
@@ -64,9 +64,9 @@ static sl_rc fill(void)
     const struct sl_home_at at = world_at(&desk.w, "abroad");
     struct sl *sl = world_start(&desk.w, &desk.m.os);
     struct sl_filled filled;
+    const struct sl_keeper_fill fill_job = { .at = at, .alias = "k3" };
 
-    return world_finish(&desk.w, sl,
-                        sl_keeper_fill_one(sl, &at, "k3", false, &filled, &desk.w.err));
+    return world_finish(&desk.w, sl, sl_keeper_fill_one(sl, &fill_job, &filled, &desk.w.err));
 }
 
 static sl_rc update(void)

@@ -13,7 +13,7 @@
 static struct world scene(void)
 {
     struct world w;
-    struct sl_person_shown card;
+    struct sl_contact_shown card;
 
     world_new(&w, 3, 2);
     out_card(&w);
@@ -21,7 +21,7 @@ static struct world scene(void)
                                  .name = "Reza",
                                  .out = world_path(&w, "reza.card") };
     struct sl *sl = world_start(&w, NULL);
-    CHECK_EQ(world_finish(&w, sl, sl_person_make(sl, &job, &card, &w.err)), SL_OK);
+    CHECK_EQ(world_finish(&w, sl, sl_contact_make(sl, &job, &card, &w.err)), SL_OK);
     return w;
 }
 
@@ -35,14 +35,17 @@ static sl_rc hand_over_as(struct world *w, const struct sl_os *os, const struct 
     job.to = world_path(w, "reza.card");
     job.out = world_path(w, "out.age");
     job.one_thread = !w->threads;
-    return sl == NULL ? w->rc : world_finish(w, sl, sl_hand_over_clip(sl, &job, ret, &w->err));
+    return sl == NULL
+               ? w->rc
+               : world_finish(
+                     w, sl, sl_hand_over_cut(sl, &job, ret, &(struct sl_cut_report){ 0 }, &w->err));
 }
 
 static sl_rc hand_over(struct world *w, const struct sl_os *os, const char *what)
 {
     static struct sl_handed_over ret;
 
-    return hand_over_as(w, os, &(struct sl_hand_over){ .what = what }, &ret);
+    return hand_over_as(w, os, &(struct sl_hand_over){ WORLD_ONE_PATH(what) }, &ret);
 }
 
 /* Open out.age with the person's key: it is that file of the card. */
@@ -174,11 +177,11 @@ static void hand_over__writes_nothing_of_it_as_it_is(void)
     CHECK_EQ(watch.clear, 0);
     struct sl *sl = world_start(&w, &watch.os); /* a restore is seen to write it */
     struct sl_restore job = { .at = world_at(&w, "abroad"),
-                              .what = "camera/A001/CLIP/C0001.MXF",
+                              WORLD_ONE_PATH("camera/A001/CLIP/C0001.MXF"),
                               .dest = world_path(&w, "back"),
                               .one_thread = true };
     struct sl_restored r;
-    CHECK_EQ(world_finish(&w, sl, sl_restore_tree(sl, &job, &r, &w.err)), SL_OK);
+    CHECK_EQ(world_finish(&w, sl, world_restore_job(sl, &job, &r, &w.err)), SL_OK);
     CHECK(watch.clear > 0);
     out_end(&w);
 }
@@ -205,7 +208,7 @@ static void forget_shards(const struct world *w, unsigned keeper)
 static void hand_over__says_who_lied_and_leaves_nothing_where_too_many_did(void)
 {
     static struct sl_handed_over ret;
-    struct sl_hand_over job = { .what = "camera/A001/" BIG };
+    struct sl_hand_over job = { WORLD_ONE_PATH("camera/A001/" BIG) };
     struct world w = scene();
 
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
@@ -374,7 +377,7 @@ static void hand_over__cuts_a_roll_between_its_files(void)
     static const char *const names[] = { "CLIP/C0001.MXF", BIG, "CLIP/C0003.XML", "odd\nname",
                                          "EMPTY/zero" };
     static struct sl_handed_over ret;
-    struct sl_hand_over job = { .what = "camera/A001", .dry_run = true };
+    struct sl_hand_over job = { WORLD_ONE_PATH("camera/A001"), .dry_run = true };
     struct world w = scene();
     uint64_t largest = 0;
     struct stat st;
@@ -407,7 +410,7 @@ static void hand_over__cuts_a_roll_between_its_files(void)
     }
     /* Two rolls, so that a tar ends inside a roll and a roll ends inside a tar. */
     CHECK_EQ(world_offload(&w, NULL, "A002", NULL), SL_OK);
-    job.what = "camera/A00?";
+    job.words = (const char *const[]){ "camera/A00?" };
     CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_OK);
     unpack(&w, ret.tars);
     for (size_t i = 0; i < 2 * (sizeof names / sizeof *names); i++) {
@@ -423,7 +426,7 @@ static void hand_over__cuts_a_roll_between_its_files(void)
 static void hand_over__leaves_all_of_a_roll_or_nothing(void)
 {
     static struct sl_handed_over ret;
-    struct sl_hand_over job = { .what = "camera/A001" };
+    struct sl_hand_over job = { WORLD_ONE_PATH("camera/A001") };
     struct world w = scene();
     struct stat st;
 
@@ -448,7 +451,8 @@ static void hand_over__says_what_is_too_large_for_a_page(void)
 {
     static const uint8_t begins[] = "a clip of which the first bytes lie here";
     static struct sl_handed_over ret;
-    struct sl_hand_over job = { .what = "camera/A001/clip", .dry_run = true };
+    static const char *const other[] = { "camera/B001/clip" };
+    struct sl_hand_over job = { WORLD_ONE_PATH("camera/A001/clip"), .dry_run = true };
     struct world w = scene();
 
     for (unsigned more = 0; more < 2; more++) {
@@ -464,7 +468,7 @@ static void hand_over__says_what_is_too_large_for_a_page(void)
                      sizeof begins);
         hostile_part(&h, more == 0 ? "A001" : "B001", 0, false, false);
         hostile_end(&h);
-        job.what = more == 0 ? "camera/A001/clip" : "camera/B001/clip";
+        job.words = more == 0 ? job.words : other;
         CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_E_BROKEN); /* its end is nowhere */
         CHECK_EQ(ret.bytes, size);
         CHECK_EQ(ret.page_opens, more == 0);

@@ -95,9 +95,9 @@ static enum sl_only_key key_of(struct world *w, const char *home)
     const struct sl_home_at at = world_at(w, home);
     struct sl_status s = { 0 };
 
-    CHECK_EQ(world_finish(w, sl, sl_status_known(sl, &at, &s, &w->err)), SL_OK);
+    CHECK_EQ(world_finish(w, sl, world_get_status(sl, &at, SL_STATUS_SPOT_CHECK, &s, &w->err)),
+             SL_OK);
     enum sl_only_key key = s.only_key;
-    sl_status_clear(&s);
     return key;
 }
 

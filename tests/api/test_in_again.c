@@ -95,9 +95,9 @@ static void offload__sends_all_where_it_may_only_write(void)
     CHECK_EQ(v.referred_files + v.referred_bytes, 0);
     CHECK_EQ(v.packs, first.packs);
     w.home = "abroad";
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.send_all = true;
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_OK);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_OK);
     CHECK_EQ(v.referred_files, 0);
     CHECK_EQ(v.packs, first.packs);
     w.locker = "sound"; /* whoever reads that one need not be able to read the other */

@@ -100,10 +100,10 @@ static void offload__does_not_count_who_is_left_out(void)
 
     first_roll(&w, 4, &first);
     again_spoil(&w, 2, AGAIN_LOSES); /* of the first roll 1, 3 and 4 have all */
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.without = without;
     job.without_count = 1;
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_OK);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_OK);
     CHECK_EQ(v.referred_files, 0);
     CHECK_EQ(v.proved, 3);
     world_end(&w);
@@ -361,7 +361,9 @@ static void fill__gives_a_new_keeper_what_a_roll_refers_to(void)
     (void)snprintf(spec, sizeof spec, "k4=%s/keepers/4,device=d4", w.dir);
     struct sl_keeper_add job = { .at = world_at(&w, "abroad"), .keeper = spec };
     struct sl *sl = world_start(&w, NULL);
-    CHECK_EQ(world_finish(&w, sl, sl_keeper_add_one(sl, &job, &f, &w.err)), SL_OK);
+    CHECK_EQ(world_finish(&w, sl,
+                          sl_set_add_keeper(sl, &job, &f, &(struct sl_absent_disks){ 0 }, &w.err)),
+             SL_OK);
     CHECK_EQ(f.shards, 3 + 1); /* each pack once, whoever refers to it */
     CHECK_EQ(again_check(&w, "A001~2", false, &c), SL_OK);
     CHECK_EQ(c.keepers[3].proved_shards, c.packs);
@@ -381,8 +383,7 @@ static void status__counts_what_a_roll_refers_to(void)
     CHECK_EQ(world_status(&w, NULL, &s), SL_OK);
     CHECK_EQ(s.roll_count, 2);
     for (size_t i = 0; i < s.roll_count; i++)
-        CHECK_EQ(s.rolls[i].keepers_full, 2);
-    sl_status_clear(&s);
+        CHECK_EQ(world_shown.rolls[i].keepers_full, 2);
     world_end(&w);
 }
 
@@ -501,8 +502,7 @@ static void offload__finds_what_an_unfinished_roll_has_sent(void)
         CHECK_EQ(world_apart(offload_and_die, &r), WORLD_KILLED);
         struct sl_status s;
         CHECK_EQ(world_status(&w, NULL, &s), SL_OK);
-        uint64_t parts = s.roll_count > 0 ? s.rolls[0].parts : 0;
-        sl_status_clear(&s);
+        uint64_t parts = s.roll_count > 0 ? world_shown.rolls[0].parts : 0;
         if (parts >= 3 || check_failures != 0) /* two packs do not hold the first clip */
             break;
     }

@@ -275,12 +275,12 @@ static void offload__saves_the_rest_without_a_bad_file(void)
     f.sector = 2500000;
     CHECK_EQ(world_offload(&w, &f.os.fault.os, "A001", &v), SL_E_UNSAFE);
     CHECK(has_reason(&v, "left-out", "'BAD/bad.bin' cannot"));
-    struct sl_offload job = world_offload_job(&w, "A002"); /* nor is it asked for again */
+    struct sl_offload job = world_offload_job(&w); /* nor is it asked for again */
     job.leave_out = none;
     job.leave_out_count = 1;
-    CHECK_EQ(world_offload_as(&w, &f.os.fault.os, &job, &v), SL_E_MISSING);
+    CHECK_EQ(world_offload_as(&w, &f.os.fault.os, &job, "A002", &v), SL_E_MISSING);
     job.leave_out = bad;
-    CHECK_EQ(world_offload_as(&w, &f.os.fault.os, &job, &v), SL_E_UNSAFE);
+    CHECK_EQ(world_offload_as(&w, &f.os.fault.os, &job, "A002", &v), SL_E_UNSAFE);
     CHECK_EQ(v.proved, 3);
     CHECK(has_reason(&v, "left-out", "'BAD' was left out: you excluded this file or folder"));
     CHECK_EQ(world_restore(&w, NULL, "camera/A002", "back", NULL), SL_OK);
@@ -490,13 +490,13 @@ static sl_rc offload_until(struct world *w, uint64_t at_bytes, struct sl_verdict
     static struct world_os os;
     struct stopping s = { .at_bytes = at_bytes, .w = w };
     struct sl_talk talk = { .who = &s, .progress = stop_there };
-    struct sl_offload job = world_offload_job(w, "A001");
+    struct sl_offload job = world_offload_job(w);
 
     (void)world_os_start(&os);
     os.jump_ns = WORLD_PART_NS;
     w->err = (struct sl_err){ 0 };
     CHECK_EQ(sl_library_start_with_os(&os.fault.os, &talk, &s.sl, &w->err), SL_OK);
-    sl_rc rc = sl_offload_card(s.sl, &job, v, &w->err);
+    sl_rc rc = world_offload_card(s.sl, &job, world_card(w, "A001"), v, &w->err);
     sl_end(s.sl);
     return rc;
 }

@@ -383,8 +383,8 @@ static void check__goes_by_forgotten_offloads_no_more(void)
     CHECK(reason_is(&c.verdict, 0, "offered-again", "--forget"));
     struct sl *sl = world_start(&w, NULL);
     struct sl_home_at at = world_at(&w, "abroad");
-    CHECK_EQ(world_finish(&w, sl, sl_offload_forget(sl, &at, "A001", false, &dropped, &w.err)),
-             SL_OK);
+    const struct sl_offload_forget forget = { .at = at, .roll = "A001" };
+    CHECK_EQ(world_finish(&w, sl, sl_offload_forget(sl, &forget, &dropped, &w.err)), SL_OK);
     CHECK_EQ(dropped, 1);
     CHECK_EQ(again_check(&w, "A001", false, &c), SL_OK);
     world_end(&w);

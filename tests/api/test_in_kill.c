@@ -54,9 +54,8 @@ static void journal_accuses_nobody(struct world *w, const char *number)
         CHECK(s.keepers[i].first_trouble[0] == '\0');
     }
     for (size_t i = 0; i < s.roll_count; i++)
-        called += strcmp(s.rolls[i].number, number) == 0 ? 1 : 0;
+        called += strcmp(world_shown.rolls[i].number, number) == 0 ? 1 : 0;
     CHECK_EQ(called, 1);
-    sl_status_clear(&s);
 }
 
 static void goes_on(struct world *w)

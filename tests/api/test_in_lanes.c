@@ -173,7 +173,7 @@ static void watch_hear(void *who, enum sl_level level, const char *text)
 static sl_rc offload_until_pushing(struct world *w, struct slow *s, struct watch *watch,
                                    struct sl_verdict *v)
 {
-    struct sl_offload job = world_offload_job(w, "A001");
+    struct sl_offload job = world_offload_job(w);
     struct sl_talk talk = { .who = watch, .say = watch_hear, .progress = stop_when_pushing };
 
     *watch = (struct watch){ .w = w, .slow = s, .shoots = watch->shoots };
@@ -181,7 +181,7 @@ static sl_rc offload_until_pushing(struct world *w, struct slow *s, struct watch
     w->heard[0] = '\0';
     w->err = (struct sl_err){ 0 };
     CHECK_EQ(sl_library_start_with_os(&s->os.fault.os, &talk, &watch->sl, &w->err), SL_OK);
-    w->rc = sl_offload_card(watch->sl, &job, v, &w->err);
+    w->rc = world_offload_card(watch->sl, &job, world_card(w, "A001"), v, &w->err);
     sl_end(watch->sl);
     for (unsigned i = 0; i < v->remark_count; i++)
         world_hear(w, SL_SAY_INFO, v->remarks[i]);
@@ -329,11 +329,11 @@ static void offload__takes_a_keeper_back_that_was_stuck(void)
     w.threads = true;
     card_of(&w, 14);
     const struct sl_os *os = slow_start(&s, "keepers/2", 0);
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     s.most = 2;
     atomic_store(&s.hold, true);
     CHECK_EQ(sl_library_start_with_os(os, &talk, &sl, &w.err), SL_OK);
-    CHECK_EQ(sl_offload_card(sl, &job, &v, &w.err), SL_OK);
+    CHECK_EQ(world_offload_card(sl, &job, world_card(&w, "A001"), &v, &w.err), SL_OK);
     sl_end(sl);
     CHECK(!atomic_load(&s.hold));
     CHECK_EQ(v.proved, 4);
@@ -426,14 +426,14 @@ static sl_rc restore_slowly(struct world *w, const struct sl_os *os, struct came
 {
     struct sl_talk talk = { .who = c, .say = hear_nothing, .progress = look_when_done };
     struct sl_restore job = { .at = world_at(w, "abroad"),
-                              .what = "camera/A001",
+                              WORLD_ONE_PATH("camera/A001"),
                               .dest = world_path(w, "back") };
     struct sl_restored r = { 0 };
     struct sl *sl = NULL;
 
     job.at.connections = connections;
     CHECK_EQ(sl_library_start_with_os(os, &talk, &sl, &w->err), SL_OK);
-    sl_rc rc = sl_restore_tree(sl, &job, &r, &w->err);
+    sl_rc rc = world_restore_job(sl, &job, &r, &w->err);
     sl_end(sl);
     return rc;
 }
@@ -576,10 +576,10 @@ static void lean_offload__is_not_held_back_by_a_stuck_keeper(void)
 
     world_of_many(&w);
     const struct sl_os *os = slow_start(&s, "keepers/8", 0);
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     atomic_store(&s.hold, true);
     CHECK_EQ(sl_library_start_with_os(os, &talk, &sl, &w.err), SL_OK);
-    CHECK_EQ(sl_offload_card(sl, &job, &v, &w.err), SL_OK);
+    CHECK_EQ(world_offload_card(sl, &job, world_card(&w, "A001"), &v, &w.err), SL_OK);
     sl_end(sl);
     CHECK_EQ(v.proved, 8);
     CHECK_EQ(world_count(&w, "on-set", "spool"), 0);

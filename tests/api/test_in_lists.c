@@ -298,14 +298,14 @@ static void offload__takes_the_word_for_what_was_deleted(void)
     world_must(unlink(world_path(&w, "card/CLIP/a.bin")) == 0, "a.bin");
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
     CHECK(has_reason(&v, "lists", "--deleted PATH"));
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.deleted = said;
     job.deleted_count = 1;
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_E_USAGE); /* the folder is there */
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_E_USAGE); /* the folder is there */
     said[0] = "CLIP/b.bin";
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_E_UNSAFE);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_E_UNSAFE);
     said[0] = "./CLIP//a.bin";
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_OK);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_OK);
     CHECK(v.safe && v.mhl.missing == 1 && world_said(&w, "you declared as deleted on purpose"));
     world_end(&w);
 }
@@ -402,13 +402,13 @@ static void offload__writes_c4_where_it_is_asked_to(void)
 
     world_new(&w, 2, 1);
     small_card(&w, "card");
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.mhl = (struct sl_mhl_wish){ .c4 = true,
                                     .author = "Ana R.",
                                     .location = "Stage 5",
                                     .hostname = "cart-2",
                                     .comment = "second <unit>" };
-    CHECK_EQ(world_offload_as(&w, NULL, &job, NULL), SL_OK);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", NULL), SL_OK);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     char all[4096];
     (void)snprintf(all, sizeof all,
@@ -468,12 +468,12 @@ static void offload__hashes_from_the_readings_that_there_are(void)
         world_file(&w, "card/CLIP/a.bin", 1, 9000000);
         if (lists)
             one_generation(&w);
-        struct sl_offload job = world_offload_job(&w, "A001");
+        struct sl_offload job = world_offload_job(&w);
         job.mhl.c4 = lists;
         (void)world_os_start(&c.os);
         c.os.fault.os.preadv = counting_preadv;
         c.bytes = 0;
-        CHECK_EQ(world_offload_as(&w, &c.os.fault.os, &job, NULL), SL_OK);
+        CHECK_EQ(world_offload_as(&w, &c.os.fault.os, &job, "A001", NULL), SL_OK);
         bytes[lists] = c.bytes;
         world_end(&w);
     }
@@ -499,9 +499,9 @@ static void offload__writes_what_others_read(void)
     world_new(&w, 2, 1);
     small_card(&w, "card");
     world_folder(&w, "card/nothing");
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.mhl.c4 = true;
-    CHECK_EQ(world_offload_as(&w, NULL, &job, NULL), SL_OK);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", NULL), SL_OK);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     others_agree(&w, "back", schema);
     w.card = "back";

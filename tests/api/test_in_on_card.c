@@ -81,10 +81,10 @@ static void offload__counts_no_keeper_in_the_folder_that_was_read(void)
     keeper_on_card(&w, 2);
     found(&w);
     world_file(&w, "card/day-1/a.wav", 1, 5000);
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.leave_out = out;
     job.leave_out_count = 2;
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_E_UNSAFE);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_E_UNSAFE);
     CHECK_EQ(v.proved, 1);
     world_end(&w);
 }

@@ -117,15 +117,15 @@ static void offload__leaves_out_what_people_write(void)
     world_file(&w, "card/DCIM/good.bin", 2, 5000);
     (void)world_os_start(&os);
     os.fault.os.fstatat = fat_fstatat;
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.leave_out = lower;
     job.leave_out_count = 1;
-    CHECK_EQ(world_offload_as(&w, &os.fault.os, &job, &v), SL_E_USAGE);
+    CHECK_EQ(world_offload_as(&w, &os.fault.os, &job, "A001", &v), SL_E_USAGE);
     CHECK(world_said(&w, "spell it as the card does"));
     CHECK(world_said(&w, "--leave-out 'DCIM/BAD'"));
     CHECK_EQ(world_count(&w, "keepers", "f"), 0);
     job.leave_out = completed;
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_E_UNSAFE);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_E_UNSAFE);
     CHECK(world_said(&w, "'DCIM/BAD' was left out: you excluded this file or folder"));
     world_end(&w);
 }

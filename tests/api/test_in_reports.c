@@ -75,20 +75,20 @@ static bool is_with_more(struct sl_view plain, struct sl_view more)
 static sl_rc fetch(struct world *w, const char *roll, const char *dir, struct sl_report_got *got)
 {
     struct sl *sl = world_start(w, NULL);
-    struct sl_report_get job = {
-        .at = world_at(w, "abroad"), .roll = roll, .out = world_path(w, dir), .one_thread = true
-    };
+    struct sl_report_get job = { .at = world_at(w, "abroad"),
+                                 .out = world_path(w, dir),
+                                 .one_thread = true };
 
     world_must(sl != NULL, "start");
-    return world_finish(w, sl, sl_report_fetch(sl, &job, got, &w->err));
+    return world_finish(w, sl, world_fetch_report(sl, &job, roll, got, &w->err));
 }
 
 static sl_rc offload(struct world *w, const char *roll, const char *dir)
 {
-    struct sl_offload job = world_offload_job(w, roll);
+    struct sl_offload job = world_offload_job(w);
 
     job.report = (struct sl_report_wish){ .dir = world_path(w, dir), .from = "=second unit" };
-    return world_offload_as(w, NULL, &job, NULL);
+    return world_offload_as(w, NULL, &job, roll, NULL);
 }
 
 /* The texts as they lie in the vault, by their own path. */
@@ -156,7 +156,7 @@ static void report__is_the_same_at_hand_and_in_the_vault_but_for_the_verdict(voi
     workbook_agrees(&w, "hand/A001");
     workbook_agrees(&w, "out/A001");
     CHECK_EQ(fetch(&w, "camera/A002", "out", &got), SL_E_MISSING);
-    CHECK_EQ(fetch(&w, "camera", "out", &got), SL_E_USAGE);
+    CHECK_EQ(fetch(&w, "camera/A001/CLIP", "out", &got), SL_E_USAGE);
     world_end(&w);
 }
 

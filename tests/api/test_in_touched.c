@@ -80,7 +80,6 @@ static size_t rolls(struct world *w)
 
     CHECK_EQ(world_status(w, NULL, &s), SL_OK);
     count = s.roll_count;
-    sl_status_clear(&s);
     return count;
 }
 
@@ -385,9 +384,8 @@ static void kill_half_way(struct world *w)
         world_thaw(w);
         CHECK_EQ(world_apart(offload_and_die, &r), WORLD_KILLED);
         CHECK_EQ(world_status(w, NULL, &s), SL_OK);
-        parts = s.roll_count > 0 ? s.rolls[0].parts : 0;
-        CHECK(s.roll_count == 0 || !s.rolls[0].whole);
-        sl_status_clear(&s);
+        parts = s.roll_count > 0 ? world_shown.rolls[0].parts : 0;
+        CHECK(s.roll_count == 0 || !world_shown.rolls[0].whole);
     }
 }
 

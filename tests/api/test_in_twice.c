@@ -62,8 +62,7 @@ static void nothing_is_left(struct world *w, uint64_t rolls)
     CHECK_EQ(s.roll_count, rolls);
     CHECK_EQ(s.foreign_slips + s.unknown_entries, 0);
     for (size_t i = 0; i < s.roll_count; i++)
-        CHECK(s.rolls[i].whole && s.rolls[i].keepers_full == w->keepers);
-    sl_status_clear(&s);
+        CHECK(world_shown.rolls[i].whole && world_shown.rolls[i].keepers_full == w->keepers);
 }
 
 static void make_cards(struct world *w)

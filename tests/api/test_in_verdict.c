@@ -405,21 +405,21 @@ static void offload__without_a_keeper_is_safe_by_the_persons_word(void)
 
     world_new(&w, 4, 2);
     small_card(&w);
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.without = one;
     job.without_count = 1;
     world_hide(&w, 4, true);
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_OK);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_OK);
     world_hide(&w, 4, false);
     CHECK(world_said(&w, "'k4' was left out, as you requested"));
     CHECK_EQ(v.keepers, 3);
     CHECK_EQ(v.may_be_lost, 1);
     job.without = two;
     job.without_count = 2;
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_E_USAGE);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_E_USAGE);
     job.without = unknown;
     job.without_count = 1;
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_E_MISSING);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_E_MISSING);
     world_end(&w);
 }
 
@@ -561,7 +561,6 @@ static void offload__stops_where_nothing_has_room_and_goes_on(size_t most_bytes)
     CHECK_EQ(world_status(&w, NULL, &s), SL_OK);
     CHECK_EQ(s.keepers[2].lacks_slips, 0);
     CHECK_EQ(s.unfinished, 0);
-    sl_status_clear(&s);
     world_end(&w);
 }
 
@@ -586,10 +585,10 @@ static void offload__does_not_mix_with_and_without(void)
     world_new(&w, 4, 2);
     small_card(&w);
     world_hide(&w, 1, true);
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.without = one;
     job.without_count = 1;
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_E_UNSAFE); /* k1 is away */
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_E_UNSAFE); /* k1 is away */
     world_hide(&w, 1, false);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK); /* k3 as well, this time */
     CHECK(world_said(&w, "starts again from the beginning"));
@@ -627,9 +626,9 @@ static void offload__dry_run_sends_nothing_and_says_nothing_of_safe(void)
     world_new(&w, 3, 2);
     small_card(&w);
     size_t before = world_count(&w, "keepers", NULL);
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.dry_run = true;
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_OK);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_OK);
     CHECK(v.left_out);
     CHECK(!v.safe);
     CHECK_EQ(world_count(&w, "keepers", NULL), before);

@@ -197,7 +197,8 @@ struct listed {
     struct sl_text_line text;
 };
 
-static sl_rc count_request(void *who, const struct sl_request_line *line, struct sl_err *err)
+static sl_rc count_request(void *who, const struct sl_request_line *line,
+                           const struct sl_request_subject *, struct sl_err *err)
 {
     (void)err;
     ((struct listed *)who)->requests += strcmp(line->reason, "the cut") == 0 ? 1 : 0;
@@ -216,10 +217,11 @@ static struct listed list_asked(struct team *c)
     struct sl *sl = world_start(&c->w, os_of_today());
     struct sl_home_at at = world_at(&c->w, RESTORED);
     struct listed ret = { 0 };
+    const struct sl_asked_job listing = {
+        .at = at, .subject = count_request, .text = keep_text, .who = &ret
+    };
 
-    CHECK_EQ(
-        world_finish(&c->w, sl, sl_asked_list(sl, &at, count_request, keep_text, &ret, &c->w.err)),
-        SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
     return ret;
 }
 

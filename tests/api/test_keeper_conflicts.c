@@ -25,7 +25,8 @@ static sl_rc add_keeper(struct team *c, const char *who, const char *name)
     (void)snprintf(spec, sizeof spec, "%s=%s/%s,device=%s", name, c->w.dir, name, name);
     struct sl *sl = world_start(&c->w, NULL);
     const struct sl_keeper_add job = { .at = world_at(&c->w, who), .keeper = spec };
-    return world_finish(&c->w, sl, sl_keeper_add_one(sl, &job, &filled, &c->w.err));
+    return world_finish(
+        &c->w, sl, sl_set_add_keeper(sl, &job, &filled, &(struct sl_absent_disks){ 0 }, &c->w.err));
 }
 
 /* A command that reads the journal, as trustees do if `people`. */
@@ -182,7 +183,8 @@ static void replace_administrator(struct team *c, unsigned undone)
     read_journal(c, HEIR, false);
     read_journal(c, "t3", true);
     sl = world_start(&c->w, NULL);
-    const struct sl_order_settle settle = { .at = world_at(&c->w, HEIR), .undone = undone };
+    const struct sl_work_question question = { team_cancel_changes, &undone };
+    const struct sl_order_settle settle = { .at = world_at(&c->w, HEIR), .question = &question };
     CHECK_EQ(world_finish(&c->w, sl, sl_order_settle(sl, &settle, &settled, &c->w.err)), SL_OK);
 }
 

@@ -49,7 +49,8 @@ static sl_rc add(struct world *w, const struct sl_os *os, unsigned n)
     (void)snprintf(spec, sizeof spec, "k%u=%s/keepers/%u,device=d%u", n, w->dir, n, n);
     struct sl_keeper_add job = { .at = world_at(w, "abroad"), .keeper = spec };
     struct sl *sl = world_start(w, os);
-    return world_finish(w, sl, sl_keeper_add_one(sl, &job, &filled, &w->err));
+    return world_finish(
+        w, sl, sl_set_add_keeper(sl, &job, &filled, &(struct sl_absent_disks){ 0 }, &w->err));
 }
 
 static size_t known(struct world *w)

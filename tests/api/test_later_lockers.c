@@ -281,14 +281,6 @@ static void writes_only_to_setup_lockers(struct team *c)
     inside_leave(&in);
 }
 
-static sl_rc cancel_all(void *who, unsigned runs, unsigned *undone, struct sl_err *err)
-{
-    (void)who;
-    (void)err;
-    *undone = runs;
-    return SL_OK;
-}
-
 static void editor_takes_over(struct team *c)
 {
     struct sl_order_settled settled;
@@ -301,8 +293,9 @@ static void editor_takes_over(struct team *c)
     CHECK_EQ(team_answer_as(c, NULL, "t1", &(struct sl_answer_job){ .id = line.id, .yes = true }),
              SL_OK);
     sl = world_start(&c->w, NULL);
+    const struct sl_work_question cancel_all = { team_cancel_changes, &(unsigned){ UINT32_MAX } };
     const struct sl_order_settle settle = { .at = world_at(&c->w, TEAM_EDITOR),
-                                            .choose = cancel_all };
+                                            .question = &cancel_all };
     CHECK_EQ(world_finish(&c->w, sl, sl_order_settle(sl, &settle, &settled, &c->w.err)), SL_OK);
     CHECK_EQ(settled.undone, 3);
 }

@@ -93,16 +93,16 @@ static void prepare(void)
     struct sl_verdict verdict;
 
     team_whole(&team, 2, 3);
-    struct sl_offload job = world_offload_job(&team.w, "A001");
+    struct sl_offload job = world_offload_job(&team.w);
     job.at = world_at(&team.w, "maker");
     world_file(&team.w, "card/CLIP/C1.MXF", 1, 5000);
-    team_must(&team, world_offload_as(&team.w, NULL, &job, &verdict), "offload");
+    team_must(&team, world_offload_as(&team.w, NULL, &job, "A001", &verdict), "offload");
     team_must(&team, team_open(&team, NULL, "the cut", NULL), "request");
     struct sl *sl = world_start(&team.w, NULL);
     const struct sl_home_at at = world_at(&team.w, "maker");
+    const struct sl_key_revoke revocation = { .at = at, .name = TEAM_EDITOR };
     team_must(&team,
-              world_finish(&team.w, sl,
-                           sl_member_revoke(sl, &at, TEAM_EDITOR, false, &revoked, &team.w.err)),
+              world_finish(&team.w, sl, sl_key_revoke_one(sl, &revocation, &revoked, &team.w.err)),
               "revoke");
     team_must(&team, write_as(sl_mail_make, "t3", world_path(&team.w, "journal"), &made), "make");
 }

@@ -111,7 +111,8 @@ static struct listed list_roll(struct world *w, const char *path)
     struct sl *sl = world_start(w, NULL);
     struct listed seen = { 0 };
 
-    CHECK_EQ(world_finish(w, sl, sl_list(sl, &at, path, true, note_line, &seen, &w->err)), SL_OK);
+    CHECK_EQ(world_finish(w, sl, world_list(sl, &at, path, true, note_line, &seen, &w->err)),
+             SL_OK);
     return seen;
 }
 
@@ -204,8 +205,10 @@ static struct sl_health health_of(struct world *w)
     struct sl *sl = world_start(w, NULL);
     struct sl_health health = { 0 };
 
-    CHECK_EQ(world_finish(w, sl, sl_status_show(sl, &at, false, note_health, &health, &w->err)),
-             SL_OK);
+    CHECK_EQ(
+        world_finish(w, sl,
+                     sl_status_show(sl, &at, SL_STATUS_SPOT_CHECK, note_health, &health, &w->err)),
+        SL_OK);
     return health;
 }
 
@@ -267,8 +270,9 @@ static sl_rc fill_keeper(struct world *w, const char *alias)
     const struct sl_home_at at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
     struct sl_filled filled;
+    const struct sl_keeper_fill fill_job = { .at = at, .alias = alias };
 
-    return world_finish(w, sl, sl_keeper_fill_one(sl, &at, alias, false, &filled, &w->err));
+    return world_finish(w, sl, sl_keeper_fill_one(sl, &fill_job, &filled, &w->err));
 }
 
 static void go_on_as_kit(struct world *w, struct hostile *h)

@@ -48,7 +48,9 @@ static sl_rc say(struct heirs *h, struct sl_said_letter *ret)
     const struct sl_say job = { .at = world_at(&h->c.w, TEAM_EDITOR),
                                 .text = given(h, "new", "letter.txt") };
 
-    return world_finish(&h->c.w, sl, sl_say_letter(sl, &job, ret, &h->c.w.err));
+    return world_finish(
+        &h->c.w, sl,
+        sl_say_letter_with(sl, &job, &(struct sl_sign_options){ 0 }, ret, &h->c.w.err));
 }
 
 /* The first trustees had a voice, which festivals filed; t4, t5 and t6 are in force. */
@@ -178,7 +180,9 @@ static sl_rc release(struct heirs *h, struct sl_release_made *ret)
                                          .film = "Night",
                                          .cut = "final" };
 
-    return world_finish(&h->c.w, sl, sl_make_release(sl, &job, ret, &h->c.w.err));
+    return world_finish(
+        &h->c.w, sl,
+        sl_make_release_with(sl, &job, &(struct sl_sign_options){ 0 }, ret, &h->c.w.err));
 }
 
 static void film_lies(const struct heirs *h)
@@ -239,6 +243,12 @@ static void film__of_new_trustees_leads_to_their_voice(void)
     team_end(&h.c);
 }
 
+static sl_rc withdraw(struct sl *sl, const struct sl_release_against *job,
+                      struct sl_said_letter *ret, struct sl_err *err)
+{
+    return sl_withdraw_release_with(sl, job, &(struct sl_sign_options){ 0 }, ret, err);
+}
+
 static sl_rc against(struct heirs *h, const char *who,
                      sl_rc (*way)(struct sl *sl, const struct sl_release_against *job,
                                   struct sl_said_letter *ret, struct sl_err *err),
@@ -267,12 +277,12 @@ static void film__is_taken_back_by_those_who_released_it(void) /* WITHDRAW-2 */
     hand_over(&h);
     heirs_speak(&h, &got);
     CHECK_EQ(release(&h, &made), SL_OK); /* run again, it is still theirs */
-    CHECK_EQ(against(&h, TEAM_EDITOR, sl_withdraw_release, &back), SL_E_RETRY);
+    CHECK_EQ(against(&h, TEAM_EDITOR, withdraw, &back), SL_E_RETRY);
     CHECK(back.need == 2 && strcmp(back.by[0].alias, "t1") == 0);
     CHECK(sign(&h, "t4", back.sha256) != SL_OK);
     CHECK_EQ(sign(&h, "t1", back.sha256), SL_OK);
     CHECK_EQ(against(&h, "t2", sl_object_release, &back), SL_OK);
-    CHECK_EQ(against(&h, TEAM_EDITOR, sl_withdraw_release, &back), SL_E_REFUSED);
+    CHECK_EQ(against(&h, TEAM_EDITOR, withdraw, &back), SL_E_REFUSED);
     CHECK(world_said(&h.c.w, "can no longer be withdrawn"));
     CHECK_EQ(check_film(&h, "old", &is), SL_OK);
     CHECK(is.asked_back && !is.withdrawn && is.objections == 1);
@@ -308,7 +318,7 @@ static void take_back_by_hand(struct heirs *h, const char *one, const char *othe
     const char *const who[] = { one, other };
     struct sl_said_letter back = { 0 };
 
-    CHECK_EQ(against(h, TEAM_EDITOR, sl_withdraw_release, &back), SL_E_RETRY);
+    CHECK_EQ(against(h, TEAM_EDITOR, withdraw, &back), SL_E_RETRY);
     CHECK_EQ(strcmp(back.by[0].alias, one), 0);
     for (unsigned i = 0; i < 2; i++) {
         char out[64];
@@ -319,7 +329,7 @@ static void take_back_by_hand(struct heirs *h, const char *one, const char *othe
                                            .yes = true };
         CHECK_EQ(team_answer_as(&h->c, NULL, who[i], &job), SL_OK);
     }
-    CHECK_EQ(against(h, TEAM_EDITOR, sl_withdraw_release, &back), SL_OK);
+    CHECK_EQ(against(h, TEAM_EDITOR, withdraw, &back), SL_OK);
 }
 
 /* DEAL-8, VOICE-16, WITHDRAW-2: their cards are wiped, and the keys of their voices are not. */

@@ -58,13 +58,14 @@ static void number__is_the_same_for_everybody(void)
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
     const struct sl_home_at at = world_at(&w, "abroad");
     struct sl *sl = world_start(&w, NULL);
-    CHECK_EQ(world_finish(&w, sl, sl_list(sl, &at, NULL, false, see_line, &seen, &w.err)), SL_OK);
+    CHECK_EQ(world_finish(&w, sl, world_list(sl, &at, NULL, false, see_line, &seen, &w.err)),
+             SL_OK);
     CHECK(seen.count == 1 && strcmp(seen.number, v.number) == 0 && v.number[0] != '\0');
     CHECK_EQ(world_status(&w, NULL, &s), SL_OK);
     CHECK_EQ(s.roll_count, 1);
-    CHECK(strcmp(s.rolls[0].number, v.number) == 0);
-    CHECK(s.rolls[0].safe_by_lists && s.rolls[0].bytes == 70000 && s.rolls[0].at_most == 0);
-    sl_status_clear(&s);
+    CHECK(strcmp(world_shown.rolls[0].number, v.number) == 0);
+    CHECK(world_shown.rolls[0].safe_by_lists && world_shown.rolls[0].bytes == 70000 &&
+          world_shown.rolls[0].at_most == 0);
     world_file(&w, "card/b", 2, 5);
     CHECK_EQ(world_offload(&w, NULL, "B001", &other), SL_OK);
     CHECK(strcmp(other.number, v.number) != 0);
@@ -101,9 +102,8 @@ static void status__calls_nothing_safe_of_which_entries_are_gone(void)
     for (unsigned lost = 0; lost < 3; lost++) { /* of three keepers two must have it */
         struct sl_status s;
         CHECK_EQ(world_status(&w, NULL, &s), SL_OK);
-        CHECK(s.roll_count == 1 && s.rolls[0].keepers_full == 3);
-        CHECK(s.rolls[0].safe_by_lists == (lost < 2));
-        sl_status_clear(&s);
+        CHECK(s.roll_count == 1 && world_shown.rolls[0].keepers_full == 3);
+        CHECK(world_shown.rolls[0].safe_by_lists == (lost < 2));
         if (lost < 2)
             lose_slip(&in, lost + 1);
     }

@@ -23,13 +23,13 @@ static void connect_all_but(uint32_t away)
 
 static sl_rc offload(const char *roll)
 {
-    struct sl_offload job = world_offload_job(&desk.w, roll);
+    struct sl_offload job = world_offload_job(&desk.w);
 
     job.unplug = desk_answer;
     job.rotation = &rotation;
     job.unplugged = &desk.unplugged;
     memset(desk.asked_for, 0, sizeof desk.asked_for);
-    return world_offload_as(&desk.w, &desk.m.os, &job, &desk.v);
+    return world_offload_as(&desk.w, &desk.m.os, &job, roll, &desk.v);
 }
 
 static void update_with_all_but(uint32_t away)
@@ -138,10 +138,14 @@ static void k_disks__get_a_copy_that_is_not_safe(void)
 
 static void mark_lost(const char *keeper)
 {
-    const struct sl_home_at at = world_offload_job(&desk.w, "A001").at;
+    const struct sl_home_at at = world_offload_job(&desk.w).at;
     struct sl *sl = world_start(&desk.w, &desk.m.os);
+    const struct sl_keeper_loss loss = { .at = at, .name = keeper };
 
-    CHECK_EQ(world_finish(&desk.w, sl, sl_keeper_lost_one(sl, &at, keeper, &desk.w.err)), SL_OK);
+    CHECK_EQ(
+        world_finish(&desk.w, sl,
+                     sl_keeper_loss_record(sl, &loss, &(struct sl_keeper_doubt){ 0 }, &desk.w.err)),
+        SL_OK);
 }
 
 static void disks_that_are_lost__are_not_asked_for(void)

@@ -90,13 +90,13 @@ static int strike(struct machine *m, struct disk *d, enum fault_call call)
 static sl_rc offload_to_three(void)
 {
     static const char *const without[] = { "k4" };
-    struct sl_offload job = world_offload_job(&desk.w, "A001");
+    struct sl_offload job = world_offload_job(&desk.w);
 
     job.one_thread = false;
     job.without = without;
     job.without_count = 1;
     memset(desk.read_back, 0, sizeof desk.read_back);
-    return world_offload_as(&desk.w, &desk.m.os, &job, &desk.v);
+    return world_offload_as(&desk.w, &desk.m.os, &job, "A001", &desk.v);
 }
 
 static void check_first_keeper_survives(enum fault fault)

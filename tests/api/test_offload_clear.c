@@ -170,11 +170,11 @@ static sl_rc says_yes(void *who, const struct sl_clear_about *a, bool *yes, stru
 
 static sl_rc offload_to(const char *roll, bool clear, sl_clear_ask *ask)
 {
-    struct sl_offload job = world_offload_job(&world, roll);
+    struct sl_offload job = world_offload_job(&world);
 
     job.clear = clear;
     job.clear_ask = ask;
-    return world_offload_as(&world, &os.fault.os, &job, &v);
+    return world_offload_as(&world, &os.fault.os, &job, roll, &v);
 }
 
 static bool is_untouched(void)
@@ -208,14 +208,13 @@ static void offload__leaves_a_card_that_nobody_wants_cleared(void)
     begin();
     CHECK_EQ(offload_to("A001", false, NULL), SL_OK);
     CHECK_EQ(v.cleared.end, SL_CLEARED_NOT);
-    struct sl_offload job = world_offload_job(&world, "A002");
+    struct sl_offload job = world_offload_job(&world);
     job.clear_ask = says_yes;
     job.clear_who = &world; /* who says no */
-    CHECK_EQ(world_offload_as(&world, &os.fault.os, &job, &v), SL_OK);
+    CHECK_EQ(world_offload_as(&world, &os.fault.os, &job, "A002", &v), SL_OK);
     CHECK(asked == 1 && v.cleared.end == SL_CLEARED_NOT);
     job.clear = true; /* and no again, before anything begins */
-    job.roll = "A003";
-    CHECK_EQ(world_offload_as(&world, &os.fault.os, &job, &v), SL_E_CANCELLED);
+    CHECK_EQ(world_offload_as(&world, &os.fault.os, &job, "A003", &v), SL_E_CANCELLED);
     CHECK(asked == 2 && is_untouched());
     world_end(&world);
 }
@@ -254,11 +253,11 @@ static void offload__clears_nothing_where_a_clip_is_missed(void)
     begin();
     make_history();
     world_must(unlink(world_path(&world, "card/CLIP/C0002.MXF")) == 0, "C0002");
-    struct sl_offload job = world_offload_job(&world, "A001");
+    struct sl_offload job = world_offload_job(&world);
     job.clear = true;
     job.deleted = gone;
     job.deleted_count = 1;
-    CHECK_EQ(world_offload_as(&world, &os.fault.os, &job, &v), SL_OK);
+    CHECK_EQ(world_offload_as(&world, &os.fault.os, &job, "A001", &v), SL_OK);
     CHECK(v.cleared.end == SL_CLEARED_REFUSED && strcmp(v.cleared.kind, "your-word") == 0);
     CHECK(world_is_there(&world, "card/CLIP/C0001.MXF"));
     world_end(&world);
@@ -442,13 +441,14 @@ static void offload__goes_on_with_a_card_that_was_cleared_by_half(void)
 static void offload__says_what_is_left_when_it_is_stopped(void)
 {
     begin();
-    struct sl_offload job = world_offload_job(&world, "A001");
+    struct sl_offload job = world_offload_job(&world);
     job.clear = true;
     CHECK_EQ(sl_library_start_with_os(&os.fault.os, &(struct sl_talk){ 0 }, &running, &world.err),
              SL_OK);
-    CHECK_EQ(sl_offload_card(running, &job, &v, &world.err), SL_E_CANCELLED);
+    CHECK_EQ(world_offload_card(running, &job, world_card(&world, "A001"), &v, &world.err),
+             SL_E_CANCELLED);
     sl_end(SL_TAKE(running));
-    CHECK(strncmp(world.err.text, "stopped\n", 8) == 0); /* and not what is lost of the offload */
+    CHECK(strcmp(world.err.text, "stopped") == 0); /* and not what is lost of the offload */
     CHECK(v.cleared.end == SL_CLEARED_HALF && !v.safe && v.reason_count == 1);
     CHECK(reason_is(&v, 0, "half-cleared", ""));
     world_end(&world);

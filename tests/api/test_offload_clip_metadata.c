@@ -17,14 +17,14 @@ static void dying(void *who)
 {
     static struct world_os os;
     struct attempt *a = who;
-    struct sl_offload job = world_offload_job(a->w, "A001");
+    struct sl_offload job = world_offload_job(a->w);
 
     (void)world_os_start(&os);
     os.dies_at = a->at;
     os.chosen = FAULT_BIT(CALL_RENAMEAT);
     os.jump_ns = WORLD_PART_NS;
     job.at.low_memory = true;
-    CHECK_EQ(world_offload_as(a->w, &os.fault.os, &job, NULL), SL_OK);
+    CHECK_EQ(world_offload_as(a->w, &os.fault.os, &job, "A001", NULL), SL_OK);
 }
 
 static bool file_has(const struct world *w, const char *name, const char *what)
@@ -129,9 +129,9 @@ static void clip__that_hangs_its_decoder_is_named_and_saved(void)
     world_new(&w, 2, 1);
     world_folder(&w, "card");
     world_must(folder_write(world_path(&w, "card/C0001.MP4"), "....ftypisom", 12) == 0, "a clip");
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.report.all_clips = true;
-    CHECK_EQ(world_offload_as(&w, &os, &job, NULL), SL_OK);
+    CHECK_EQ(world_offload_as(&w, &os, &job, "A001", NULL), SL_OK);
     CHECK(world_said(&w, "the report has no picture of 'C0001.MP4': ffmpeg made no progress"));
     CHECK(waitpid(-1, NULL, WNOHANG) < 0); /* it was ended, and waited for */
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);

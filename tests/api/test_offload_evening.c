@@ -132,9 +132,9 @@ static bool is_unfinished(unsigned card)
     const struct sl_home_at at = world_on_set(&desk.w);
     struct sl *sl = world_start(&desk.w, &desk.m.os);
     unsigned count = 0;
+    const struct sl_offload_forget forget = { .at = at, .roll = ROLLS[card], .dry_run = true };
 
-    (void)world_finish(&desk.w, sl,
-                       sl_offload_forget(sl, &at, ROLLS[card], true, &count, &desk.w.err));
+    (void)world_finish(&desk.w, sl, sl_offload_forget(sl, &forget, &count, &desk.w.err));
     return count > 0;
 }
 

@@ -37,7 +37,8 @@ static struct sl_status_roll status_list(void)
 
     desk.unplugged = (struct sl_unplugged){ 0 };
     CHECK_EQ(
-        world_finish(&desk.w, sl, sl_status_show(sl, &at, true, take_roll, &roll, &desk.w.err)),
+        world_finish(&desk.w, sl,
+                     sl_status_show(sl, &at, SL_STATUS_LIST_ALL, take_roll, &roll, &desk.w.err)),
         SL_OK);
     return roll;
 }
@@ -505,10 +506,10 @@ static void phone__is_kept_and_nothing_is_cleared(void)
     CHECK(desk_offload("A001") == SL_OK && desk.asked_for[SL_UNPLUG_ONE_DRIVE] == 0);
     CHECK(last_line_is("kept: A001, if everything was really unplugged"));
     CHECK(desk_check("A001", false, false) == SL_OK && desk.v.kept && desk.unplugged.card);
-    struct sl_offload job = world_offload_job(&desk.w, "A002");
+    struct sl_offload job = world_offload_job(&desk.w);
     job.unplug = desk_answer;
     job.clear = true;
-    CHECK_EQ(world_offload_as(&desk.w, &desk.m.os, &job, NULL), SL_E_USAGE);
+    CHECK_EQ(world_offload_as(&desk.w, &desk.m.os, &job, "A002", NULL), SL_E_USAGE);
 }
 
 /* PAGE-16 */

@@ -32,7 +32,7 @@ static sl_rc take_verdict(void *, const struct sl_queued *, const struct sl_verd
 static sl_rc offload(void)
 {
     const struct sl_queued card = { PATHS[CARD], "A001" };
-    struct sl_offload job = world_offload_job(&desk.w, card.roll);
+    struct sl_offload job = world_offload_job(&desk.w);
     struct sl *sl = world_start(&desk.w, &desk.m.os);
 
     job.unplug = desk_answer;
@@ -58,7 +58,7 @@ static unsigned count_spare_keepers(void)
     desk_plug_all();
     desk_system(false);
     struct sl *sl = world_start(&desk.w, &desk.m.os);
-    const sl_rc rc = sl_status_show(sl, &at, true, take_health, &health, &desk.w.err);
+    const sl_rc rc = sl_status_show(sl, &at, SL_STATUS_LIST_ALL, take_health, &health, &desk.w.err);
     CHECK_EQ(world_finish(&desk.w, sl, rc), SL_OK);
     desk_system(true);
     return health.may_be_lost;

@@ -166,7 +166,7 @@ static sl_rc offload_both(struct world *w, const struct sl_os *os, struct heard 
 {
     char one[FOLDER_TEXT * 2], two[FOLDER_TEXT * 2];
     const struct sl_queued cards[] = { { one, "A001" }, { two, "A002" } };
-    const struct sl_offload job = world_offload_job(w, NULL);
+    const struct sl_offload job = world_offload_job(w);
     struct sl *sl = world_start(w, os);
 
     (void)snprintf(one, sizeof one, "%s", world_path(w, "card"));

@@ -118,7 +118,7 @@ static void insert_clip(unsigned packs)
 
 static sl_rc offload(const char *roll, struct open_part plan)
 {
-    struct sl_offload job = world_offload_job(&desk.w, roll);
+    struct sl_offload job = world_offload_job(&desk.w);
 
     desk_plug_all();
     desk.m.disks[CONNECTED].away = true;
@@ -130,7 +130,7 @@ static sl_rc offload(const char *roll, struct open_part plan)
     trial.runs++;
     trial.writes = 0;
     trial.bytes_read = 0;
-    return trial.mode == ORDINARY ? world_offload_as(&desk.w, &desk.m.os, &job, &desk.v)
+    return trial.mode == ORDINARY ? world_offload_as(&desk.w, &desk.m.os, &job, roll, &desk.v)
                                   : desk_offload(roll);
 }
 

@@ -30,13 +30,12 @@ static sl_rc offload_both(const struct sl_os *os, bool stops)
 {
     char paths[3][FOLDER_TEXT * 4];
     const struct sl_queued cards[] = { { paths[0], "A001" }, { paths[1], "B001" } };
-    struct sl_offload job = world_offload_job(&w, NULL);
+    struct sl_offload job = world_offload_job(&w);
     struct sl *sl = world_start(&w, os);
 
     (void)snprintf(paths[0], sizeof paths[0], "%s/one", w.dir);
     (void)snprintf(paths[1], sizeof paths[1], "%s/two", w.dir);
     (void)snprintf(paths[2], sizeof paths[2], "%s/reports", w.dir);
-    job.card = NULL;
     job.report.dir = paths[2];
     job.remember = job.proxies = true;
     safe_cards = 0;
@@ -65,7 +64,6 @@ static void each_roll_is_there_once(void)
     CHECK_EQ(world_count(&w, "on-set", "state"), 0);
     CHECK_EQ(world_status(&w, NULL, &s), SL_OK);
     CHECK_EQ(s.roll_count, 3);
-    sl_status_clear(&s);
 }
 
 static struct world_os mortal;

@@ -114,12 +114,11 @@ enum befalls { NOTHING, STOPPED, PULLED };
 
 static sl_rc offload(struct world *w, const struct sl_os *os, enum befalls what, bool *safe)
 {
-    struct sl_offload job = world_offload_job(w, NULL);
-    const struct sl_queued card = { job.card, "A001" };
+    struct sl_offload job = world_offload_job(w);
+    const struct sl_queued card = world_card(w, "A001");
     struct sl *sl = world_start(w, os);
     struct hearing h = { .stops = what == STOPPED ? sl : NULL, .pulls = what == PULLED ? w : NULL };
 
-    job.card = NULL;
     job.remember = job.proxies = true;
     if (sl == NULL)
         return w->rc;

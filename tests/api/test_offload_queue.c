@@ -41,10 +41,9 @@ static sl_rc hear_begun(void *who, size_t which, const char *roll, struct sl_err
 /* `heard`: whoever waits for the verdicts gets them, before the program ends. */
 static sl_rc run(struct queue *q, bool heard)
 {
-    struct sl_offload job = world_offload_job(q->w, NULL);
+    struct sl_offload job = world_offload_job(q->w);
     struct sl *sl = world_start(q->w, NULL);
 
-    job.card = NULL;
     job.remember = true;
     job.begun = hear_begun;
     q->safe = 0;

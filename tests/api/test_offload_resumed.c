@@ -52,13 +52,13 @@ static void connect_only(uint32_t disks)
 static sl_rc offload(uint32_t disks, unsigned shards)
 {
     static const char *const fourth[] = { "k4" };
-    struct sl_offload job = world_offload_job(&desk.w, "A001");
+    struct sl_offload job = world_offload_job(&desk.w);
 
     connect_only(disks);
     job.without = fourth;
     job.without_count = 1;
     stop_at = shards;
-    const sl_rc rc = world_offload_as(&desk.w, &desk.m.os, &job, &desk.v);
+    const sl_rc rc = world_offload_as(&desk.w, &desk.m.os, &job, "A001", &desk.v);
     stop_at = 0;
     return rc;
 }

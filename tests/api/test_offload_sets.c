@@ -59,9 +59,9 @@ static void begin(const char *disks, const char *full_disks)
 
 static sl_rc offload(const char *roll)
 {
-    struct sl_offload job = world_offload_job(&w, roll);
+    struct sl_offload job = world_offload_job(&w);
 
-    return world_offload_as(&w, &os.fault.os, &job, &verdict);
+    return world_offload_as(&w, &os.fault.os, &job, roll, &verdict);
 }
 
 static size_t shards_at(unsigned disk)

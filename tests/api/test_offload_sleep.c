@@ -68,10 +68,10 @@ static void begin(unsigned keepers)
 static sl_rc offload(unsigned back_after_s)
 {
     static struct sl_verdict v;
-    const struct sl_offload job = world_offload_job(&w, "A001");
+    const struct sl_offload job = world_offload_job(&w);
     struct sl *sl = start(back_after_s);
 
-    return world_finish(&w, sl, sl_offload_card(sl, &job, &v, &w.err));
+    return world_finish(&w, sl, world_offload_card(sl, &job, world_card(&w, "A001"), &v, &w.err));
 }
 
 static void offload__waits_for_a_needed_keeper_after_a_sleep(void)
@@ -94,7 +94,8 @@ static void offload__gives_up_a_keeper_that_is_gone_and_send_waits_too(void)
     CHECK(atomic_load(&now_ns) >= 60 * SECOND);
     const struct sl_home_at at = world_on_set(&w);
     struct sl *sl = start(10);
-    CHECK_EQ(world_finish(&w, sl, sl_send_spool(sl, &at, &sent, &w.err)), SL_OK);
+    const struct sl_send send_job = { .at = at };
+    CHECK_EQ(world_finish(&w, sl, sl_send_as(sl, &send_job, &sent, &w.err)), SL_OK);
     CHECK(sent.objects > 0 && sent.waiting == 0);
     world_end(&w);
 }

@@ -27,7 +27,7 @@ static sl_rc offload_and_update(unsigned card, unsigned absent)
 static struct sl_rotation_disk report_on_disk(unsigned disk)
 {
     static struct sl_rotation rotation;
-    const struct sl_send job = { .at = world_offload_job(&desk.w, NULL).at,
+    const struct sl_send job = { .at = world_offload_job(&desk.w).at,
                                  .dry_run = true,
                                  .rotation = &rotation };
     struct sl_sent sent;
@@ -41,16 +41,16 @@ static struct sl_rotation_disk report_on_disk(unsigned disk)
 /* Forgets the oldest unfinished offload if `forgets`. Returns their number before that. */
 static unsigned count_unfinished(bool forgets)
 {
-    const struct sl_home_at at = world_offload_job(&desk.w, NULL).at;
+    const struct sl_home_at at = world_offload_job(&desk.w).at;
     struct sl_status status;
 
     desk_plug_all();
     struct sl *sl = world_start(&desk.w, &desk.m.os);
-    sl_rc rc = sl_status_known(sl, &at, &status, &desk.w.err);
+    sl_rc rc = world_get_status(sl, &at, SL_STATUS_SPOT_CHECK, &status, &desk.w.err);
     const unsigned count = status.unfinished;
+    const struct sl_offload_forget oldest = { .at = at, .time = &world_shown.oldest_unfinished };
     if (forgets && count > 0)
-        rc = sl_offload_forget_at(sl, &at, status.unfinished_times[0], NULL, false, &desk.w.err);
-    sl_status_clear(&status);
+        rc = sl_offload_forget(sl, &oldest, &(unsigned){ 0 }, &desk.w.err);
     CHECK_EQ(world_finish(&desk.w, sl, rc), SL_OK);
     return count;
 }

@@ -352,11 +352,11 @@ static void restore__writes_nothing_when_it_is_only_asked(void)
     struct sl *sl = world_start(&w, NULL);
     struct sl_restored r = { 0 };
     struct sl_restore job = { .at = world_at(&w, "abroad"),
-                              .what = "camera/A001",
+                              WORLD_ONE_PATH("camera/A001"),
                               .dest = world_path(&w, "back"),
                               .dry_run = true };
 
-    CHECK_EQ(world_finish(&w, sl, sl_restore_tree(sl, &job, &r, &w.err)), SL_OK);
+    CHECK_EQ(world_finish(&w, sl, world_restore_job(sl, &job, &r, &w.err)), SL_OK);
     CHECK_EQ(r.files, 9);
     CHECK_EQ(r.folders, 5);
     CHECK_EQ(r.bytes, 22131786 + 0);
@@ -391,7 +391,7 @@ static sl_rc list(struct world *w, const char *what, bool all, struct seen *s)
     struct sl *sl = world_start(w, NULL);
 
     *s = (struct seen){ 0 };
-    return world_finish(w, sl, sl_list(sl, &at, what, all, see, s, &w->err));
+    return world_finish(w, sl, world_list(sl, &at, what, all, see, s, &w->err));
 }
 
 static void ls__shows_what_restore_would_bring(void)

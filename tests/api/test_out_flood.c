@@ -52,7 +52,8 @@ static void flood__leaves_every_roll_and_is_counted(void)
         struct sl_home_at at = world_at(&w, "abroad");
         struct sl *sl = world_start(&w, NULL);
         struct sl_status s;
-        CHECK_EQ(world_finish(&w, sl, sl_status_of(sl, &at, &s, &w.err)), SL_OK);
+        CHECK_EQ(world_finish(&w, sl, world_get_status(sl, &at, SL_STATUS_LIST_ALL, &s, &w.err)),
+                 SL_OK);
         CHECK(world_said(
             &w, "5 runs of Safelight are ignored, because they exceed the limit per author"));
         CHECK_EQ(s.over_sessions, OVER);
@@ -61,7 +62,6 @@ static void flood__leaves_every_roll_and_is_counted(void)
         CHECK_EQ(s.unbelieved, SL_UNTRUSTED_SESSIONS_MAX + OVER);
         CHECK_EQ(s.roll_count, 1);
         CHECK_EQ(s.keepers[0].lied_slips + s.keepers[0].lacks_slips, 0);
-        sl_status_clear(&s);
     }
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(world_is_there(&w, "back/a"));
@@ -71,11 +71,8 @@ static void flood__leaves_every_roll_and_is_counted(void)
     CHECK(strstr(w.err.text, "--reject-unknown") != NULL && world_is_there(&w, "all/A001/a"));
     struct sl_home_at at = world_at(&w, "abroad");
     struct sl *sl = world_start(&w, NULL);
-    struct sl_kit_decided decided;
-    CHECK_EQ(
-        world_finish(&w, sl,
-                     sl_kit_decide(sl, &at, NULL, SL_DECISION_REJECT_UNKNOWN, &decided, &w.err)),
-        SL_OK);
+    CHECK_EQ(world_finish(&w, sl, world_decide(sl, &at, NULL, SL_DECISION_REJECT_UNKNOWN, &w.err)),
+             SL_OK);
     CHECK_EQ(world_restore(&w, NULL, "camera", "all", NULL), SL_OK);
     world_end(&w);
 }

@@ -102,7 +102,6 @@ static void restore__believes_nothing_of_another_production(void)
     CHECK_EQ(world_status(&w, NULL, &status), SL_OK);
     CHECK_EQ(status.entries, 0);
     CHECK(status.foreign_slips > 0);
-    sl_status_clear(&status);
     out_end(&other);
     out_end(&w);
 }

@@ -59,7 +59,7 @@ static void list_all(void *who)
     struct sl *sl = world_start(w, NULL);
     size_t lines = 0;
 
-    CHECK_EQ(world_finish(w, sl, sl_list(sl, &at, "camera/MANY", true, count, &lines, &w->err)),
+    CHECK_EQ(world_finish(w, sl, world_list(sl, &at, "camera/MANY", true, count, &lines, &w->err)),
              SL_OK);
     CHECK_EQ(lines, 2 * FILES_A_PART);
     CHECK(out_peak_below(256));
@@ -85,7 +85,7 @@ static void restore_some(void *who)
                               .dest = world_path(w, "back"),
                               .used_in = &file,
                               .used_in_count = 1 };
-    CHECK_EQ(world_finish(w, sl, sl_restore_tree(sl, &job, &r, &w->err)), SL_OK);
+    CHECK_EQ(world_finish(w, sl, world_restore_job(sl, &job, &r, &w->err)), SL_OK);
     CHECK_EQ(r.files, FILES_A_PART / 50);
     printf("# named by a cut, in %ju ms\n", (uintmax_t)r.elapsed_ms);
     CHECK(out_peak_below(256));

@@ -50,7 +50,7 @@ static int slow_fsync(void *self, int fd)
 static void offload(const char *roll)
 {
     static struct world_os disk;
-    struct sl_offload job = world_offload_job(&w, roll);
+    struct sl_offload job = world_offload_job(&w);
 
     job.slow = &slow;
     (void)world_os_start(&disk);
@@ -58,7 +58,7 @@ static void offload(const char *roll)
     disk.fault.os.preadv = slow_preadv;
     disk.fault.os.pwritev = slow_pwritev;
     disk.fault.os.fsync = slow_fsync;
-    CHECK_EQ(world_offload_as(&w, &disk.fault.os, &job, &verdict), SL_OK);
+    CHECK_EQ(world_offload_as(&w, &disk.fault.os, &job, roll, &verdict), SL_OK);
 }
 
 static void begin(void)
@@ -107,16 +107,17 @@ static void note_progress(void *, const struct sl_progress *p)
 static void restore_and_check_progress(const char *what, const char *dest, uint64_t bytes)
 {
     static struct sl_restored restored;
-    const struct sl_restore job = {
-        .at = world_at(&w, "abroad"), .what = what, .dest = world_path(&w, dest), .one_thread = true
-    };
+    const struct sl_restore job = { .at = world_at(&w, "abroad"),
+                                    WORLD_ONE_PATH(what),
+                                    .dest = world_path(&w, dest),
+                                    .one_thread = true };
     struct sl *sl = world_start(&w, NULL);
 
     if (sl == NULL)
         abort();
     sl->callbacks.progress = note_progress;
     report_count = 0;
-    CHECK_EQ(world_finish(&w, sl, sl_restore_tree(sl, &job, &restored, &w.err)), SL_OK);
+    CHECK_EQ(world_finish(&w, sl, world_restore_job(sl, &job, &restored, &w.err)), SL_OK);
     CHECK(report_count >= 2 && reports[report_count - 1].done_bytes == bytes);
     for (size_t i = 0; i < report_count; i++) {
         CHECK_EQ(reports[i].all_bytes, bytes);

@@ -181,11 +181,11 @@ static void source__replaces_a_rotten_shard_or_names_the_disk_to_plug_in(void)
 static void source__follows_the_spool_and_skips_a_left_out_disk(void)
 {
     begin(3, 1, 1000);
-    struct sl_offload job = world_offload_job(&w, "A001");
+    struct sl_offload job = world_offload_job(&w);
     job.without = (const char *[]){ "k1" };
     job.without_count = 1;
     world_hide(&w, 2, true);
-    CHECK_EQ(world_offload_as(&w, NULL, &job, &verdict), SL_E_UNSAFE);
+    CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &verdict), SL_E_UNSAFE);
     world_hide(&w, 2, false);
     world_hide(&w, 3, true);
     CHECK_EQ(read_all(&w, NULL), SL_OK);

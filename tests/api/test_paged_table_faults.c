@@ -110,7 +110,8 @@ static void approve__never_answers_a_revoked_member(void)
     CHECK_EQ(team_open(&team, NULL, "the edit", &asked), SL_OK);
     struct sl *sl = world_start(&team.w, NULL);
     const struct sl_home_at at = world_at(&team.w, "maker");
-    const sl_rc rc = sl_member_revoke(sl, &at, TEAM_EDITOR, false, &revoked, &team.w.err);
+    const struct sl_key_revoke revocation = { .at = at, .name = TEAM_EDITOR };
+    const sl_rc rc = sl_key_revoke_one(sl, &revocation, &revoked, &team.w.err);
     CHECK_EQ(world_finish(&team.w, sl, rc), SL_OK);
 
     const size_t stored = world_count(&team.w, "keepers", "s");

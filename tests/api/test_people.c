@@ -52,7 +52,8 @@ struct lines {
     struct sl_request_line last;
 };
 
-static sl_rc keep_line(void *who, const struct sl_request_line *line, struct sl_err *err)
+static sl_rc keep_line(void *who, const struct sl_request_line *line,
+                       const struct sl_request_subject *, struct sl_err *err)
 {
     struct lines *l = who;
 
@@ -67,8 +68,9 @@ static struct lines requests(struct team *c, const char *who)
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_home_at at = world_at(&c->w, who);
     struct lines l = { 0 };
+    const struct sl_asked_job listing = { .at = at, .subject = keep_line, .who = &l };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_request_list(sl, &at, keep_line, &l, &c->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
     return l;
 }
 
@@ -150,7 +152,7 @@ static sl_rc accept_comparing(struct comparing *a)
                              .who = a };
     struct sl_accepted got;
 
-    return world_finish(&a->c->w, sl, sl_accept_invitation(sl, &job, &got, &a->c->w.err));
+    return world_finish(&a->c->w, sl, sl_accept_by_mail(sl, &job, NULL, &got, &a->c->w.err));
 }
 
 static void accept__keeps_and_sends_nothing_before_the_words_were_compared(void)
@@ -177,8 +179,9 @@ static sl_rc take_back(struct team *c, const char *who, bool again, struct sl_me
 {
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_home_at at = world_at(&c->w, "maker");
+    const struct sl_key_revoke revocation = { .at = at, .name = who, .again = again };
 
-    return world_finish(&c->w, sl, sl_member_revoke(sl, &at, who, again, ret, &c->w.err));
+    return world_finish(&c->w, sl, sl_key_revoke_one(sl, &revocation, ret, &c->w.err));
 }
 
 static sl_rc grant(struct team *c, const char *from, const char *locker, const char *card)

@@ -31,7 +31,8 @@ static unsigned answers(struct team *c)
     return count;
 }
 
-static sl_rc never_listed(void *who, const struct sl_request_line *line, struct sl_err *err)
+static sl_rc never_listed(void *who, const struct sl_request_line *line,
+                          const struct sl_request_subject *, struct sl_err *err)
 {
     (void)line;
     (void)err;
@@ -123,8 +124,8 @@ static void trustee_refuses(struct team *c, const char *who)
 
     CHECK_EQ(team_answer(c, NULL, who, true), SL_E_MISSING);
     struct sl *sl = world_start(&c->w, NULL);
-    CHECK_EQ(world_finish(&c->w, sl, sl_request_list(sl, &at, never_listed, &listed, &c->w.err)),
-             SL_OK);
+    const struct sl_asked_job listing = { .at = at, .subject = never_listed, .who = &listed };
+    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
     CHECK_EQ(listed, 0);
     CHECK(world_said(&c->w, "cannot be answered") && world_said(&c->w, "nobody should approve it"));
     CHECK_EQ(team_answer_as(c, NULL, who, &by_hand), SL_E_REFUSED);
@@ -539,7 +540,8 @@ static sl_rc answer_to(struct team *c, const char *id)
     return team_answer_as(c, NULL, "t1", &(struct sl_answer_job){ .id = id, .yes = true });
 }
 
-static sl_rc keep_line(void *who, const struct sl_request_line *line, struct sl_err *err)
+static sl_rc keep_line(void *who, const struct sl_request_line *line,
+                       const struct sl_request_subject *, struct sl_err *err)
 {
     (void)err;
     *(struct sl_request_line *)who = *line;
@@ -550,8 +552,9 @@ static void list(struct team *c, struct sl_request_line *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_home_at at = world_at(&c->w, "t1");
+    const struct sl_asked_job listing = { .at = at, .subject = keep_line, .who = ret };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_request_list(sl, &at, keep_line, ret, &c->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
 }
 
 static void request__in_the_place_of_one_that_was_shown_gets_no_yes(void)

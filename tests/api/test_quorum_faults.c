@@ -463,20 +463,20 @@ static void kit_works(struct team *c)
     struct sl_status s;
 
     at.kit = team_paper(c, "set", "kit");
-    CHECK_EQ(world_finish(&c->w, sl, sl_status_of(sl, &at, &s, &c->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, world_get_status(sl, &at, SL_STATUS_LIST_ALL, &s, &c->w.err)),
+             SL_OK);
     CHECK(!s.can_read && s.locker_count == 1);
-    sl_status_clear(&s);
 }
 
 static sl_rc revokes_kit(struct team *c, const struct sl_os *os)
 {
     struct sl *sl = world_start(&c->w, os);
     struct sl_home_at at = world_at(&c->w, "maker");
-    struct sl_kit_revoked ret;
+    struct sl_member_revoked ret;
+    const struct sl_key_revoke job = { .at = at, .name = "set", .kit = true };
 
-    return sl == NULL
-               ? c->w.rc
-               : world_finish(&c->w, sl, sl_kit_revoke_one(sl, &at, "set", false, &ret, &c->w.err));
+    return sl == NULL ? c->w.rc
+                      : world_finish(&c->w, sl, sl_key_revoke_one(sl, &job, &ret, &c->w.err));
 }
 
 static void made_again(struct team *c, bool done)
@@ -537,7 +537,9 @@ static sl_rc adds_keeper(struct team *c, const struct sl_os *os)
 
     (void)snprintf(spec, sizeof spec, "k3=%s/keepers/3,device=d3", c->w.dir);
     return sl == NULL ? c->w.rc
-                      : world_finish(&c->w, sl, sl_keeper_add_one(sl, &job, &filled, &c->w.err));
+                      : world_finish(&c->w, sl,
+                                     sl_set_add_keeper(sl, &job, &filled,
+                                                       &(struct sl_absent_disks){ 0 }, &c->w.err));
 }
 
 /* A keeper's folder with nothing in it, of an attempt that came to nothing, would be a second. */

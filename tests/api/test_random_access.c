@@ -133,7 +133,8 @@ static struct sl_roll_health remembered(struct world *w)
     struct sl *sl = world_start(w, NULL);
     struct sl_roll_health health = { 0 };
 
-    CHECK_EQ(sl_status_show(sl, &at, false, take_roll_health, &health, &w->err), SL_OK);
+    CHECK_EQ(sl_status_show(sl, &at, SL_STATUS_SPOT_CHECK, take_roll_health, &health, &w->err),
+             SL_OK);
     sl_end(sl);
     return health;
 }

@@ -152,8 +152,9 @@ static sl_rc take_back(struct team *c, const char *name)
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_home_at at = world_at(&c->w, "maker");
     struct sl_member_revoked ret;
+    const struct sl_key_revoke revocation = { .at = at, .name = name };
 
-    return world_finish(&c->w, sl, sl_member_revoke(sl, &at, name, false, &ret, &c->w.err));
+    return world_finish(&c->w, sl, sl_key_revoke_one(sl, &revocation, &ret, &c->w.err));
 }
 
 /* They read what they could read before, as their home would, and hear that it was taken back. */
@@ -219,8 +220,9 @@ static sl_rc fill(struct team *c, const char *keeper)
     struct sl_home_at at = world_at(&c->w, "maker");
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_filled filled;
+    const struct sl_keeper_fill fill_job = { .at = at, .alias = keeper };
 
-    return world_finish(&c->w, sl, sl_keeper_fill_one(sl, &at, keeper, false, &filled, &c->w.err));
+    return world_finish(&c->w, sl, sl_keeper_fill_one(sl, &fill_job, &filled, &c->w.err));
 }
 
 /* BACK-4: whoever fills a keeper knows neither the words nor the name behind them. */

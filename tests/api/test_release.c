@@ -40,7 +40,9 @@ static sl_rc make(struct team *c, bool although, struct sl_release_made *ret)
     host = world_path(&c->w, "host");
     struct sl *sl = world_start(&c->w, &disk.fault.os);
     return sl == NULL ? c->w.rc
-                      : world_finish(&c->w, sl, sl_make_release(sl, &job, ret, &c->w.err));
+                      : world_finish(&c->w, sl,
+                                     sl_make_release_with(sl, &job, &(struct sl_sign_options){ 0 },
+                                                          ret, &c->w.err));
 }
 
 static void speak(struct team *c)

@@ -38,7 +38,8 @@ static sl_rc fill(const char *keeper, struct sl_filled *ret)
     struct sl *sl = world_start(&s.w, NULL);
 
     *ret = (struct sl_filled){ 0 };
-    return world_finish(&s.w, sl, sl_keeper_fill_one(sl, &at, keeper, false, ret, &s.w.err));
+    const struct sl_keeper_fill fill_job = { .at = at, .alias = keeper };
+    return world_finish(&s.w, sl, sl_keeper_fill_one(sl, &fill_job, ret, &s.w.err));
 }
 
 static sl_rc keep_roll(void *who, const struct sl_checked *roll, struct sl_err *err)
@@ -152,10 +153,11 @@ static void a_dry_run__copies_no_entry_and_ends_with_its_job(void)
     CHECK_EQ(rename(world_path(&s.w, "away"), world_keeper(&s.w, 3)), 0);
     const size_t before = objects();
     const struct sl_home_at at = world_at(&s.w, "abroad");
-    CHECK_EQ(sl_keeper_fill_one(sl, &at, "k2", true, &filled, &s.w.err), SL_OK);
+    const struct sl_keeper_fill dry = { .at = at, .alias = "k2", .dry_run = true };
+    CHECK_EQ(sl_keeper_fill_one(sl, &dry, &filled, &s.w.err), SL_OK);
     CHECK_EQ(objects(), before);
-    CHECK_EQ(world_finish(&s.w, sl, sl_keeper_fill_one(sl, &at, "k2", false, &filled, &s.w.err)),
-             SL_OK);
+    const struct sl_keeper_fill fill_job = { .at = at, .alias = "k2" };
+    CHECK_EQ(world_finish(&s.w, sl, sl_keeper_fill_one(sl, &fill_job, &filled, &s.w.err)), SL_OK);
     CHECK(objects() > before);
     site_end(&s);
 }

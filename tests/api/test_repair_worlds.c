@@ -113,7 +113,8 @@ static void replace(struct model *m, unsigned keeper)
     (void)snprintf(spec, sizeof spec, "k%u=%s,device=d%u", new, world_keeper(w, new), new);
     const struct sl_keeper_add job = { .at = world_at(w, "abroad"), .keeper = spec };
     struct sl *sl = world_start(w, NULL);
-    const sl_rc rc = world_finish(w, sl, sl_keeper_add_one(sl, &job, &filled, &w->err));
+    const sl_rc rc = world_finish(
+        w, sl, sl_set_add_keeper(sl, &job, &filled, &(struct sl_absent_disks){ 0 }, &w->err));
     CHECK(rc == SL_OK || rc == SL_E_BROKEN);
     site_load_vault(m->s);
     m->keepers = new;

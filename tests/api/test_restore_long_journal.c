@@ -291,10 +291,11 @@ static sl_rc compare_status(void *who, const struct sl_status *s,
     const struct sl_status *whole = who;
     struct sl_status_roll one;
 
-    CHECK(s->rolls == NULL && s->roll_count == whole->roll_count);
+    CHECK(s->roll_count == whole->roll_count);
     for (size_t i = 0; i < whole->roll_count; i++) {
         SL_TRY(sl_status_roll_at(rolls, i, &one, err));
-        CHECK(strcmp(one.roll, whole->rolls[i].roll) == 0 && one.full == whole->rolls[i].full);
+        CHECK(strcmp(one.roll, world_shown.rolls[i].roll) == 0 &&
+              one.full == world_shown.rolls[i].full);
     }
     return sl_status_roll_at(rolls, s->roll_count, &one, err);
 }
@@ -308,11 +309,11 @@ static void rolls__are_all_shown_without_being_held(void)
     struct sl *sl = world_start(&s.w, NULL);
     const struct sl_home_at at = world_at(&s.w, "abroad");
     look_into_all(&s, sl);
-    CHECK_EQ(sl_status_of(sl, &at, &whole, NULL), SL_OK);
+    CHECK_EQ(world_get_status(sl, &at, SL_STATUS_LIST_ALL, &whole, NULL), SL_OK);
     CHECK_EQ(whole.roll_count, ROLLS_SPILLED + 1);
-    CHECK_EQ(sl_status_show(sl, &at, true, compare_status, &whole, &s.w.err), SL_E_USAGE);
+    CHECK_EQ(sl_status_show(sl, &at, SL_STATUS_LIST_ALL, compare_status, &whole, &s.w.err),
+             SL_E_USAGE);
     CHECK(strstr(s.w.err.text, "status lists no roll at position 1101") != NULL);
-    sl_status_clear(&whole);
     sl_end(sl);
     scene_end(&s);
 }

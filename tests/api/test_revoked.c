@@ -26,19 +26,19 @@ static void waiting(struct world *w, size_t count, char entry[65])
 
     CHECK_EQ(world_status(w, NULL, &s), SL_OK);
     CHECK_EQ(s.revoked_count, count);
-    (void)snprintf(entry, 65, "%s", s.revoked_count > 0 ? s.revoked[0].entry : "");
-    CHECK(s.revoked_count == 0 || (s.revoked[0].is.whole && s.revoked[0].is.readable));
-    sl_status_clear(&s);
+    (void)snprintf(entry, 65, "%s", s.revoked_count > 0 ? world_shown.revoked[0].entry : "");
+    CHECK(s.revoked_count == 0 ||
+          (world_shown.revoked[0].is.whole && world_shown.revoked[0].is.readable));
 }
 
 static sl_rc believe(struct world *w, const char *entry)
 {
     struct sl_home_at at = world_at(w, "abroad");
-    struct sl_kit_believed ret;
     struct sl *sl = world_start(w, NULL);
 
-    return sl == NULL ? w->rc
-                      : world_finish(w, sl, sl_kit_believe_roll(sl, &at, entry, &ret, &w->err));
+    return sl == NULL
+               ? w->rc
+               : world_finish(w, sl, world_decide(sl, &at, entry, SL_DECISION_ACCEPT, &w->err));
 }
 
 static void comes_back(struct world *w, const char *what, bool on_purpose)
@@ -92,10 +92,10 @@ static sl_rc fill(struct world *w, const struct sl_os *os, const char *keeper,
 {
     struct sl_home_at at = world_at(w, "abroad");
     struct sl *sl = world_start(w, os);
+    const struct sl_keeper_fill fill_job = { .at = at, .alias = keeper };
 
-    return sl == NULL
-               ? w->rc
-               : world_finish(w, sl, sl_keeper_fill_one(sl, &at, keeper, false, ret, &w->err));
+    return sl == NULL ? w->rc
+                      : world_finish(w, sl, sl_keeper_fill_one(sl, &fill_job, ret, &w->err));
 }
 
 static int room_for_one_shard(void *self, int fd, struct sl_os_space *ret)
@@ -179,8 +179,7 @@ static bool is_broken_off(struct world *w)
         world_thaw(w);
         (void)world_apart(dying, &a);
         CHECK_EQ(world_status(w, NULL, &s), SL_OK);
-        found = s.roll_count == 1 && s.rolls[0].parts > 0 && !s.rolls[0].whole;
-        sl_status_clear(&s);
+        found = s.roll_count == 1 && world_shown.rolls[0].parts > 0 && !world_shown.rolls[0].whole;
     }
     return found;
 }

@@ -200,7 +200,8 @@ struct seen {
     bool revoked;
 };
 
-static sl_rc no_request(void *who, const struct sl_request_line *line, struct sl_err *err)
+static sl_rc no_request(void *who, const struct sl_request_line *line,
+                        const struct sl_request_subject *, struct sl_err *err)
 {
     (void)who;
     (void)line;
@@ -228,11 +229,11 @@ static struct seen look(struct team *c, bool all)
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_home_at at = world_at(&c->w, "t1");
     struct seen s = { 0 };
+    const struct sl_asked_job job = {
+        .at = at, .newest = !all, .subject = no_request, .text = count_text, .who = &s
+    };
 
-    CHECK_EQ(world_finish(&c->w, sl,
-                          all ? sl_asked_list(sl, &at, no_request, count_text, &s, &c->w.err)
-                              : sl_asked_newest(sl, &at, no_request, count_text, &s, &c->w.err)),
-             SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &job, &c->w.err)), SL_OK);
     return s;
 }
 
@@ -265,8 +266,8 @@ static void text_from_before_the_key_was_taken_back__wants_more_than_a_yes(void)
     ask(&c, TEAM_EDITOR, LETTER, SL_TEXT_LETTER, 0);
     struct sl *sl = world_start(&c.w, NULL);
     struct sl_home_at at = world_at(&c.w, "maker");
-    CHECK_EQ(world_finish(&c.w, sl, sl_member_revoke(sl, &at, TEAM_EDITOR, false, &ret, &c.w.err)),
-             SL_OK);
+    const struct sl_key_revoke revocation = { .at = at, .name = TEAM_EDITOR };
+    CHECK_EQ(world_finish(&c.w, sl, sl_key_revoke_one(sl, &revocation, &ret, &c.w.err)), SL_OK);
     CHECK(look(&c, false).revoked);
     CHECK_EQ(sign(&c, "t1", LETTER, &(struct sl_answer_job){ 0 }), SL_E_REFUSED);
     CHECK(world_said(&c.w, "--vouch"));
@@ -288,7 +289,9 @@ static void make_list(struct team *c, char *text, size_t room)
     struct inside in;
 
     struct sl *sl = world_start(&c->w, NULL);
-    CHECK_EQ(world_finish(&c->w, sl, sl_make_release(sl, &job, &made, &c->w.err)),
+    CHECK_EQ(world_finish(
+                 &c->w, sl,
+                 sl_make_release_with(sl, &job, &(struct sl_sign_options){ 0 }, &made, &c->w.err)),
              SL_E_RETRY); /* nobody has signed it yet */
     inside_enter(&in, c, "maker");
     inside_must(&in, sl_file_read(in.sl, world_path(&c->w, "cut/RELEASE.txt"), "", &list, &in.err),

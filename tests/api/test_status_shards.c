@@ -12,7 +12,9 @@ static sl_rc known(struct world *w, struct sl_status *ret)
     struct sl_home_at at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
 
-    return sl == NULL ? w->rc : world_finish(w, sl, sl_status_known(sl, &at, ret, &w->err));
+    return sl == NULL
+               ? w->rc
+               : world_finish(w, sl, world_get_status(sl, &at, SL_STATUS_SPOT_CHECK, ret, &w->err));
 }
 
 /* How many shards status says that a keeper has; all of them have all of the roll. */
@@ -21,10 +23,10 @@ static uint64_t shards(struct world *w, unsigned number, bool all)
     struct sl_status s = { 0 };
 
     CHECK_EQ(all ? world_status(w, NULL, &s) : known(w, &s), SL_OK);
-    CHECK(s.roll_count == 1 && s.rolls[0].keepers_full == 3 && s.rolls[0].safe_by_lists);
+    CHECK(s.roll_count == 1 && world_shown.rolls[0].keepers_full == 3 &&
+          world_shown.rolls[0].safe_by_lists);
     CHECK(s.lines[number - 1].listed && s.lines[number - 1].counted > 0);
     uint64_t count = s.lines[number - 1].shards;
-    sl_status_clear(&s);
     return count;
 }
 
@@ -80,10 +82,9 @@ static void status__sees_who_lost_its_shards_or_went_away(void)
     world_must(rename(path, moved) == 0, "a shard");
     world_hide(&w, 2, true);
     CHECK_EQ(known(&w, &s), SL_OK);
-    CHECK(s.keepers[0].lacks_shards == 1 && s.keepers[1].away && s.rolls[0].full == 4);
+    CHECK(s.keepers[0].lacks_shards == 1 && s.keepers[1].away && world_shown.rolls[0].full == 4);
     CHECK_EQ(s.left, 1);
     CHECK_EQ(s.have_all, 4);
-    sl_status_clear(&s);
     world_hide(&w, 2, false);
     world_must(rename(moved, path) == 0, "a shard");
     add_stranger(&in, 1);
@@ -119,7 +120,6 @@ static void status__lists_nothing_after_a_failed_check(void)
     struct sl_status s = { 0 };
     CHECK_EQ(known(&w, &s), SL_OK);
     CHECK_EQ(s.lines[0].shards, 1);
-    sl_status_clear(&s);
     end(&w, &in);
 }
 
@@ -135,9 +135,9 @@ static void status__knows_a_roll_that_came_since(void)
     world_file(&w, "card/b", 2, 5);
     CHECK_EQ(world_offload(&w, NULL, "B001", NULL), SL_OK);
     CHECK_EQ(known(&w, &s), SL_OK);
-    CHECK(s.roll_count == 2 && s.rolls[0].keepers_full == 3 && s.rolls[1].keepers_full == 3);
+    CHECK(s.roll_count == 2 && world_shown.rolls[0].keepers_full == 3 &&
+          world_shown.rolls[1].keepers_full == 3);
     CHECK_EQ(s.lines[0].shards, 2); /* with a list it were three */
-    sl_status_clear(&s);
     end(&w, &in);
 }
 
@@ -171,12 +171,11 @@ static void status_and_keeper_list__ask_for_three_shards_of_a_roll(void)
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
     const struct sl_home_at at = world_at(&w, "abroad");
     struct sl *sl = world_start(&w, &os);
-    CHECK_EQ(sl_status_known(sl, &at, &s, &w.err), SL_OK);
+    CHECK_EQ(world_get_status(sl, &at, SL_STATUS_SPOT_CHECK, &s, &w.err), SL_OK);
     CHECK_EQ(shard_paths, 2 * 3);
     CHECK_EQ(world_finish(&w, sl, sl_keeper_list_all(sl, &at, add_shards, &held, &w.err)), SL_OK);
     CHECK_EQ(shard_paths, 2 * 2 * 3);
     CHECK_EQ(held, 2 * 5);
-    sl_status_clear(&s);
     world_end(&w);
 }
 

@@ -94,8 +94,9 @@ static sl_rc sort(struct world *w, const char *id, struct sl_record_sorted as)
 {
     struct sl *sl = world_start(w, NULL);
     const struct sl_home_at at = world_at(w, "abroad");
+    const struct sl_record_sorting review = { .at = at, .id = id, .ask = fill, .who = &as };
 
-    return world_finish(w, sl, sl_record_sort(sl, &at, id, fill, &as, &w->err));
+    return world_finish(w, sl, sl_consent_review(sl, &review, &(bool){ false }, &w->err));
 }
 
 static void write_text(const struct world *w, const char *name, const char *text)
@@ -255,7 +256,8 @@ static void without_a_line__it_waits_and_is_sent_later(void)
         world_hide(&w, i, false);
     struct sl *sl = world_start(&w, NULL);
     const struct sl_home_at at = world_at(&w, "on-set");
-    CHECK_EQ(world_finish(&w, sl, sl_send_spool(sl, &at, &sent, &w.err)), SL_OK);
+    const struct sl_send send_job = { .at = at };
+    CHECK_EQ(world_finish(&w, sl, sl_send_as(sl, &send_job, &sent, &w.err)), SL_OK);
     CHECK(list(&w, "abroad", &h) == SL_OK && h.count == 1 && strcmp(h.text, WORDS) == 0);
     world_end(&w);
 }
@@ -360,7 +362,7 @@ static sl_rc hand_out(struct world *w, const char *id, bool court, const char *o
                                           .court = court,
                                           .out = world_path(w, out) };
 
-    return world_finish(w, sl, sl_record_hand_out(sl, &job, ret, &w->err));
+    return world_finish(w, sl, sl_consent_export(sl, &job, NULL, NULL, ret, &w->err));
 }
 
 #define NEIGHBOURS 40u
@@ -451,7 +453,10 @@ static void two_that_sort_at_once__allow_what_both_do(void)
     for (unsigned i = 0; i < 8; i++) {
         struct sl *sl = world_start(&w, NULL);
         const struct sl_home_at at = world_at(&w, "abroad");
-        sl_rc rc = sl_record_sort(sl, &at, told.id, fill_slowly, &w, &w.err);
+        const struct sl_record_sorting review = {
+            .at = at, .id = told.id, .ask = fill_slowly, .who = &w
+        };
+        sl_rc rc = sl_consent_review(sl, &review, &(bool){ false }, &w.err);
         CHECK_EQ(world_finish(&w, sl, rc), SL_OK);
         CHECK(list(&w, "abroad", &h) == SL_OK && strcmp(h.may, "fund") == 0);
         CHECK_EQ(hand_out(&w, told.id, true, "out", &got), SL_E_REFUSED);

@@ -3,7 +3,6 @@
  * A write-only machine updates a disk that was away, and knows what each disk holds, whatever goes
  * wrong on the way. Keeper 1 is the disk that was away.
  */
-#include <safelight/fill.h>
 #include <safelight/plugged.h>
 #include <safelight/repair.h>
 #include <safelight/rotation.h>
@@ -39,12 +38,12 @@ static sl_rc run_send(const struct sl_os *system, bool dry_run)
 
 static void offload_without_first(const char *roll)
 {
-    struct sl_offload job = world_offload_job(&w, roll);
+    struct sl_offload job = world_offload_job(&w);
     struct sl_verdict verdict;
 
     job.without = (const char *[]){ "k1" };
     job.without_count = 1;
-    CHECK_EQ(world_offload_as(&w, &os.fault.os, &job, &verdict), SL_OK);
+    CHECK_EQ(world_offload_as(&w, &os.fault.os, &job, roll, &verdict), SL_OK);
     (void)world_os_start(&os);
 }
 
@@ -403,8 +402,8 @@ static void follow_advice(void)
             continue;
         struct sl *sl = world_start(&w, NULL);
         const char *name = rotation.disks[k].name;
-        CHECK_EQ(world_finish(&w, sl, sl_keeper_fill_quick(sl, &at, name, false, &filled, &w.err)),
-                 SL_OK);
+        const struct sl_keeper_fill fill_job = { .at = at, .alias = name, .quick = true };
+        CHECK_EQ(world_finish(&w, sl, sl_keeper_fill_one(sl, &fill_job, &filled, &w.err)), SL_OK);
     }
     CHECK_EQ(run_send(NULL, true), SL_OK);
     CHECK((rotation.update | rotation.fill | rotation.blocked) == 0 && !rotation.incomplete);
@@ -419,7 +418,6 @@ static void check_first_disk_lacks_nothing(void)
     CHECK_EQ(harm_files(ENTRIES(3), NONE), harm_files(ENTRIES(2), NONE));
     (void)world_status(&w, NULL, &status);
     CHECK(status.keepers[0].lacks_shards == 0 && status.keepers[0].lacks_slips == 0);
-    sl_status_clear(&status);
 }
 
 static void check_stopped_roll_is_copied(void)
@@ -450,8 +448,9 @@ static void forget_offload(void)
     const struct sl_home_at at = world_on_set(&w);
     struct sl *sl = world_start(&w, NULL);
     unsigned dropped = 0;
+    const struct sl_offload_forget forget = { .at = at, .roll = "A001" };
 
-    (void)world_finish(&w, sl, sl_offload_forget(sl, &at, "A001", false, &dropped, &w.err));
+    (void)world_finish(&w, sl, sl_offload_forget(sl, &forget, &dropped, &w.err));
     CHECK(w.rc == SL_OK || w.rc == SL_E_MISSING);
 }
 

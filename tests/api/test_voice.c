@@ -126,7 +126,8 @@ static void member__makes_no_voice_alone(void)
     team_end(&c);
 }
 
-static sl_rc no_request(void *who, const struct sl_request_line *line, struct sl_err *err)
+static sl_rc no_request(void *who, const struct sl_request_line *line,
+                        const struct sl_request_subject *, struct sl_err *err)
 {
     (void)who;
     (void)line;
@@ -183,9 +184,10 @@ static void member__hides_no_text_of_another(void)
     write_text(&c, &other);
     struct sl *sl = world_start(&c.w, NULL);
     struct sl_home_at at = world_at(&c.w, "t1");
-    CHECK_EQ(
-        world_finish(&c.w, sl, sl_asked_list(sl, &at, no_request, keep_text, &count, &c.w.err)),
-        SL_OK);
+    const struct sl_asked_job listing = {
+        .at = at, .subject = no_request, .text = keep_text, .who = &count
+    };
+    CHECK_EQ(world_finish(&c.w, sl, sl_asked(sl, &listing, &c.w.err)), SL_OK);
     CHECK_EQ(count, 1);
     CHECK_EQ(sign(&c), SL_OK);
     team_end(&c);

@@ -20,10 +20,10 @@ static struct sl *sl;
 
 static sl_rc plain_offload(const char *roll)
 {
-    struct sl_offload job = world_offload_job(&desk.w, roll);
+    struct sl_offload job = world_offload_job(&desk.w);
 
     job.unplugged = &desk.unplugged;
-    return world_offload_as(&desk.w, &desk.m.os, &job, &desk.v);
+    return world_offload_as(&desk.w, &desk.m.os, &job, roll, &desk.v);
 }
 
 static void offload_on_linux(const char *roll)
@@ -36,13 +36,11 @@ static void offload_on_linux(const char *roll)
 
 static sl_rc report(const char *roll, struct sl_report_got *got)
 {
-    const struct sl_report_get job = { .at = world_at(&desk.w, "abroad"),
-                                       .roll = roll,
-                                       .kind = "csv",
-                                       .out = "/back",
-                                       .one_thread = true };
+    const struct sl_report_get job = {
+        .at = world_at(&desk.w, "abroad"), .kind = "csv", .out = "/back", .one_thread = true
+    };
 
-    return RUN(sl_report_fetch, &job, got);
+    return RUN(world_fetch_report, &job, roll, got);
 }
 
 /* ---- the verdict ---- */
@@ -204,7 +202,7 @@ static void repair_new_keeper_and_new_locker__work_and_say_what_is_unproved(void
     CHECK(RUN(sl_repair_run, &repair, &repaired) == SL_OK || world_said(&desk.w, "repaired"));
     CHECK(repaired.keepers[0].rebuilt_shards == 1 && repaired.keepers[0].cached);
     const struct sl_keeper_add add = { .at = at, .keeper = "k5=/back" };
-    CHECK_EQ(RUN(sl_keeper_add_one, &add, &filled), SL_OK);
+    CHECK_EQ(RUN(sl_set_add_keeper, &add, &filled, &(struct sl_absent_disks){ 0 }), SL_OK);
     CHECK(filled.weak > 0 && world_said(&desk.w, "is not proved"));
     const struct sl_locker_new locker = { .at = at, .name = "interviews" };
     CHECK_EQ(RUN(sl_new_locker, &locker, &made), SL_OK);

@@ -55,10 +55,10 @@ static inline sl_rc team_person(struct team *c, const struct sl_os *os, const ch
     struct sl_person_new job = { .at = world_at(&c->w, who),
                                  .name = who,
                                  .out = team_paper(c, who, "card") };
-    struct sl_person_shown shown;
+    struct sl_contact_shown shown;
 
     return sl == NULL ? c->w.rc
-                      : world_finish(&c->w, sl, sl_person_make(sl, &job, &shown, &c->w.err));
+                      : world_finish(&c->w, sl, sl_contact_make(sl, &job, &shown, &c->w.err));
 }
 
 /* `done` may be NULL. */
@@ -114,9 +114,9 @@ static inline sl_rc team_accept_as(struct team *c, const struct sl_os *os, const
                              .out = out != NULL ? team_paper(c, who, out) : NULL };
 
     return sl == NULL ? c->w.rc
-                      : world_finish(
-                            &c->w, sl,
-                            sl_accept_invitation(sl, &job, ret != NULL ? ret : &unread, &c->w.err));
+                      : world_finish(&c->w, sl,
+                                     sl_accept_by_mail(sl, &job, NULL, ret != NULL ? ret : &unread,
+                                                       &c->w.err));
 }
 
 static inline sl_rc team_accept(struct team *c, const struct sl_os *os, const char *who)
@@ -196,14 +196,24 @@ static inline sl_rc team_verify(struct team *c, const struct sl_os *os, const ch
                       : world_finish(&c->w, sl, sl_share_verify(sl, &at, &ret, &c->w.err));
 }
 
-/* As the maker sees it; no rolls are kept. */
+/* For a struct sl_work_question: cancels the first *who changes of a previous administrator. */
+static inline sl_rc team_cancel_changes(void *who, struct sl_work_list *list, struct sl_err *)
+{
+    unsigned left = *(unsigned *)who;
+
+    for (size_t i = 0; i < list->count && left > 0; i++)
+        if (list->items[i].kind <= SL_WORK_DECISION) {
+            list->items[i].answer = SL_WORK_NO;
+            left--;
+        }
+    return SL_OK;
+}
+
+/* As the maker sees it. */
 static inline sl_rc team_status(struct team *c, struct sl_status *ret)
 {
     c->w.reader = "maker";
     sl_rc rc = world_status(&c->w, NULL, ret);
-    sl_status_clear(&(struct sl_status){ .rolls = ret->rolls, .revoked = ret->revoked });
-    ret->rolls = NULL;
-    ret->revoked = NULL;
     c->w.reader = NULL;
     return rc;
 }

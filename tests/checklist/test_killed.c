@@ -96,9 +96,9 @@ static sl_rc make_kit(bool before_acceptance)
 static void add_person(const char *name, const char *role)
 {
     const struct sl_person_new job = { .at = home(name), .name = name, .out = "contact" };
-    struct sl_person_shown shown;
+    struct sl_contact_shown shown;
 
-    CHECK_EQ(sl_person_make(sl, &job, &shown, &err), SL_OK);
+    CHECK_EQ(sl_contact_make(sl, &job, &shown, &err), SL_OK);
     STEP(PERSON, .subject = name, .role = role);
     STEP(TAKE, .subject = "contact");
     CHECK_EQ(unlink("contact"), 0);
@@ -124,7 +124,7 @@ static void invite_and_call(const char *name, bool trustee)
     struct sl_accepted seen;
 
     STEP(MESSAGE, .subject = name, .out = "letter");
-    CHECK_EQ(sl_accept_invitation(sl, &job, &seen, &err), SL_OK);
+    CHECK_EQ(sl_accept_by_mail(sl, &job, NULL, &seen, &err), SL_OK);
     STEP(CONFIRM, .subject = name, .code = seen.words);
     CHECK_EQ(unlink("letter"), 0);
 }

@@ -19,6 +19,11 @@
 #pragma once
 
 #include <malloc.h>
+#include <safelight/cut.h>
+#include <safelight/key_work.h>
+#include <safelight/lost.h>
+#include <safelight/plugged.h>
+#include <safelight/report_set.h>
 #include <safelight/rotation.h>
 #include <sys/wait.h>
 
@@ -466,19 +471,43 @@ static inline struct sl_home_at world_on_set(const struct world *w)
     return at;
 }
 
-static inline struct sl_offload world_offload_job(const struct world *w, const char *roll)
+static inline struct sl_offload world_offload_job(const struct world *w)
 {
     return (struct sl_offload){ .at = world_on_set(w),
-                                .card = world_path(w, w->card != NULL ? w->card : "card"),
                                 .locker = w->locker != NULL ? w->locker : "camera",
                                 .anyway = w->anyway,
-                                .roll = roll,
                                 .rotation = w->rotation,
                                 .one_thread = !w->threads };
 }
 
-static inline sl_rc world_offload_as(struct world *w, const struct sl_os *os,
-                                     const struct sl_offload *job, struct sl_verdict *v)
+static inline struct sl_queued world_card(const struct world *w, const char *roll)
+{
+    return (struct sl_queued){ world_path(w, w->card != NULL ? w->card : "card"), roll };
+}
+
+static inline sl_rc world_keep_verdict(void *who, const struct sl_queued *,
+                                       const struct sl_verdict *verdict, const struct sl_err *,
+                                       struct sl_err *)
+{
+    *(struct sl_verdict *)who = *verdict;
+    return SL_OK;
+}
+
+/* Offloads a queue of one card, which becomes exactly one roll. */
+static inline sl_rc world_offload_card(struct sl *sl, const struct sl_offload *job,
+                                       struct sl_queued card, struct sl_verdict *v,
+                                       struct sl_err *err)
+{
+    struct sl_offload one_roll = *job;
+
+    one_roll.no_proxy_roll = true;
+    *v = (struct sl_verdict){ 0 };
+    return sl_offload_queue(sl, &one_roll, &card, 1, world_keep_verdict, v, err);
+}
+
+static inline sl_rc world_offload_from(struct world *w, const struct sl_os *os,
+                                       const struct sl_offload *job, struct sl_queued card,
+                                       struct sl_verdict *v)
 {
     static struct sl_verdict unread;
     struct sl *sl = world_start(w, os);
@@ -487,7 +516,7 @@ static inline sl_rc world_offload_as(struct world *w, const struct sl_os *os,
         v = &unread;
     if (sl == NULL)
         return w->rc;
-    sl_rc rc = world_finish(w, sl, sl_offload_card(sl, job, v, &w->err));
+    sl_rc rc = world_finish(w, sl, world_offload_card(sl, job, card, v, &w->err));
     CHECK_EQ(v->safe, rc == SL_OK && !job->dry_run); /* the word and the code never disagree */
     for (unsigned i = 0; i < v->reason_count; i++)
         world_hear(w, SL_SAY_INFO, v->reasons[i]);
@@ -496,12 +525,19 @@ static inline sl_rc world_offload_as(struct world *w, const struct sl_os *os,
     return rc;
 }
 
+static inline sl_rc world_offload_as(struct world *w, const struct sl_os *os,
+                                     const struct sl_offload *job, const char *roll,
+                                     struct sl_verdict *v)
+{
+    return world_offload_from(w, os, job, world_card(w, roll), v);
+}
+
 static inline sl_rc world_offload(struct world *w, const struct sl_os *os, const char *roll,
                                   struct sl_verdict *v)
 {
-    struct sl_offload job = world_offload_job(w, roll);
+    struct sl_offload job = world_offload_job(w);
 
-    return world_offload_as(w, os, &job, v);
+    return world_offload_as(w, os, &job, roll, v);
 }
 
 static inline sl_rc world_send(struct world *w, const struct sl_os *os, struct sl_sent *sent)
@@ -511,7 +547,21 @@ static inline sl_rc world_send(struct world *w, const struct sl_os *os, struct s
     struct sl *sl = world_start(w, os);
 
     sent = sent != NULL ? sent : &unread;
-    return sl == NULL ? w->rc : world_finish(w, sl, sl_send_spool(sl, &at, sent, &w->err));
+    const struct sl_send send_job = { .at = at };
+    return sl == NULL ? w->rc : world_finish(w, sl, sl_send_as(sl, &send_job, sent, &w->err));
+}
+
+/* Sets the arguments of a struct sl_restore or sl_hand_over to one path. */
+#define WORLD_ONE_PATH(path) .words = (const char *const[]){ path }, .word_count = 1
+
+static inline sl_rc world_restore_job(struct sl *sl, const struct sl_restore *job,
+                                      struct sl_restored *ret, struct sl_err *err)
+{
+    struct sl_cut_report report;
+    const sl_rc rc = sl_restore_cut(sl, job, ret, &report, err);
+
+    sl_cut_report_clear(&report);
+    return rc;
 }
 
 static inline sl_rc world_restore(struct world *w, const struct sl_os *os, const char *what,
@@ -520,26 +570,98 @@ static inline sl_rc world_restore(struct world *w, const struct sl_os *os, const
     static struct sl_restored unread;
     struct sl *sl = world_start(w, os);
     struct sl_restore job = { .at = world_at(w, w->reader != NULL ? w->reader : "abroad"),
-                              .what = what,
+                              .words = &what,
+                              .word_count = what != NULL ? 1 : 0,
                               .dest = world_path(w, dest),
                               .one_thread = !w->threads,
                               .revoked = w->revoked };
 
     if (sl == NULL)
         return w->rc;
-    return world_finish(w, sl, sl_restore_tree(sl, &job, ret != NULL ? ret : &unread, &w->err));
+    return world_finish(w, sl, world_restore_job(sl, &job, ret != NULL ? ret : &unread, &w->err));
 }
 
 /* Take back the key of the home on set, as one does with a kit. */
 static inline sl_rc world_revoke(struct world *w, const struct sl_os *os)
 {
     struct sl_home_at at = world_at(w, "abroad");
-    struct sl_kit_revoked ret;
+    struct sl_member_revoked ret;
     struct sl *sl = world_start(w, os);
+    const struct sl_key_revoke job = { .at = at, .name = "on-set", .kit = true };
 
-    return sl == NULL
-               ? w->rc
-               : world_finish(w, sl, sl_kit_revoke_one(sl, &at, "on-set", false, &ret, &w->err));
+    return sl == NULL ? w->rc : world_finish(w, sl, sl_key_revoke_one(sl, &job, &ret, &w->err));
+}
+
+/* Records the administrator's decision on one item, or with `id` NULL on none in particular. */
+static inline sl_rc world_decide(struct sl *sl, const struct sl_home_at *at, const char *id,
+                                 enum sl_decision decision, struct sl_err *err)
+{
+    const struct sl_work_decide job = {
+        .at = *at, .decision = decision, .ids = &id, .id_count = id != NULL ? 1 : 0
+    };
+    struct sl_work_decided done;
+    const sl_rc rc = sl_work_decide_items(sl, &job, &done, err);
+
+    sl_work_list_clear(&done.work);
+    return rc;
+}
+
+static inline sl_rc world_list(struct sl *sl, const struct sl_home_at *at, const char *what,
+                               bool recursive, sl_list_each *each, void *who, struct sl_err *err)
+{
+    const struct sl_list_job job = {
+        .at = *at, .what = &what, .count = 1, .recursive = recursive, .each = each, .who = who
+    };
+
+    return sl_list_with_trust(sl, &job, err);
+}
+
+static inline sl_rc world_fetch_report(struct sl *sl, const struct sl_report_get *job,
+                                       const char *roll, struct sl_report_got *ret,
+                                       struct sl_err *err)
+{
+    const struct sl_report_rolls rolls = { .get = *job, .names = &roll, .name_count = 1 };
+    static struct sl_report_rolls_got result;
+    const sl_rc rc = sl_report_fetch_rolls(sl, &rolls, &result, err);
+
+    *ret = result.got;
+    return rc;
+}
+
+/* What the latest status showed only during its callback. */
+static struct {
+    struct sl_status_roll *rolls;
+    struct sl_revoked_roll *revoked;
+    int64_t oldest_unfinished;
+} world_shown;
+
+static inline sl_rc world_keep_status(void *who, const struct sl_status *s,
+                                      const struct sl_status_rolls *rolls, struct sl_err *err)
+{
+    struct sl_status *ret = who;
+
+    free(world_shown.rolls);
+    free(world_shown.revoked);
+    world_shown.rolls = calloc(s->roll_count + 1, sizeof *world_shown.rolls);
+    world_shown.revoked = calloc(s->revoked_count + 1, sizeof *world_shown.revoked);
+    world_must(world_shown.rolls != NULL && world_shown.revoked != NULL, "memory");
+    world_shown.oldest_unfinished = s->unfinished > 0 ? s->unfinished_times[0] : 0;
+    for (size_t i = 0; i < s->roll_count; i++)
+        SL_TRY(sl_status_roll_at(rolls, i, &world_shown.rolls[i], err));
+    for (size_t i = 0; i < s->revoked_count; i++)
+        SL_TRY(sl_status_revoked_at(rolls, i, &world_shown.revoked[i], err));
+    *ret = *s;
+    ret->unfinished_times = NULL;
+    return SL_OK;
+}
+
+/* Fills *ret and world_shown. */
+static inline sl_rc world_get_status(struct sl *sl, const struct sl_home_at *at,
+                                     enum sl_status_depth depth, struct sl_status *ret,
+                                     struct sl_err *err)
+{
+    *ret = (struct sl_status){ 0 };
+    return sl_status_show(sl, at, depth, world_keep_status, ret, err);
 }
 
 static inline sl_rc world_status(struct world *w, const struct sl_os *os, struct sl_status *ret)
@@ -547,7 +669,9 @@ static inline sl_rc world_status(struct world *w, const struct sl_os *os, struct
     struct sl_home_at at = world_at(w, w->reader != NULL ? w->reader : "abroad");
     struct sl *sl = world_start(w, os);
 
-    return sl == NULL ? w->rc : world_finish(w, sl, sl_status_of(sl, &at, ret, &w->err));
+    return sl == NULL
+               ? w->rc
+               : world_finish(w, sl, world_get_status(sl, &at, SL_STATUS_LIST_ALL, ret, &w->err));
 }
 
 /* ---- in a process of its own ---- */

@@ -291,7 +291,6 @@ int sl_health_evaluate(const struct sl_health_keepers *k, const struct sl_health
     return ret->next == SL_STEP_RECONNECT ? __builtin_ctz(stale) : -1;
 }
 
-/* Converts the health into a result code, which is SL_OK only if the health is good. */
 sl_rc sl_health_rc(const struct sl_health *h)
 {
     return h->level == SL_HEALTH_GOOD      ? SL_OK

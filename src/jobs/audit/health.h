@@ -77,3 +77,6 @@ bool sl_health_tally_is_worse(const struct sl_health_tally *a, const struct sl_h
  * the keeper that the next step is about, or -1. */
 int sl_health_evaluate(const struct sl_health_keepers *k, const struct sl_health_tally *worst,
                        int min_margin, struct sl_health *ret);
+
+/* SL_OK if the level is good, SL_E_UNSAFE if it is unknown or weak, otherwise SL_E_BROKEN. */
+sl_rc sl_health_rc(const struct sl_health *h);

@@ -2,7 +2,7 @@
  *
  * `safelight ls`: lists lockers, rolls and their files.
  */
-#include <safelight/list.h>
+#include <safelight.h>
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -37,7 +37,6 @@ struct listing_state {
      * names. */
     bool proxies;
     sl_list_each *callback;
-    sl_list_each_roll *roll_callback; /* or NULL */
     void *ctx;
 };
 
@@ -128,15 +127,13 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *listing, struct sl_j
                                  .plug_in = plug_in.names,
                                  .plug_in_count = plug_in.count,
                                  .plug_in_need = plug_in.need };
-    enum sl_roll_trust trust = SL_ROLL_TRUST_FULL;
     struct sl_err cause = { 0 };
 
-    SL_TRY(sl_revoked_roll_get_trust(j, roll, &trust, err));
+    SL_TRY(sl_revoked_roll_get_trust(j, roll, &line.trust, err));
     SL_TRY(sl_misread_assess(sl, listing->prod, j, roll, &listing->misread, err));
     line.misread = listing->misread.is_misread;
     line.good_roll = listing->misread.good_path;
-    SL_TRY(listing->roll_callback != NULL ? listing->roll_callback(listing->ctx, &line, trust, err)
-                                          : listing->callback(listing->ctx, &line, err));
+    SL_TRY(listing->callback(listing->ctx, &line, err));
     if (!listing->recursive)
         return SL_OK;
     listing->roll = roll;
@@ -426,7 +423,6 @@ sl_rc sl_list_with_trust(struct sl *sl, const struct sl_list_job *job, struct sl
                                          .recursive = job->recursive,
                                          .proxies = job->proxies,
                                          .callback = job->each,
-                                         .roll_callback = job->each_roll,
                                          .ctx = job->who };
         struct sl_err cause = { 0 };
         sl_rc rc =
@@ -444,39 +440,4 @@ sl_rc sl_list_with_trust(struct sl *sl, const struct sl_list_job *job, struct sl
         missing = cause;
     }
     return missing.rc == SL_OK ? SL_OK : sl_fail_from(err, missing.rc, &missing);
-}
-
-sl_rc sl_list_all(struct sl *sl, const struct sl_home_at *at, const char *const *queries,
-                  size_t count, bool recursive, sl_list_each *callback, void *ctx,
-                  struct sl_err *err)
-{
-    const struct sl_list_job job = { .at = *at,
-                                     .what = queries,
-                                     .count = count,
-                                     .recursive = recursive,
-                                     .each = callback,
-                                     .who = ctx };
-
-    return sl_list_with_trust(sl, &job, err);
-}
-
-sl_rc sl_list_proxies(struct sl *sl, const struct sl_home_at *at, const char *const *query,
-                      size_t count, bool recursive, sl_list_each *callback, void *ctx,
-                      struct sl_err *err)
-{
-    const struct sl_list_job job = { .at = *at,
-                                     .what = query,
-                                     .count = count,
-                                     .recursive = recursive,
-                                     .proxies = true,
-                                     .each = callback,
-                                     .who = ctx };
-
-    return sl_list_with_trust(sl, &job, err);
-}
-
-sl_rc sl_list(struct sl *sl, const struct sl_home_at *at, const char *query, bool recursive,
-              sl_list_each *callback, void *ctx, struct sl_err *err)
-{
-    return sl_list_all(sl, at, &query, 1, recursive, callback, ctx, err);
 }

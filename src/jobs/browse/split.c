@@ -159,9 +159,14 @@ sl_rc sl_split_verify(struct sl *sl, const struct sl_split *job, struct sl_split
 {
     SL_AUTO_FREE(sha256) *hash = NULL;
     struct expected_clip expected = { .path = job->what };
+    const struct sl_list_job listing = { .at = job->at,
+                                         .what = &job->what,
+                                         .count = 1,
+                                         .each = record_expected_hash,
+                                         .who = &expected };
     uint8_t sha256[SL_SHA256_BYTES];
 
-    SL_TRY(sl_list(sl, &job->at, job->what, false, record_expected_hash, &expected, err));
+    SL_TRY(sl_list_with_trust(sl, &listing, err));
     if (!expected.found)
         return fail_no_such_file(job->what, err);
     SL_TRY(sl_sha256_new(&hash, err));

@@ -153,16 +153,3 @@ sl_rc sl_kit_find(struct sl *sl, const struct sl_home_at *at, const char *card,
     memcpy(ret, kits.first, sizeof kits.first);
     return SL_OK;
 }
-
-sl_rc sl_kit_make_here(struct sl *sl, const struct sl_kit_make *job, struct sl_kit_made *ret,
-                       struct sl_err *err)
-{
-    SL_AUTO_FREE(home) *home = NULL;
-    const char *slash = strrchr(job->out, '/');
-    char folder[SL_KIT_PATH_BYTES];
-
-    (void)snprintf(folder, sizeof folder, "%.*s", slash != NULL ? (int)(slash - job->out) : 0,
-                   job->out);
-    SL_TRY(sl_home_open(sl_context_os(sl), folder, true, &home, err));
-    return sl_members_make_kit(sl, job, true, ret, err);
-}

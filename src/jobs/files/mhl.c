@@ -53,8 +53,7 @@ static sl_rc report_mhl_finding(void *ctx, enum sl_mhl_finding finding, struct s
                                         .words = sl_mhl_finding_text(finding),
                                         .path = (const char *)path.at,
                                         .path_bytes = path.len,
-                                        .detail = detail,
-                                        .of_file = sl_mhl_finding_is_about_file(finding) };
+                                        .detail = detail };
 
     return v->callback != NULL ? v->callback(v->ctx, &line, err) : SL_OK;
 }

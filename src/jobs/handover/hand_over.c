@@ -189,10 +189,8 @@ static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod
 {
     const struct sl_restore restore_job = {
         .at = job->at,
-        .words = job->words != NULL ? job->words : &job->what,
-        .word_count = job->words != NULL  ? job->word_count
-                      : job->what != NULL ? 1
-                                          : 0,
+        .words = job->words,
+        .word_count = job->word_count,
         .used_in = job->used_in,
         .used_in_count = job->used_in_count,
         .revoked = job->revoked,
@@ -257,12 +255,9 @@ static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_o
                                                .ret = ret };
     const struct sl_os *os = sl_context_os(sl);
     uint64_t start_ns = os->monotonic_ns(os->self);
-    const char *first_arg = job->words == NULL    ? job->what
-                            : job->word_count > 0 ? job->words[0]
-                                                  : NULL;
 
     *ret = (struct sl_handed_over){ 0 };
-    if (first_arg != NULL ? first_arg[0] == '\0' : job->used_in_count == 0)
+    if (job->word_count > 0 ? job->words[0][0] == '\0' : job->used_in_count == 0)
         return sl_fail(err, SL_E_USAGE, _("missing argument: the clip, such as camera/A001/CLIP"));
     if (job->to == NULL)
         return sl_fail(err, SL_E_USAGE, _("give the recipient's contact file: --to CONTACT"));
@@ -319,12 +314,4 @@ sl_rc sl_hand_over_cut(struct sl *sl, const struct sl_hand_over *job, struct sl_
     return ret->written ? SL_OK
                         : sl_fail_as(err, SL_E_MISSING, SL_TAG("cut-unusable"),
                                      _("nothing was encrypted: the cut uses no stored file"));
-}
-
-sl_rc sl_hand_over_clip(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,
-                        struct sl_err *err)
-{
-    SL_AUTO_CLEAR(cut_report) report = { 0 };
-
-    return sl_hand_over_cut(sl, job, ret, &report, err);
 }

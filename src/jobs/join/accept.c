@@ -635,12 +635,6 @@ static sl_rc resume_trustee_acceptance(struct sl *sl, const struct sl_accept *jo
     return rc;
 }
 
-sl_rc sl_accept_invitation(struct sl *sl, const struct sl_accept *job, struct sl_accepted *ret,
-                           struct sl_err *err)
-{
-    return sl_accept_by_mail(sl, job, NULL, ret, err);
-}
-
 sl_rc sl_accept_by_mail(struct sl *sl, const struct sl_accept *job, const char *mail,
                         struct sl_accepted *ret, struct sl_err *err)
 {

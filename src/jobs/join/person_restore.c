@@ -79,12 +79,12 @@ static sl_rc install_identity(struct recovery *recovery, struct sl_err *err)
 static sl_rc choose_contact_name(struct recovery *recovery, struct sl_err *err)
 {
     const char *name = recovery->job->name;
-    struct sl_person_shown contact = { 0 };
+    struct sl_contact_shown contact = { 0 };
     char file_stem[SL_PATH_MAX + 1];
 
     if (name == NULL && recovery->job->words.card != NULL) {
-        SL_TRY(sl_card_look(recovery->sl, recovery->job->words.card, &contact, err));
-        name = contact.name;
+        SL_TRY(sl_contact_look(recovery->sl, recovery->job->words.card, &contact, err));
+        name = contact.person.name;
     }
     if (name == NULL && recovery->job->out == NULL)
         name = "me"; /* Without a contact file, the name is only stored as a comment in the home. */

@@ -409,9 +409,3 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
         SL_TRY(sl_new_keeper_set_up(sl, &prod, keeper_index, estimate.bytes, err));
     return bring_keeper_into_use(sl, job, &prod, keeper_index, ret, absent, err);
 }
-
-sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
-                        struct sl_err *err)
-{
-    return sl_set_add_keeper(sl, job, ret, &(struct sl_absent_disks){ 0 }, err);
-}

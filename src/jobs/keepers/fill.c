@@ -5,7 +5,7 @@
  */
 #include "keepers/fill.h"
 
-#include <safelight/fill.h>
+#include <safelight.h>
 #include <stdlib.h>
 
 #include "audit/audit.h"
@@ -163,20 +163,20 @@ static void count_as_copied(const struct sl_filled *copied, struct sl_filled *re
     result->had_slips -= copied->slips < result->had_slips ? copied->slips : result->had_slips;
 }
 
-static sl_rc fill_keeper_by_alias(struct sl *sl, const struct sl_home_at *at, const char *alias,
-                                  struct fill_options options, struct sl_filled *ret,
-                                  struct sl_err *err)
+sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_keeper_fill *job, struct sl_filled *ret,
+                         struct sl_err *err)
 {
-    SL_DRY_RUN_IF(sl, options.dry_run);
+    SL_DRY_RUN_IF(sl, job->dry_run);
+    struct fill_options options = { job->dry_run, job->quick };
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_filled copied = { 0 };
     size_t keeper_index = 0;
 
     *ret = (struct sl_filled){ 0 };
-    SL_TRY(sl_production_open(sl, at, &prod, err));
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_keepers_find_by_name(sl, &prod, alias, &keeper_index, err));
+    SL_TRY(sl_keepers_find_by_name(sl, &prod, job->alias, &keeper_index, err));
     sl_received_settings_of(prod.vault)->excluded = 1u << keeper_index;
     if (!options.dry_run && prod.vault->journal_identity != NULL)
         SL_TRY(fill_keeper_from_its_received_copy(sl, prod.vault, keeper_index, &options, &copied,
@@ -187,16 +187,4 @@ static sl_rc fill_keeper_by_alias(struct sl *sl, const struct sl_home_at *at, co
     count_as_copied(&copied, ret);
     SL_TRY(rc);
     return check_other_keeper_answered(prod.vault, j, keeper_index, err);
-}
-
-sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
-                         bool dry_run, struct sl_filled *ret, struct sl_err *err)
-{
-    return fill_keeper_by_alias(sl, at, alias, (struct fill_options){ dry_run, false }, ret, err);
-}
-
-sl_rc sl_keeper_fill_quick(struct sl *sl, const struct sl_home_at *at, const char *alias,
-                           bool dry_run, struct sl_filled *ret, struct sl_err *err)
-{
-    return fill_keeper_by_alias(sl, at, alias, (struct fill_options){ dry_run, true }, ret, err);
 }

@@ -79,15 +79,6 @@ static sl_rc mark_lost(struct sl *sl, struct sl_production *prod, const char *al
     return SL_OK;
 }
 
-sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
-                         struct sl_err *err)
-{
-    SL_AUTO_CLEAR(production) prod = { 0 };
-
-    SL_TRY(sl_production_open(sl, at, &prod, err));
-    return mark_lost(sl, &prod, alias, err);
-}
-
 sl_rc sl_keeper_undo_loss(struct sl *sl, const struct sl_home_at *at, const char *alias,
                           struct sl_err *err)
 {

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/contact.h>
+#include <safelight.h>
 
 #include "context/files.h"
 

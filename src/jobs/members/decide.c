@@ -20,7 +20,6 @@
 struct decision_run {
     struct sl *sl;
     const struct sl_work_decide *job;
-    sl_kind_set kinds; /* that an ID may name */
     struct sl_production prod;
     struct sl_journal *j;
     struct sl_key_work work;
@@ -67,7 +66,7 @@ static sl_rc match_ids(const struct decision_run *run, size_t *found, struct sl_
 
     for (size_t n = 0; n < run->j->entry_count; n++) {
         const struct sl_journal_entry e = sl_journal_entry_at(run->j, n);
-        if (!sl_entry_kind_is_known(e.kind) || (run->kinds >> e.kind & 1) == 0)
+        if (!sl_entry_kind_is_known(e.kind))
             continue;
         SL_TRY(sl_journal_entry_hash(run->j, &e, hash, err));
         sl_hex_encode((struct sl_view){ hash, sizeof hash }, text);
@@ -318,15 +317,13 @@ static sl_rc answer_items(struct decision_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, sl_kind_set kinds,
-                    bool is_reply, struct sl_work_decided *ret, struct sl_err *err)
+static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, bool is_reply,
+                    struct sl_work_decided *ret, struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
-    AUTO_DECISION_RUN run = { .sl = sl,
-                              .job = job,
-                              .kinds = kinds,
-                              .is_reply = is_reply,
-                              .body = calloc(1, sizeof *run.body) };
+    AUTO_DECISION_RUN run = {
+        .sl = sl, .job = job, .is_reply = is_reply, .body = calloc(1, sizeof *run.body)
+    };
     const bool all_unknown = job->decision == SL_DECISION_REJECT_UNKNOWN;
 
     *ret = (struct sl_work_decided){ 0 };
@@ -369,7 +366,7 @@ static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, sl_kind_set
 sl_rc sl_work_decide_items(struct sl *sl, const struct sl_work_decide *job,
                            struct sl_work_decided *ret, struct sl_err *err)
 {
-    return decide(sl, job, ~(sl_kind_set)0, false, ret, err);
+    return decide(sl, job, false, ret, err);
 }
 
 static sl_rc record_answer(struct sl *sl, const struct sl_home_at *at,
@@ -388,7 +385,7 @@ static sl_rc record_answer(struct sl *sl, const struct sl_home_at *at,
     for (size_t i = 0; i < list->count; i++)
         if (list->items[i].answer == answer && list->items[i].suggested != answer)
             ids[job.id_count++] = list->items[i].id;
-    const sl_rc rc = job.id_count > 0 ? decide(sl, &job, ~(sl_kind_set)0, true, &done, err) : SL_OK;
+    const sl_rc rc = job.id_count > 0 ? decide(sl, &job, true, &done, err) : SL_OK;
     sl_work_list_clear(&done.work);
     free(ids);
     return rc;
@@ -405,43 +402,4 @@ sl_rc sl_work_record_replies(struct sl *sl, const struct sl_home_at *at, struct 
     if (rc != SL_E_CANCELLED)
         SL_TRY(record_answer(sl, at, list, SL_WORK_NO, err));
     return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
-}
-
-/* ---- the calls for one item ---- */
-
-static sl_rc decide_one(struct sl *sl, const struct sl_home_at *at, const char *id,
-                        sl_kind_set kinds, enum sl_decision decision, struct sl_kit_decided *ret,
-                        struct sl_err *err)
-{
-    const struct sl_work_decide job = {
-        .at = *at, .decision = decision, .ids = &id, .id_count = id != NULL ? 1 : 0
-    };
-    struct sl_work_decided done;
-
-    const sl_rc rc = decide(sl, &job, kinds, false, &done, err);
-    *ret = (struct sl_kit_decided){ .work.sessions = done.sessions };
-    if (done.work.count > 0) {
-        memcpy(ret->work.author, done.work.items->who, sizeof ret->work.author);
-        ret->work.claimed = done.work.items->claimed;
-        ret->withdrawal =
-            done.work.items->kind >= SL_WORK_CONSENT && done.work.items->kind != SL_WORK_ROLL;
-    }
-    sl_work_list_clear(&done.work);
-    return rc;
-}
-
-sl_rc sl_kit_decide(struct sl *sl, const struct sl_home_at *at, const char *entry,
-                    enum sl_decision decision, struct sl_kit_decided *ret, struct sl_err *err)
-{
-    return decide_one(sl, at, entry, SL_KIND(PART) | SL_KIND(TESTIMONY), decision, ret, err);
-}
-
-sl_rc sl_kit_believe_roll(struct sl *sl, const struct sl_home_at *at, const char *entry,
-                          struct sl_kit_believed *ret, struct sl_err *err)
-{
-    struct sl_kit_decided done;
-
-    const sl_rc rc = decide_one(sl, at, entry, SL_KIND(PART), SL_DECISION_ACCEPT, &done, err);
-    *ret = done.work;
-    return rc;
 }

@@ -4,7 +4,7 @@
  */
 #include "members/identity.h"
 
-#include <safelight/contact.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -189,16 +189,6 @@ sl_rc sl_contact_make(struct sl *sl, const struct sl_person_new *job, struct sl_
     return write_contact_file(sl, job, me.person, ret, err);
 }
 
-sl_rc sl_person_make(struct sl *sl, const struct sl_person_new *job, struct sl_person_shown *ret,
-                     struct sl_err *err)
-{
-    struct sl_contact_shown result;
-
-    const sl_rc rc = sl_contact_make(sl, job, &result, err);
-    *ret = result.person;
-    return rc;
-}
-
 sl_rc sl_contact_read(struct sl *sl, const char *path, struct sl_contact_info *contact,
                       struct sl_contact_shown *ret, struct sl_err *err)
 {
@@ -221,14 +211,4 @@ sl_rc sl_contact_look(struct sl *sl, const char *path, struct sl_contact_shown *
     struct sl_contact_info contact;
 
     return sl_contact_read(sl, path, &contact, ret, err);
-}
-
-/* Works like sl_contact_look(), without the verification code of the signing key. */
-sl_rc sl_card_look(struct sl *sl, const char *path, struct sl_person_shown *ret, struct sl_err *err)
-{
-    struct sl_contact_shown result;
-
-    const sl_rc rc = sl_contact_look(sl, path, &result, err);
-    *ret = result.person;
-    return rc;
 }

@@ -46,11 +46,6 @@ void sl_identity_warn_weak_kdf(struct sl *sl, const struct sl_secret *passphrase
 void sl_identity_warn_weak_home_kdf(struct sl *sl, const struct sl_secret *passphrase,
                                     struct sl_home *home);
 
-/* Works like sl_kit_make_one(). With `use_defaults`, it also accepts a job without lockers, which
- * means all lockers, and chooses another name if the one taken from the file name is in use. */
-sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use_defaults,
-                          struct sl_kit_made *ret, struct sl_err *err);
-
 /* Fills an empty vault for a write-only machine with these lockers. The caller adds the machine's
  * own keys. Defined in kit.c. */
 sl_rc sl_members_build_capture_vault(const struct sl_vault *from, const char *alias,

@@ -343,8 +343,18 @@ static sl_rc complete_kit(struct kit_run *run, bool written, struct sl_err *err)
     return sl_resume_mark_finished(&run->resume, err);
 }
 
-sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use_defaults,
-                          struct sl_kit_made *ret, struct sl_err *err)
+static sl_rc create_home_of_kit(struct sl *sl, const char *path, struct sl_err *err)
+{
+    SL_AUTO_FREE(home) *home = NULL;
+    const char *slash = strrchr(path, '/');
+    char folder[SL_PATH_MAX + 1];
+
+    (void)snprintf(folder, sizeof folder, "%.*s", slash != NULL ? (int)(slash - path) : 0, path);
+    return sl_home_open(sl_context_os(sl), folder, true, &home, err);
+}
+
+sl_rc sl_kit_make_one(struct sl *sl, const struct sl_kit_make *job, struct sl_kit_made *ret,
+                      struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     AUTO_KIT_RUN run = { .sl = sl, .job = job, .ret = ret, .prod = &prod, .resume = { .sl = sl } };
@@ -353,15 +363,17 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
     bool written = false;
 
     *ret = (struct sl_kit_made){ 0 };
-    if (job->out == NULL || (job->locker_count == 0 && !use_defaults))
+    if (job->out == NULL || (job->locker_count == 0 && !job->for_this_machine))
         return sl_fail(
             err, SL_E_USAGE,
             _("name the lockers that the kit may write to, and the file to save the kit in"));
+    if (job->for_this_machine)
+        SL_TRY(create_home_of_kit(sl, job->out, err));
     SL_TRY(choose_kit_alias(job, ret->alias, err));
     SL_TRY(sl_private_path_check(sl, job->out, err));
     SL_TRY(sl_resume_check_path_defer_exists_error(resume, job->out, err));
     SL_TRY(open_with_safe_lockers(&run, err));
-    if (use_defaults)
+    if (job->for_this_machine)
         SL_TRY(pick_unused_kit_alias(&run, err));
 
     /* Look for an interrupted earlier run of this command. */
@@ -445,10 +457,4 @@ sl_rc sl_set_kit_make(struct sl *sl, struct sl_production *prod, const struct sl
     else
         append_set_if_alias_taken(&run, set);
     return complete_kit(&run, false, err);
-}
-
-sl_rc sl_kit_make_one(struct sl *sl, const struct sl_kit_make *job, struct sl_kit_made *ret,
-                      struct sl_err *err)
-{
-    return sl_members_make_kit(sl, job, false, ret, err);
 }

@@ -113,21 +113,3 @@ sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
     sl_journal_free(SL_TAKE(j));
     return replaces_lockers ? replace_lockers(sl, &prod, job, key, err) : SL_OK;
 }
-
-sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *name, bool again,
-                       struct sl_member_revoked *ret, struct sl_err *err)
-{
-    return sl_key_revoke_one(sl, &(struct sl_key_revoke){ .at = *at, .name = name, .again = again },
-                             ret, err);
-}
-
-sl_rc sl_kit_revoke_one(struct sl *sl, const struct sl_home_at *at, const char *alias, bool again,
-                        struct sl_kit_revoked *ret, struct sl_err *err)
-{
-    const struct sl_key_revoke job = { .at = *at, .name = alias, .kit = true, .again = again };
-    struct sl_member_revoked done;
-
-    const sl_rc rc = sl_key_revoke_one(sl, &job, &done, err);
-    *ret = (struct sl_kit_revoked){ done.sessions, done.parts };
-    return rc;
-}

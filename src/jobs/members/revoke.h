@@ -8,6 +8,10 @@
 #include "context/production.h"
 #include "journal/key_work.h"
 
+struct sl_kit_revoked {
+    uint64_t sessions, parts; /* the sessions and parts of rolls that remain trusted */
+};
+
 /* Revokes the key that job->name identifies (an alias or the beginning of a key), and copies it to
  * `ret_key`. Returns SL_E_MISSING if nobody in that role has the name, SL_E_USAGE if several do,
  * and SL_E_REFUSED if the key is already revoked and job->again is false. */

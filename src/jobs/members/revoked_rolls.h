@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/list.h>
+#include <safelight.h>
 
 #include "context/production.h"
 

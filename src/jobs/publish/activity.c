@@ -3,6 +3,8 @@
  * `check-in --dry-run`: finds this person's check-ins, statements and requests for signatures, and
  * whether they are at a server, where trustees can read them without getting a disk or a file.
  */
+#include <safelight/publish.h>
+
 #include "keeper/keeper.h"
 #include "members/trusted_entries.h"
 #include "publish/sign_text.h"

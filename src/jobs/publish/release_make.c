@@ -515,12 +515,6 @@ static sl_rc make_release(struct release_builder *builder, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_make_release(struct sl *sl, const struct sl_release_make *job, struct sl_release_made *ret,
-                      struct sl_err *err)
-{
-    return sl_make_release_with(sl, job, &(struct sl_sign_options){ 0 }, ret, err);
-}
-
 sl_rc sl_make_release_with(struct sl *sl, const struct sl_release_make *job,
                            const struct sl_sign_options *options, struct sl_release_made *ret,
                            struct sl_err *err)

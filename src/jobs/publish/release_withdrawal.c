@@ -321,12 +321,6 @@ static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_agains
     return rc;
 }
 
-sl_rc sl_withdraw_release(struct sl *sl, const struct sl_release_against *job,
-                          struct sl_said_letter *ret, struct sl_err *err)
-{
-    return sl_withdraw_release_with(sl, job, &(struct sl_sign_options){ 0 }, ret, err);
-}
-
 sl_rc sl_withdraw_release_with(struct sl *sl, const struct sl_release_against *job,
                                const struct sl_sign_options *options, struct sl_said_letter *ret,
                                struct sl_err *err)

@@ -110,13 +110,6 @@ static sl_rc build_personal_signers_file(struct sl *sl, const struct sl_voice_ge
     return sl_sign_get_verification_page(sl, job, home, me.person, sl_buf_view(ret), page, err);
 }
 
-/* Implements `sign`: signs a letter with the personal key, or asks the trustees to sign it. */
-sl_rc sl_say_letter(struct sl *sl, const struct sl_say *job, struct sl_said_letter *ret,
-                    struct sl_err *err)
-{
-    return sl_say_letter_with(sl, job, &(struct sl_sign_options){ 0 }, ret, err);
-}
-
 sl_rc sl_say_letter_with(struct sl *sl, const struct sl_say *job,
                          const struct sl_sign_options *options, struct sl_said_letter *ret,
                          struct sl_err *err)

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/publish.h>
+#include <safelight.h>
 
 #include "context/production.h"
 #include "format/signing_bodies.h"

@@ -460,19 +460,3 @@ sl_rc sl_report_fetch_resolved(struct sl *sl, const struct sl_production *prod,
     free(fetch);
     return rc;
 }
-
-sl_rc sl_report_fetch(struct sl *sl, const struct sl_report_get *job, struct sl_report_got *ret,
-                      struct sl_err *err)
-{
-    SL_AUTO_CLEAR(production) prod = { 0 };
-    SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_production_path path;
-
-    *ret = (struct sl_report_got){ 0 };
-    if (job->out != NULL)
-        SL_TRY(check_output_folder(sl, job->out, err));
-    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
-    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
-    SL_TRY(sl_production_sync_journal_for_path(sl, &prod, job->roll, &j, &path, err));
-    return sl_report_fetch_resolved(sl, &prod, j, job, &path, ret, err);
-}

@@ -55,7 +55,7 @@ sl_rc sl_report_write_outputs(struct sl *sl, const struct sl_report_get *job, co
                               sl_report_writer *writer, void *ctx, struct sl_report_got *ret,
                               struct sl_err *err);
 
-/* sl_report_fetch() for a path that sl_production_sync_journal_for_path() has resolved. */
+/* Writes the report of the roll that sl_production_sync_journal_for_path() has resolved. */
 sl_rc sl_report_fetch_resolved(struct sl *sl, const struct sl_production *prod,
                                struct sl_journal *j, const struct sl_report_get *job,
                                const struct sl_production_path *path, struct sl_report_got *ret,

@@ -306,8 +306,6 @@ static sl_rc answer_named_request(struct trustee_context *trustee, const struct 
     }
     if (job->yes && job->confirm_subject != NULL)
         SL_TRY(job->confirm_subject(job->who, &ret->line, &ret->subject, err));
-    else if (job->yes && job->confirm != NULL)
-        SL_TRY(job->confirm(job->who, &ret->line, err));
     if (ret->line.said_yes && !job->yes)
         sl_warn(trustee->sl, SL_TAG("already-approved"),
                 _("you have already given your approval, and an approval cannot be revoked"));

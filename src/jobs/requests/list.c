@@ -23,8 +23,7 @@ struct request_lister {
     bool all; /* list every request, not only each person's newest */
     /* All requests are listed first, then all texts, then all motions. Each callback is set to NULL
      * when its pass is finished. */
-    sl_request_each *on_request;
-    sl_request_subject_each *on_subject; /* if set, called instead of `on_request` */
+    sl_request_subject_each *on_request;
     sl_text_each *on_text;
     sl_order_each *on_motion;
     void *ctx;
@@ -35,11 +34,6 @@ struct request_lister {
     /* Keepers were added. They are not contacted before the user could check them. */
     bool has_new_keepers;
 };
-
-static bool is_listing_requests(const struct request_lister *lister)
-{
-    return lister->on_request != NULL || lister->on_subject != NULL;
-}
 
 static bool can_decrypt_request(struct trustee_context *trustee, const struct sl_journal_entry *e)
 {
@@ -82,9 +76,7 @@ static sl_rc list_unlock_request(struct trustee_context *trustee,
         sl_requests_present(trustee, &loaded, &line);
         line.production = trustee->prod.vault->alias;
         line.sent = row->sent;
-        rc = lister->on_subject != NULL
-                 ? lister->on_subject(lister->ctx, &line, &loaded.subject.shown, err)
-                 : lister->on_request(lister->ctx, &line, err);
+        rc = lister->on_request(lister->ctx, &line, &loaded.subject.shown, err);
     } else if (trustee->quorum.epoch > 0 && !can_decrypt_request(trustee, row->entry)) {
         rc = SL_OK; /* The request was addressed to the previous trustees. */
     } else if (rc != SL_E_SYSTEM) {
@@ -161,14 +153,14 @@ static sl_rc list_pending_in_production(struct request_lister *lister, const cha
     lister->trustee_of_count++;
     /* The first pass has only just reported the keepers' new addresses, so later passes do not try
      * them. The next command does. */
-    if (!is_listing_requests(lister))
+    if (lister->on_request == NULL)
         trustee->prod.moves_tried = UINT32_MAX;
     sl_rc rc = sl_requests_load_journal(trustee, false, err);
     lister->has_new_keepers |= trustee->prod.has_deferred_keepers;
     SL_TRY(rc);
-    return (is_listing_requests(lister) ? list_unlock_requests
-            : lister->on_text != NULL   ? list_texts_to_sign
-                                        : list_pending_motions)(trustee, lister, err);
+    return (lister->on_request != NULL ? list_unlock_requests
+            : lister->on_text != NULL  ? list_texts_to_sign
+                                       : list_pending_motions)(trustee, lister, err);
 }
 
 /* Unreachable keepers or a damaged file in one production must not hide the requests of the
@@ -188,7 +180,7 @@ static sl_rc try_list_requests_in_production(void *ctx, const char *alias, struc
         return sl_fail_from(err, rc, &cause);
     if (lister->first_error.rc == SL_OK)
         lister->first_error = cause;
-    else if (is_listing_requests(lister))
+    else if (lister->on_request != NULL)
         /* The error is printed in the first pass only, and not again for texts and motions. */
         sl_warn(lister->sl, SL_CAUSE(&cause), "%s", cause.text);
     return SL_OK;
@@ -199,7 +191,6 @@ static sl_rc list_requests_in_all_productions(struct request_lister *lister, str
 {
     SL_TRY(sl_home_list_productions(home, try_list_requests_in_production, lister, err));
     lister->on_request = NULL;
-    lister->on_subject = NULL;
     if ((lister->on_text != NULL || lister->on_motion != NULL) && lister->has_new_keepers)
         sl_warn(lister->sl, SL_TAG("keepers-changed"),
                 _("somebody has added keepers that are new to this key folder: check them "
@@ -261,39 +252,10 @@ sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err
     struct request_lister lister = { .sl = sl,
                                      .at = &job->at,
                                      .all = !job->newest,
-                                     .on_request = job->request,
-                                     .on_subject = job->subject,
+                                     .on_request = job->subject,
                                      .on_text = job->text,
                                      .on_motion = job->order,
                                      .ctx = job->who };
 
     return list_pending(&lister, err);
-}
-
-/* Lists all the unlock requests and texts that wait for this trustee. */
-sl_rc sl_asked_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each,
-                    sl_text_each *text, void *ctx, struct sl_err *err)
-{
-    struct request_lister lister = {
-        .sl = sl, .at = at, .all = true, .on_request = each, .on_text = text, .ctx = ctx
-    };
-
-    return list_pending(&lister, err);
-}
-
-/* Lists only each person's newest unlock requests and texts. */
-sl_rc sl_asked_newest(struct sl *sl, const struct sl_home_at *at, sl_request_each *each,
-                      sl_text_each *text, void *ctx, struct sl_err *err)
-{
-    struct request_lister lister = {
-        .sl = sl, .at = at, .on_request = each, .on_text = text, .ctx = ctx
-    };
-
-    return list_pending(&lister, err);
-}
-
-sl_rc sl_request_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each, void *ctx,
-                      struct sl_err *err)
-{
-    return sl_asked_list(sl, at, each, NULL, ctx, err);
 }

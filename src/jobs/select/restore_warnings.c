@@ -68,8 +68,8 @@ void sl_restore_warn_of_all_keeper_faults(struct sl *sl, const struct sl_vault *
 bool sl_restore_warn_of_locked_lockers(struct sl *sl, const struct sl_restore *job,
                                        const struct sl_journal *j)
 {
-    const char *const *args = job->words != NULL ? job->words : &job->what;
-    const size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;
+    const char *const *args = job->words;
+    const size_t count = job->word_count;
     bool may_lack_rolls = j != NULL && count == 0 && sl_later_lockers_warn_locked(sl, j, "*");
 
     for (size_t i = 0; j != NULL && i < count; i++)

@@ -542,8 +542,8 @@ static sl_rc build_selection_from_arguments(struct sl *sl, struct sl_production 
                                             const struct sl_restore *job, struct sl_selection *ret,
                                             struct sl_err *err)
 {
-    const char *const *args = job->words != NULL ? job->words : &job->what;
-    size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;
+    const char *const *args = job->words;
+    size_t count = job->word_count;
     struct resolver resolver = { .sl = sl,
                                  .prod = prod,
                                  .job = job,

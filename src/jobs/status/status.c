@@ -296,8 +296,6 @@ static sl_rc count_pending_work(const struct sl_production *prod, struct sl_stat
     }
     SL_TRY(sl_state_list_times(prod->home, prod->vault, &status->unfinished_times,
                                &status->unfinished, err));
-    if (status->unfinished > 0)
-        status->unfinished_at = status->unfinished_times[status->unfinished - 1];
     return SL_OK;
 }
 
@@ -550,24 +548,21 @@ sl_rc sl_status_report_rotation(struct sl *sl, struct sl_production *prod, struc
     return SL_OK;
 }
 
-enum depth { WITHOUT_JOURNAL, SPOT_CHECK, LIST_ALL };
-
-static sl_rc run_status(struct sl *sl, const struct sl_home_at *at, enum depth depth,
+static sl_rc run_status(struct sl *sl, const struct sl_home_at *at, enum sl_status_depth depth,
                         struct sl_status *status, sl_status_shown *show, void *ctx,
                         struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(status_rolls) rolls = { .status = status };
 
-    *status = (struct sl_status){ 0 };
     SL_TRY(sl_production_open(sl, at, &prod, err));
-    if (depth != WITHOUT_JOURNAL)
+    if (depth != SL_STATUS_WITHOUT_JOURNAL)
         sl_received_allow_unless_keepers_suffice(sl, &prod);
     fill_production_settings(&prod, status);
     SL_TRY(sl_copies_read_only_key_status(prod.home, prod.vault, &status->only_key, err));
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
-    SL_TRY(status->can_read && depth != WITHOUT_JOURNAL
-               ? collect_full_status(sl, &prod, depth == LIST_ALL, status, &rolls, err)
+    SL_TRY(status->can_read && depth != SL_STATUS_WITHOUT_JOURNAL
+               ? collect_full_status(sl, &prod, depth == SL_STATUS_LIST_ALL, status, &rolls, err)
                : collect_status_without_journal(sl, &prod, status, &rolls, err));
     for (unsigned i = 0; i < status->keeper_count; i++)
         sl_id_text(&prod.vault->keepers[i].id, rolls.holdings.disks.folders[i]);
@@ -599,70 +594,12 @@ bool sl_status_has_received_copy(const struct sl_status_rolls *rolls)
     return rolls->has_received_copy;
 }
 
-sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool list_all,
+sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, enum sl_status_depth depth,
                      sl_status_shown *show, void *ctx, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(status) status = { 0 };
+    struct sl_status status = { 0 };
+    const sl_rc rc = run_status(sl, at, depth, &status, show, ctx, err);
 
-    return run_status(sl, at, list_all ? LIST_ALL : SPOT_CHECK, &status, show, ctx, err);
-}
-
-sl_rc sl_status_show_without_journal(struct sl *sl, const struct sl_home_at *at,
-                                     sl_status_shown *show, void *ctx, struct sl_err *err)
-{
-    SL_AUTO_CLEAR(status) status = { 0 };
-
-    return run_status(sl, at, WITHOUT_JOURNAL, &status, show, ctx, err);
-}
-
-/* ---- The status with all rolls in one array ---- */
-
-static sl_rc copy_rolls_into_status(void *ctx, const struct sl_status *status,
-                                    const struct sl_status_rolls *rolls, struct sl_err *err)
-{
-    struct sl_status *result = ctx;
-
-    if (!status->can_read)
-        return SL_OK;
-    result->rolls = calloc(status->roll_count + 1, sizeof *result->rolls);
-    result->revoked = calloc(status->revoked_count + 1, sizeof *result->revoked);
-    if (result->rolls == NULL || result->revoked == NULL)
-        return sl_fail_memory(err);
-    for (size_t i = 0; i < status->roll_count; i++)
-        SL_TRY(sl_status_roll_at(rolls, i, &result->rolls[i], err));
-    for (size_t i = 0; i < status->revoked_count; i++)
-        SL_TRY(sl_status_revoked_at(rolls, i, &result->revoked[i], err));
-    return SL_OK;
-}
-
-static sl_rc collect_status_with_rolls(struct sl *sl, const struct sl_home_at *at, enum depth depth,
-                                       struct sl_status *ret, struct sl_err *err)
-{
-    const sl_rc rc = run_status(sl, at, depth, ret, copy_rolls_into_status, ret, err);
-
-    if (rc != SL_OK)
-        sl_status_clear(ret);
+    free(status.unfinished_times);
     return rc;
-}
-
-/* Returns the status from a new, full listing of every keeper. */
-sl_rc sl_status_of(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
-                   struct sl_err *err)
-{
-    return collect_status_with_rolls(sl, at, LIST_ALL, ret, err);
-}
-
-/* Returns the status, from what is remembered and a spot check of each roll. */
-sl_rc sl_status_known(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
-                      struct sl_err *err)
-{
-    return collect_status_with_rolls(sl, at, SPOT_CHECK, ret, err);
-}
-
-void sl_status_clear(struct sl_status *status)
-{
-    free(status->unfinished_times);
-    free(status->rolls);
-    free(status->revoked);
-    *status = (struct sl_status){ 0 };
 }

@@ -434,9 +434,3 @@ sl_rc sl_consent_export(struct sl *sl, const struct sl_record_export *job,
     return sl_note(err, rc, _("writing '%s', which is incomplete: delete it and start again"),
                    sl_printable(job->out).text);
 }
-
-sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
-                         struct sl_record_exported *ret, struct sl_err *err)
-{
-    return sl_consent_export(sl, job, NULL, NULL, ret, err);
-}

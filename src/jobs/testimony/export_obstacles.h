@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/consent.h>
+#include <safelight.h>
 
 #include "testimony/internal.h"
 

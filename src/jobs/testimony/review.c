@@ -4,7 +4,7 @@
  * it and whom its author allows to see it. The review is stored next to the testimony and does not
  * change it.
  */
-#include <safelight/consent.h>
+#include <safelight.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -355,20 +355,4 @@ sl_rc sl_consent_review(struct sl *sl, const struct sl_record_sorting *job, bool
         !can_apply_to_all_duplicates(&record.testimonies, testimony->submission, previous, &review))
         return sl_testimony_fail_ambiguous_id(job->id, count, err);
     return write_checked_review(sl, &record, &target, previous, &review, err);
-}
-
-sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, struct sl_err *err)
-{
-    bool ask_again = false;
-
-    return sl_consent_review(sl, job, &ask_again, err);
-}
-
-/* Records a review whose fields all come from the callback `ask`. */
-sl_rc sl_record_sort(struct sl *sl, const struct sl_home_at *at, const char *id, sl_record_ask *ask,
-                     void *ctx, struct sl_err *err)
-{
-    const struct sl_record_sorting job = { .at = *at, .id = id, .ask = ask, .who = ctx };
-
-    return sl_record_sort_as(sl, &job, err);
 }

@@ -5,8 +5,6 @@
  * shuts out a thief who has a previous administrator's home, and cancels the thief's changes
  * (ORDER-5).
  */
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -18,12 +16,10 @@
 #include "members/work_journal.h"
 
 struct takeover {
-    const struct sl_order_settle *job;
     struct sl_production prod;
     struct sl_journal *journal;
     struct sl_revoke_args revoke;
     bool is_appointed; /* a passed motion appoints this person as administrator */
-    unsigned runs;     /* how many items were offered for cancelling */
 };
 
 static void takeover_clear(struct takeover *takeover)
@@ -72,59 +68,6 @@ static sl_rc find_replaced_admins(struct takeover *takeover, struct sl_err *err)
                            "  see: safelight motion"));
 }
 
-/* ---- asking about their work ---- */
-
-static sl_rc report_run(const struct sl_order_settle *job, const struct sl_work_item *item,
-                        struct sl_err *err)
-{
-    struct sl_meaning *meanings = calloc(item->act_count + 1, sizeof *meanings);
-    struct sl_order_run run = { .claimed = item->claimed,
-                                .unseen = item->unseen,
-                                .meanings = meanings };
-
-    SL_TRY(sl_check_alloc(meanings, err));
-    memcpy(run.who, item->who, sizeof run.who);
-    for (size_t i = 0, used = 0; i < item->act_count && used < sizeof run.text; i++) {
-        used +=
-            (size_t)snprintf(run.text + used, sizeof run.text - used, "%s\n", item->acts[i].text);
-        meanings[i] = item->acts[i].meaning;
-    }
-    const sl_rc rc = job->each(job->who, &run, err);
-    free(meanings);
-    return rc;
-}
-
-/* A caller without a `question` is shown only the changes, and cancels the first of them. */
-static sl_rc ask_about_changes(void *ctx, struct sl_work_list *list, struct sl_err *err)
-{
-    struct takeover *takeover = ctx;
-    const struct sl_order_settle *job = takeover->job;
-    unsigned cancel_count = job->undone;
-
-    for (size_t i = 0; i < list->count; i++) {
-        if (list->items[i].kind > SL_WORK_DECISION)
-            continue;
-        takeover->runs++;
-        if (job->each != NULL)
-            SL_TRY(report_run(job, &list->items[i], err));
-    }
-    if (takeover->revoke.dry_run)
-        return SL_OK;
-    if (job->choose != NULL && takeover->runs > 0)
-        SL_TRY(job->choose(job->who, takeover->runs, &cancel_count, err));
-    if (cancel_count > takeover->runs)
-        return sl_fail(err, SL_E_USAGE,
-                       _("the list of the previous administrator's changes has only %u items to "
-                         "cancel: give a number no larger than that"),
-                       takeover->runs);
-    for (size_t i = 0; cancel_count > 0; i++)
-        if (list->items[i].kind <= SL_WORK_DECISION) {
-            list->items[i].answer = SL_WORK_NO;
-            cancel_count--;
-        }
-    return SL_OK;
-}
-
 /* The load cancels the keepers that have lost their trust. If it fails, the next command does. */
 static void read_own_revocation(struct sl *sl, struct takeover *takeover)
 {
@@ -144,8 +87,7 @@ sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
                       struct sl_order_settled *ret, struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
-    AUTO_TAKEOVER takeover = { .job = job, .revoke.dry_run = job->dry_run };
-    const struct sl_work_question changes_only = { ask_about_changes, &takeover };
+    AUTO_TAKEOVER takeover = { .revoke.dry_run = job->dry_run };
     struct sl_revoke_result done;
 
     *ret = (struct sl_order_settled){ 0 };
@@ -159,9 +101,8 @@ sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
     ret->silent_count = sl_revoke_list_silent_keepers(j, ret->silent);
     ret->missing = j->missing + j->dropped_entries;
     takeover.revoke.may_close = ret->silent_count == 0 && ret->missing == 0 && !j->home_partly_read;
-    takeover.revoke.question = job->question != NULL ? job->question : &changes_only;
+    takeover.revoke.question = job->question;
     const sl_rc rc = sl_revoke_keys(sl, &takeover.prod, j, &takeover.revoke, &done, err);
-    ret->runs = takeover.runs;
     ret->undecided = done.undecided;
     if (rc != SL_OK || job->dry_run)
         return rc;

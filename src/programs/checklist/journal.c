@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <safelight/key_work.h>
+
 #include "base/hex.h"
 #include "checklist/internal.h"
 #include "context/quorum.h"
@@ -209,7 +211,8 @@ sl_rc sl_checklist_revoke_editor(struct sl_checklist_cmd *cmd, struct sl_checkli
         return SL_OK;
     sl_hex_encode((struct sl_view){ person->contact.sign_key, sizeof person->contact.sign_key },
                   key);
-    SL_TRY(sl_member_revoke(cmd->sl, &cmd->at, key, false, &revoked, err));
+    const struct sl_key_revoke job = { .at = cmd->at, .name = key };
+    SL_TRY(sl_key_revoke_one(cmd->sl, &job, &revoked, err));
     if (revoked.locker_count > 0 || person->progress.request_bytes > 0)
         sl_warn(cmd->sl, SL_TAG("revoked-key-reads", .name = name),
                 _("the key of '%s' is revoked, but can still read what it has unlocked\n"

@@ -3,8 +3,8 @@
  * safelight keeper: adds, moves, refills, lists and tests the keepers of an existing production,
  * marks one as lost, or chooses between cloned disks.
  */
+#include <safelight.h>
 #include <safelight/country.h>
-#include <safelight/fill.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -349,15 +349,16 @@ static sl_rc add_or_fill_keeper(struct sl_cli *c, const struct keeper_args *args
                                        .replaces = args->replaces,
                                        .confirm = args->yes ? NULL : confirm_fill_without_room,
                                        .confirmer = c };
+    const struct sl_keeper_fill fill = {
+        .at = c->at, .alias = args->operand, .dry_run = args->dry_run, .quick = args->quick
+    };
     struct sl_filled filled = { 0 };
     struct sl_absent_disks absent = { 0 };
 
     if (args->subcommand == SUB_ADD)
         sl_json_begin_array(rows.writer, "kits");
     sl_rc rc = args->subcommand == SUB_ADD ? sl_set_add_keeper(c->sl, &add, &filled, &absent, err)
-               : args->quick
-                   ? sl_keeper_fill_quick(c->sl, &c->at, args->operand, args->dry_run, &filled, err)
-                   : sl_keeper_fill_one(c->sl, &c->at, args->operand, args->dry_run, &filled, err);
+                                           : sl_keeper_fill_one(c->sl, &fill, &filled, err);
 
     if (args->subcommand == SUB_ADD) {
         sl_json_end(rows.writer);

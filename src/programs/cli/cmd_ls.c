@@ -3,7 +3,7 @@
  * safelight ls: lists a production's lockers, rolls and files. The output is streamed, so it can be
  * of any length.
  */
-#include <safelight/list.h>
+#include <safelight.h>
 
 #include <stdlib.h>
 #include <string.h>
@@ -49,8 +49,7 @@ static const char *describe_trust(enum sl_roll_trust trust)
     }
 }
 
-static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item,
-                       enum sl_roll_trust trust, const char *name)
+static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item, const char *name)
 {
     struct sl_cli_safe_text author = sl_cli_person(item->author == NULL ? "" : item->author);
 
@@ -61,7 +60,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item,
                  item->misread ? _("  misread")
                  : item->whole ? ""
                                : _("  incomplete"),
-                 describe_trust(trust));
+                 describe_trust(item->trust));
     if (item->misread && item->good_roll[0] != '\0')
         sl_cli_print(o, _("%10s  the good roll is %s\n"), "", sl_cli_escape(item->good_roll).text);
     if (item->plug_in_count > 0)
@@ -71,7 +70,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item,
 }
 
 static sl_rc print_listed_path_with_details(struct sl_cli_out *o, const struct sl_list_line *item,
-                                            enum sl_roll_trust trust, struct sl_err *err)
+                                            struct sl_err *err)
 {
     struct sl_view path = { .at = (const uint8_t *)item->path, .len = item->path_bytes };
     char *name = malloc(SL_ESCAPED_BYTES(path.len));
@@ -82,7 +81,7 @@ static sl_rc print_listed_path_with_details(struct sl_cli_out *o, const struct s
         sl_cli_print(o, "%10s  %-22s  %s/%s\n", "-", "-", name,
                      item->readable ? "" : _("  (this key folder has no key for this locker)"));
     else if (item->what == SL_LISTED_ROLL)
-        print_roll(o, item, trust, name);
+        print_roll(o, item, name);
     else if (item->what == SL_LISTED_FOLDER)
         sl_cli_print(o, "%10s  %s  %s/\n", "-", sl_cli_format_local_time(item->mtime_s).text, name);
     else
@@ -95,8 +94,7 @@ static sl_rc print_listed_path_with_details(struct sl_cli_out *o, const struct s
     return SL_OK;
 }
 
-static void write_listed_path_json(struct sl_json_writer *writer, const struct sl_list_line *item,
-                                   enum sl_roll_trust trust)
+static void write_listed_path_json(struct sl_json_writer *writer, const struct sl_list_line *item)
 {
     static const char *const type_names[] = { "locker", "roll", "folder", "file" };
     static const char *const trust_names[] = { "trusted", "trusted", "unconfirmed", "blocked" };
@@ -115,8 +113,8 @@ static void write_listed_path_json(struct sl_json_writer *writer, const struct s
     if (item->what == SL_LISTED_ROLL) {
         sl_json_put_bool(writer, "whole", item->whole);
         sl_json_put_bool(writer, "revoked", item->revoked);
-        sl_json_put_string(writer, "trust", trust_names[trust]);
-        sl_json_put_bool(writer, "kept", trust == SL_ROLL_TRUST_KEPT);
+        sl_json_put_string(writer, "trust", trust_names[item->trust]);
+        sl_json_put_bool(writer, "kept", item->trust == SL_ROLL_TRUST_KEPT);
         sl_json_put_string(writer, "number", item->number);
         sl_cli_json_name(writer, "author", "author64", item->author);
         sl_json_put_i64(writer, "claimed", item->claimed);
@@ -145,37 +143,29 @@ static void write_listed_path_json(struct sl_json_writer *writer, const struct s
     sl_json_end(writer);
 }
 
-static sl_rc show_path_with_trust(void *ctx, const struct sl_list_line *item,
-                                  enum sl_roll_trust trust, struct sl_err *err)
+static sl_rc show_listed_path(void *ctx, const struct sl_list_line *item, struct sl_err *err)
 {
     struct listing *listing = ctx;
 
     if (listing->out->json) {
-        write_listed_path_json(listing->writer, item, trust);
+        write_listed_path_json(listing->writer, item);
     } else if (listing->nul_separated) {
         sl_cli_write_stdout(listing->out,
                             (struct sl_view){ (const uint8_t *)item->path, item->path_bytes });
         sl_cli_write_stdout(listing->out, (struct sl_view){ (const uint8_t *)"", 1 });
     } else {
-        SL_TRY(print_listed_path_with_details(listing->out, item, trust, err));
+        SL_TRY(print_listed_path_with_details(listing->out, item, err));
     }
     return sl_cli_flush_if_full(listing->out, err);
-}
-
-static sl_rc show_listed_path(void *ctx, const struct sl_list_line *item, struct sl_err *err)
-{
-    return show_path_with_trust(ctx, item, SL_ROLL_TRUST_FULL, err);
 }
 
 sl_rc sl_cmd_ls(struct sl_cli *c, struct sl_err *err)
 {
     struct listing listing = { .out = &c->out };
     const char *const no_pattern = NULL;
-    struct sl_list_job job = { .what = &no_pattern,
-                               .count = 1,
-                               .each = show_listed_path,
-                               .each_roll = show_path_with_trust,
-                               .who = &listing };
+    struct sl_list_job job = {
+        .what = &no_pattern, .count = 1, .each = show_listed_path, .who = &listing
+    };
     const struct sl_cli_option options[] = {
         { "recursive", .flag = &job.recursive, .letter = 'r' },
         { "null", .flag = &listing.nul_separated, .letter = '0' },

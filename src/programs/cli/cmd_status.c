@@ -591,7 +591,8 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_json_put_u64(writer, "lockers", s->locker_count);
     sl_json_put_u64(writer, "waiting_objects", s->waiting_objects);
     sl_json_put_u64(writer, "unfinished", s->unfinished);
-    sl_json_put_i64(writer, "unfinished_at", s->unfinished_at);
+    sl_json_put_i64(writer, "unfinished_at",
+                    s->unfinished > 0 ? s->unfinished_times[s->unfinished - 1] : 0);
     sl_cli_offload_json_unfinished_times(writer, s->unfinished_times, s->unfinished);
     sl_json_put_u64(writer, "entries", s->entries);
     sl_json_put_u64(writer, "unknown_entries", s->unknown_entries);
@@ -685,7 +686,7 @@ sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)
     if (job.roll == NULL) /* A kit cannot give a verdict without the card. */
         SL_TRY(sl_cli_use_default_kit(c, err));
     if (known_only)
-        return sl_status_show_without_journal(c->sl, &c->at, show_status, c, err);
+        return sl_status_show(c->sl, &c->at, SL_STATUS_WITHOUT_JOURNAL, show_status, c, err);
     if (job.roll != NULL && fetch_all)
         return sl_fail(err, SL_E_USAGE,
                        _("--all cannot be used with a single roll\n"
@@ -693,5 +694,6 @@ sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)
                        sl_shell_quoted(job.roll).text);
     if (job.roll != NULL)
         return sl_cli_show_roll_verdicts(c, &job, "status", err);
-    return sl_status_show(c->sl, &c->at, fetch_all, show_status, c, err);
+    return sl_status_show(c->sl, &c->at, fetch_all ? SL_STATUS_LIST_ALL : SL_STATUS_SPOT_CHECK,
+                          show_status, c, err);
 }

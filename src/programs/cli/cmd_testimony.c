@@ -2,7 +2,7 @@
  *
  * safelight testimony: submits, lists, reviews, timestamps, exports and verifies testimonies.
  */
-#include <safelight/consent.h>
+#include <safelight.h>
 #include <string.h>
 
 #include "base/message.h"

@@ -275,9 +275,11 @@ static sl_rc offer_phrase_as_key_backup(struct sl_cli *c, const struct sl_cli_in
 static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_init_plan *plan,
                                        struct sl_err *err)
 {
-    struct sl_kit_make job = {
-        .at = c->at, .out = plan->kit, .new_from.fd = -1, .new_no_passphrase = c->at.no_passphrase
-    };
+    struct sl_kit_make job = { .at = c->at,
+                               .out = plan->kit,
+                               .new_from.fd = -1,
+                               .new_no_passphrase = c->at.no_passphrase,
+                               .for_this_machine = true };
     struct sl_kit_made result = { 0 };
 
     job.at.home = plan->home;
@@ -289,7 +291,7 @@ static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_ini
               "for this passphrase, but it cannot decrypt the film. Give it "
               "the label: %s, to offload.\n"),
             sl_cli_escape(plan->production).text);
-    sl_rc rc = sl_kit_make_here(c->sl, &job, &result, err);
+    sl_rc rc = sl_kit_make_one(c->sl, &job, &result, err);
     if (rc == SL_OK)
         return SL_OK;
     (void)sl_cli_flush(&c->out, NULL);

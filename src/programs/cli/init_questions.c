@@ -205,13 +205,13 @@ static sl_rc validate_contact_file(void *ctx, const char *typed, struct sl_err *
     struct planner *p = ctx;
     char path[SL_CLI_ANSWER_BYTES];
     char numbers[SL_WORDS_TEXT];
-    struct sl_person_shown contact;
+    struct sl_contact_shown contact;
 
     unquote_path(typed, path);
-    SL_TRY(sl_card_look(p->cli->sl, path, &contact, err));
+    SL_TRY(sl_contact_look(p->cli->sl, path, &contact, err));
     sl_cli_print_wrapped_stderr(&p->cli->out, _("  contact file of %s, verification code: %s\n"),
-                                contact.name, contact.words);
-    sl_words_numbers(contact.words, numbers);
+                                contact.person.name, contact.person.words);
+    sl_words_numbers(contact.person.words, numbers);
     sl_cli_print_wrapped_stderr(&p->cli->out, _("    in numbers: %s\n"), numbers);
     return SL_OK;
 }

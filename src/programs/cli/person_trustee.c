@@ -3,7 +3,7 @@
  * Implements the commands `trustee` and `person`, which share `new`, `accept` and `show`. Only a
  * trustee holds a share and can verify it, and only a person can be revoked.
  */
-#include <safelight/contact.h>
+#include <safelight.h>
 #include <safelight/mail.h>
 #include <safelight/page.h>
 #include <safelight/plugged.h>
@@ -211,7 +211,7 @@ static sl_rc preview_invitation(struct sl_cli *c, const struct person_args *args
         return sl_fail(err, SL_E_USAGE, _("name the invitation file to accept"));
     job.confirm = cancel_acceptance_for_dry_run;
     job.who = &checked;
-    sl_rc rc = sl_accept_invitation(c->sl, &job, &result, err);
+    sl_rc rc = sl_accept_by_mail(c->sl, &job, NULL, &result, err);
     if (!checked)
         return rc;
     sl_cli_print_verification_code(&c->out, _("verification code (invitation):   "), result.words);

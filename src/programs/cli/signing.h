@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/publish.h>
+#include <safelight.h>
 
 #include "cli/cli.h"
 

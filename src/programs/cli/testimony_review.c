@@ -3,7 +3,7 @@
  * safelight testimony sort: reviews a testimony, from options or by asking a few questions. Each
  * question suggests the current value, and accepts "?" for unknown.
  */
-#include <safelight/consent.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -160,6 +160,21 @@ static sl_rc expect_good_offload(struct sl_rehearsal *r, sl_rc rc, struct sl_err
     return SL_OK;
 }
 
+static sl_rc keep_verdict(void *ctx, const struct sl_queued *, const struct sl_verdict *verdict,
+                          const struct sl_err *, struct sl_err *)
+{
+    *(struct sl_verdict *)ctx = *verdict;
+    return SL_OK;
+}
+
+static sl_rc offload_card(struct sl *sl, const struct sl_rehearsal *r, const char *locker,
+                          const struct sl_queued *card, struct sl_verdict *ret, struct sl_err *err)
+{
+    const struct sl_offload job = { .at = r->on_set, .locker = locker, .no_proxy_roll = true };
+
+    return sl_offload_queue(sl, &job, card, 1, keep_verdict, ret, err);
+}
+
 /* Offloads a small audio card to the second locker, which stays locked for the whole rehearsal. */
 static sl_rc offload_sample_audio(struct sl_rehearsal *r, struct sl_err *err)
 {
@@ -169,9 +184,7 @@ static sl_rc offload_sample_audio(struct sl_rehearsal *r, struct sl_err *err)
     struct sl_verdict verdict;
 
     const struct sl_work_path card = sl_rehearse_work_path(r, SL_WORK_AUDIO_CARD);
-    const struct sl_offload job = {
-        .at = r->on_set, .card = card.path, .locker = SL_AUDIO_LOCKER, .roll = SL_AUDIO_ROLL
-    };
+    const struct sl_queued queued = { card.path, SL_AUDIO_ROLL };
     SL_TRY(sl_tree_create_folder(r->os, r->work_dir.fd, SL_WORK_AUDIO_CARD, err));
     SL_TRY(sl_tree_open_folder(r->os, r->work_dir.fd, SL_WORK_AUDIO_CARD, &dir.fd, err));
     file.fd = r->os->open(r->os->self, dir.fd, "T001.WAV", O_WRONLY | O_CREAT | O_EXCL, 0600, 0);
@@ -179,7 +192,7 @@ static sl_rc offload_sample_audio(struct sl_rehearsal *r, struct sl_err *err)
     if (file.fd < 0 || sl_os_write_all(r->os, file.fd, noise, sizeof noise) != 0)
         return sl_fail_errno(err, _("the sample audio recorder's card cannot be written"));
     sl_fd_clear(&file);
-    sl_rc rc = sl_offload_card(r->quiet, &job, &verdict, err);
+    sl_rc rc = offload_card(r->quiet, r, SL_AUDIO_LOCKER, &queued, &verdict, err);
     if (rc == SL_E_UNSAFE && !r->work_dir.can_bypass_cache)
         return SL_OK;
     return sl_note(err, rc, _("offloading the sample audio recorder's card"));
@@ -191,10 +204,9 @@ sl_rc sl_rehearse_offload(struct sl_rehearsal *r, struct sl_err *err)
     sl_log(r->sl, SL_SAY_INFO,
            _("the laptop on set offloads the card: it encrypts the files and sends them to the "
              "keepers"));
-    const struct sl_offload job = {
-        .at = r->on_set, .card = card.path, .locker = SL_CAMERA_LOCKER, .roll = SL_CAMERA_ROLL
-    };
-    SL_TRY(expect_good_offload(r, sl_offload_card(r->sl, &job, &r->verdict, err), err));
+    const struct sl_queued queued = { card.path, SL_CAMERA_ROLL };
+    SL_TRY(expect_good_offload(
+        r, offload_card(r->sl, r, SL_CAMERA_LOCKER, &queued, &r->verdict, err), err));
     sl_log(r->sl, SL_SAY_INFO,
            _("verdict of the simulated offload: %s\n"
              "  a rehearsal is not a backup: this verdict does not apply to any real card"),

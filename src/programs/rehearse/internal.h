@@ -10,6 +10,7 @@
 #pragma once
 
 #include <safelight.h>
+#include <safelight/cut.h>
 
 #include "base/limits.h"
 #include "context/context.h"

@@ -141,12 +141,13 @@ static sl_rc rehearse_recovery(struct sl_rehearsal *r, struct sl_raid *raid, str
                SL_AUDIO_LOCKER);
     }
     const struct sl_work_path restored = sl_rehearse_work_path(r, SL_WORK_RESTORED);
-    const struct sl_restore job = { .at = r->at[SL_ACTOR_EDITOR],
-                                    .what = SL_CAMERA_LOCKER "/" SL_CAMERA_ROLL,
-                                    .dest = restored.path };
+    const char *const roll = SL_CAMERA_LOCKER "/" SL_CAMERA_ROLL;
+    const struct sl_restore job = {
+        .at = r->at[SL_ACTOR_EDITOR], .words = &roll, .word_count = 1, .dest = restored.path
+    };
     /* The restore warns of each raided keeper. results.c checks that it names the right ones. */
     r->log.expects_warnings = raided;
-    sl_rc rc = sl_restore_tree(r->sl, &job, &raid->restored, err);
+    sl_rc rc = sl_restore_cut(r->sl, &job, &raid->restored, &(struct sl_cut_report){ 0 }, err);
     r->log.expects_warnings = false;
     SL_TRY(sl_note(err, rc, _("restoring the footage")));
     sl_rehearse_start_progress(r, "compare", r->card.bytes, r->card.files);

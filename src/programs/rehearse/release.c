@@ -21,6 +21,8 @@
 #define FESTIVAL_SIGNERS_FILE SL_WORK_FESTIVAL "/VOICE.txt"
 #define WITHDRAWAL_TEXT       _("I withdraw my film. Please do not show it.")
 
+static const struct sl_sign_options no_options = { 0 };
+
 sl_rc sl_rehearse_export_signers(struct sl_rehearsal *r, struct sl_err *err)
 {
     struct sl_voice_got result;
@@ -137,13 +139,13 @@ static sl_rc release_with_two_signatures(struct sl_rehearsal *r, const char *fil
                                          .film = "The Night",
                                          .cut = "rehearsal",
                                          .although = true };
-    sl_rc rc = sl_make_release(r->quiet, &job, &made, &cause);
+    sl_rc rc = sl_make_release_with(r->quiet, &job, &no_options, &made, &cause);
     SL_TRY(expect_too_few_signatures(rc, &made.list, 0, &cause, err));
     SL_TRY(sign_as_trustee(r, SL_ACTOR_ANA, &made.list, err));
-    rc = sl_make_release(r->quiet, &job, &made, &cause);
+    rc = sl_make_release_with(r->quiet, &job, &no_options, &made, &cause);
     SL_TRY(expect_too_few_signatures(rc, &made.list, 1, &cause, err));
     SL_TRY(sign_as_trustee(r, SL_ACTOR_CY, &made.list, err));
-    rc = sl_make_release(r->quiet, &job, &made, err);
+    rc = sl_make_release_with(r->quiet, &job, &no_options, &made, err);
     return sl_note(err, rc, _("releasing the film"));
 }
 
@@ -161,10 +163,10 @@ static sl_rc simulate_forced_withdrawal(struct sl_rehearsal *r, const char *film
         .folder = film_dir,
         .reason = WITHDRAWAL_TEXT,
     };
-    sl_rc rc = sl_withdraw_release(r->quiet, &job, &letter, &cause);
+    sl_rc rc = sl_withdraw_release_with(r->quiet, &job, &no_options, &letter, &cause);
     SL_TRY(expect_too_few_signatures(rc, &letter, 0, &cause, err));
     SL_TRY(sign_as_trustee(r, SL_ACTOR_BO, &letter, err));
-    rc = sl_withdraw_release(r->quiet, &job, &letter, &cause);
+    rc = sl_withdraw_release_with(r->quiet, &job, &no_options, &letter, &cause);
     return expect_too_few_signatures(rc, &letter, 1, &cause, err);
 }
 

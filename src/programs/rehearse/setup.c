@@ -78,14 +78,14 @@ static sl_rc create_contact_files(struct sl_rehearsal *r, struct contact_codes *
                                   struct sl_err *err)
 {
     for (enum sl_actor person = SL_ACTOR_ANA; person < SL_ACTOR_COUNT; person++) {
-        struct sl_person_shown shown;
+        struct sl_contact_shown shown;
         SL_TRY(sl_check_cancelled(r->sl, err));
         const struct sl_work_path out = mail_file_path(r, person, "card");
         const struct sl_person_new job = { .at = r->at[person],
                                            .name = sl_rehearse_alias(person),
                                            .out = out.path };
-        SL_TRY(sl_person_make(r->quiet, &job, &shown, err));
-        memcpy(contacts->codes[person], shown.words, sizeof shown.words);
+        SL_TRY(sl_contact_make(r->quiet, &job, &shown, err));
+        memcpy(contacts->codes[person], shown.person.words, sizeof shown.person.words);
     }
     return SL_OK;
 }
@@ -157,7 +157,7 @@ static sl_rc rehearse_acceptance(struct sl_rehearsal *r, enum sl_actor person,
     const struct sl_accept job = { .at = r->at[person],
                                    .invitation = invitation.path,
                                    .trustee = person != SL_ACTOR_EDITOR };
-    sl_rc rc = sl_accept_invitation(r->quiet, &job, &accepted, err);
+    sl_rc rc = sl_accept_by_mail(r->quiet, &job, NULL, &accepted, err);
     SL_TRY(sl_note(err, rc, _("'%s' accepts the invitation"), sl_rehearse_alias(person)));
     if (accepted.granted != 0)
         return sl_fail(err, SL_E_BROKEN,

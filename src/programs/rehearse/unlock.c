@@ -27,8 +27,10 @@ sl_rc sl_rehearse_expect_restore_refused(struct sl_rehearsal *r, enum sl_actor p
     struct stat st;
 
     const struct sl_work_path restored = sl_rehearse_work_path(r, SL_WORK_RESTORED);
-    const struct sl_restore job = { .at = r->at[person], .what = roll, .dest = restored.path };
-    sl_rc rc = sl_restore_tree(r->quiet, &job, &result, &cause);
+    const struct sl_restore job = {
+        .at = r->at[person], .words = &roll, .word_count = 1, .dest = restored.path
+    };
+    sl_rc rc = sl_restore_cut(r->quiet, &job, &result, &(struct sl_cut_report){ 0 }, &cause);
     if (rc != SL_OK && rc != SL_E_REFUSED)
         return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK || r->os->fstatat(r->os->self, r->work_dir.fd, SL_WORK_RESTORED, &st) == 0)
