@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 unit_tests = ['carry', 'altered_copies', 'fetch_again', 'fetch_lying_keeper', 'fetch_parts',
-  'hash_index', 'heads', 'listing', 'load', 'succession', 'intern', 'people_only', 'rolls', 'seen',
+  'heads', 'listing', 'load', 'succession', 'intern', 'people_only', 'rolls', 'seen',
   'taken', 'want', 'who', 'bundle']
 main_tests = ['flood_limit', 'flood_passed', 'long_read', 'memory']
 long_tests = ['succession_histories', 'spill']

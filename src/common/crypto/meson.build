@@ -19,6 +19,7 @@ sources = files(
   'derive.c',
   'digest.c',
   'group.c',
+  'hash_index.c',
   'keyring.c',
   'locked_allocator.c',
   'md5.c',

@@ -170,7 +170,7 @@ const struct sl_mhl_counts *sl_mhl_check_get_counts(const struct sl_mhl_check *c
 /* Returns whether the check passed: there was at least one manifest, and no finding other than
  * SL_MHL_NEW, SL_MHL_MOVED and SL_MHL_REWRITTEN. */
 bool sl_mhl_check_has_passed(const struct sl_mhl_check *c);
-/* Returns the number of hash table slots probed in all indexes. */
+/* Returns the number of lookups and key comparisons in all indexes. */
 uint64_t sl_mhl_check_hash_table_probe_count(const struct sl_mhl_check *c);
 
 /* Gets the history whose folder is exactly `root`, as named by the walk: its chain, its ignore

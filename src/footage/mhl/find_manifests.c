@@ -200,7 +200,7 @@ sl_rc sl_mhl_is_spelling_unique(struct sl_mhl_locations *locations, struct sl_vi
     struct path_hashes hashes;
 
     *ret = memchr(path.at, '\\', path.len) == NULL;
-    if (!*ret || locations->names.count == 0)
+    if (!*ret || locations->names.offsets.count == 0)
         return SL_OK;
     SL_TRY(hash_path_spellings(path, &hashes, err));
     *ret = !get_spelling_group(locations, &hashes).has_others;

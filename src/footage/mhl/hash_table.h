@@ -5,15 +5,15 @@
  */
 #pragma once
 
-#include "base/paged.h"
 #include "crypto/digest.h"
+#include "crypto/hash_index.h"
 
 struct sl_mhl_hash_table {
     uint8_t key[SL_SIPHASH_KEY_BYTES];
-    struct sl_paged bytes; /* keys and values; the owner may append more, up to 4 GiB in total */
-    struct sl_paged slots;
-    size_t count;
-    uint64_t probes; /* slots probed so far; used to confirm that a check takes linear time */
+    struct sl_paged bytes; /* keys and values; the owner may append more, up to 2 GiB in total */
+    struct sl_hash_index offsets; /* of the keys in `bytes` */
+    uint64_t
+        probes; /* lookups and key comparisons; used to confirm that a check takes linear time */
 };
 
 /* Creates a table. If the keys are untrusted, the hash `key` must be random, so that an attacker

@@ -122,7 +122,7 @@ struct sl_mhl_check {
     struct sl_mhl_index unreadable; /* unreadable folders, relative to the card */
     struct sl_mhl_moved moved;
     bool reads_all;
-    uint64_t probes; /* slots probed in indexes that are already freed */
+    uint64_t probes; /* the probes of indexes that are already freed */
 };
 
 /* Reports all remaining findings of the histories that the walk leaves on reaching `next_path`

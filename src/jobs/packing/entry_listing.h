@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "journal/hash_index.h"
+#include "crypto/hash_index.h"
 #include "packing/source.h"
 
 #define SL_ENTRY_LISTING_NONE UINT32_MAX

@@ -5,8 +5,8 @@
  */
 #pragma once
 
+#include "crypto/hash_index.h"
 #include "format/parcel.h"
-#include "journal/hash_index.h"
 
 #define SL_CATALOGUE_ROWS_MAX (1u << 24) /* as many shards hold 70 TB */
 

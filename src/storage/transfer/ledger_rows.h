@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include "base/table.h"
+#include "crypto/hash_index.h"
 
 #define TAG_BYTES 16u
 
@@ -17,7 +17,7 @@ struct ledger_row {
 
 struct ledger_rows {
     struct sl_table all;
-    struct sl_table slots; /* hash index by tag: row + 1; a power of two, at most half full */
+    struct sl_hash_index by_tag;
 };
 
 struct ledger_rows sl_ledger_rows_new(struct sl_pager *pager);

@@ -5,11 +5,11 @@
  */
 #pragma once
 
+#include "crypto/hash_index.h"
 #include "format/misread.h"
 #include "home/scratch.h"
 #include "journal/authority.h"
 #include "journal/cache.h"
-#include "journal/hash_index.h"
 #include "journal/intern.h"
 #include "journal/listing.h"
 #include "journal/load.h"

@@ -28,7 +28,6 @@ sources = files(
   'flood_skipped.c',
   'from_parcels.c',
   'handovers.c',
-  'hash_index.c',
   'key_work.c',
   'key_work_access.c',
   'key_work_testimony.c',

@@ -3,7 +3,7 @@
  * Places give every row that has a key, and few others, however the keys are made and wherever the
  * pages lie.
  */
-#include "journal/hash_index.h"
+#include "crypto/hash_index.h"
 
 #include "base/os.h"
 #include "base/own.h"

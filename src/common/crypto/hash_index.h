@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A hash index over the rows of a table; the error rule of base/table.h applies. It finds sessions
- * by key, entries by session and number, and parts by hash. A lookup yields a few candidate rows,
- * which the caller compares. An attacker may choose the keys, so secret random multipliers prevent
- * deliberate collisions.
+ * A hash index over the rows of a table; the error rule of base/table.h applies. A lookup yields a
+ * few candidate rows, which the caller compares. An attacker may choose the keys, so secret random
+ * multipliers prevent deliberate collisions.
  */
 #pragma once
 

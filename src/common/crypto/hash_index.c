@@ -4,7 +4,7 @@
  * whose top bits determine its position. Growing therefore reads no rows, and visits the pages in
  * order.
  */
-#include "journal/hash_index.h"
+#include "crypto/hash_index.h"
 
 #include <string.h>
 
