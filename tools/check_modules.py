@@ -22,14 +22,15 @@ class Rules:
     def __init__(self, rows: list[list[str]]) -> None:
         self.module_in: dict[str, str] = {}      # folder under src/ -> module
         self.may_use: dict[str, set[str]] = {}
-        self.owners: dict[str, str] = {}         # library header, or its folder -> module
+        self.owners: dict[str, list[str]] = {}   # library header, or its folder -> modules
         self.faults: list[str] = []
         for folder, uses, headers in rows:
             module = self.module_in[folder] = folder.split("/")[-1]
             self.faults += [f"tools/modules.txt: {module} uses {other}, which is not above it"
                             for other in uses.split() if other not in self.may_use]
             self.may_use[module] = {module, *uses.split()}
-            self.owners |= {header: module for header in headers.split()}
+            for header in headers.split():
+                self.owners.setdefault(header, []).append(module)
 
     def violation(self, module: str, quote: str, header: str) -> str:
         """Why the module may not include this header; empty if it may."""
@@ -38,10 +39,10 @@ class Rules:
             return f'{module}/ may not use "{header}"'
         if quote == '"' and header.endswith("/internal.h") and target != module:
             return f'"{header}" is for {target}/ only'
-        for known, owner in self.owners.items():
+        for known, owners in self.owners.items():
             matches = header == known or (known.endswith("/") and header.startswith(known))
-            if matches and owner != module:
-                return f"<{header}> may be included in {owner}/ only"
+            if matches and module not in owners:
+                return f"<{header}> may be included in {'/ and '.join(owners)}/ only"
         return ""
 
 

@@ -49,10 +49,9 @@ static void base64__knows_its_rfc(void)
 
 static void base64__refuses_every_other_text(void)
 {
-    static const char *const bare[] = {
-        "Z",    "Zh",   "Zm9",   "Zg=",   "Zg==", "Zm8=", "Zm9vY",
-        "Zm-v", "Zm_v", "Zm 9v", "Zm9v ", "\n",   "=",    "Zm9v\r"
-    };
+    static const char *const bare[] = { "Z",     "Zh",    "Zm9",  "Zg=",    "Zg==",
+                                        "Zm8=",  "Zm9vY", "Zm-v", "Zm_v",   "Zm 9v",
+                                        "Zm9v ", "\n",    "=",    "Zm9v\r", "Zm9\xe9" };
     static const char *const padded[] = { "Zg",   "Zg=",   "Z===",    "====",   "=",
                                           "Zm8",  "Zh==",  "Zm9=",    "Zm8=\n", "Zg==Zg==",
                                           "Z=g=", "Zm9v=", "Zm9v====" };

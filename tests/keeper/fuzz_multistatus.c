@@ -7,6 +7,7 @@
 
 #include "client/dav_multistatus.h"
 #include "fuzz/fuzz.h"
+#include "net/net.h"
 
 static sl_rc note(void *who, const struct sl_dav_resource *thing, struct sl_err *err)
 {
@@ -33,6 +34,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     sl_rc rc = sl_dav_multistatus_parse(in, note, &things, &err);
     if (rc != SL_OK && err.rc != rc)
         abort();
-    (void)sl_dav_parse_date(in);
+    (void)sl_net_parse_date(in);
     return 0;
 }

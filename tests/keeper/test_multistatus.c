@@ -6,6 +6,7 @@
 #include "client/dav_multistatus.h"
 
 #include "check.h"
+#include "net/net.h"
 
 #define HEAD "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n"
 
@@ -107,17 +108,17 @@ static void multistatus__takes_no_number_that_is_none(void)
     }
 }
 
-static void date__reads_the_one_form_and_no_other(void)
+static void date__is_read_or_refused(void)
 {
-    CHECK_EQ(sl_dav_parse_date(view_of("Thu, 01 Jan 1970 00:00:00 GMT")), 0);
-    CHECK_EQ(sl_dav_parse_date(view_of("Tue, 29 Feb 2028 23:59:59 GMT")), 1835481599);
-    CHECK_EQ(sl_dav_parse_date(view_of("Wed, 01 Mar 2028 00:00:00 GMT")), 1835481600);
-    CHECK_EQ(sl_dav_parse_date(view_of("Sun, 31 Dec 2000 23:59:60 GMT")), 978307200);
-    CHECK_EQ(sl_dav_parse_date(view_of("Thu, 01 Foo 1970 00:00:00 GMT")), -1);
-    CHECK_EQ(sl_dav_parse_date(view_of("Thu, 01 Jan 1970 00:00:00 CET")), -1);
-    CHECK_EQ(sl_dav_parse_date(view_of("Thu, 01 Jan 1969 00:00:00 GMT")), -1);
-    CHECK_EQ(sl_dav_parse_date(view_of("Thu, 0x Jan 1970 00:00:00 GMT")), -1);
-    CHECK_EQ(sl_dav_parse_date(view_of("")), -1);
+    CHECK_EQ(sl_net_parse_date(view_of("Thu, 01 Jan 1970 00:00:00 GMT")), 0);
+    CHECK_EQ(sl_net_parse_date(view_of("Tue, 29 Feb 2028 23:59:59 GMT")), 1835481599);
+    CHECK_EQ(sl_net_parse_date(view_of("Wed, 01 Mar 2028 00:00:00 GMT")), 1835481600);
+    CHECK_EQ(sl_net_parse_date(view_of("Sun, 31 Dec 2000 23:59:60 GMT")), 978307200);
+    CHECK_EQ(sl_net_parse_date(view_of("Thu, 01 Foo 1970 00:00:00 GMT")), -1);
+    CHECK_EQ(sl_net_parse_date(view_of("Thu, 01 Jan 1970 02:00:00 CET")), 3600);
+    CHECK_EQ(sl_net_parse_date(view_of("Thu, 01 Jan 1969 00:00:00 GMT")), -1);
+    CHECK_EQ(sl_net_parse_date(view_of("Thu, 0x Jan 1970 00:00:00 GMT")), -1);
+    CHECK_EQ(sl_net_parse_date(view_of("")), -1);
 }
 
 static void name__is_one_step_beneath_the_folder_at_the_same_host(void)
@@ -170,7 +171,7 @@ int main(void)
         CASE(multistatus__reads_any_prefix_and_keeps_only_what_is_there),
         CASE(multistatus__refuses_what_is_none),
         CASE(multistatus__takes_no_number_that_is_none),
-        CASE(date__reads_the_one_form_and_no_other),
+        CASE(date__is_read_or_refused),
         CASE(name__is_one_step_beneath_the_folder_at_the_same_host),
     };
 

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <string.h>
+#include <utf8proc.h>
 
 #include "base/message.h"
 #include "crypto/derive.h"
@@ -47,6 +48,16 @@ sl_rc stub_alias_check(struct sl_view name, const char *what, struct sl_err *err
 {
     readable(name);
     return Frama_C_nondet(SL_OK, SL_E_USAGE);
+}
+
+utf8proc_ssize_t utf8proc_iterate(const uint8_t *text, utf8proc_ssize_t len, utf8proc_int32_t *ret)
+{
+    readable((struct sl_view){ text, (size_t)len });
+    *ret = Frama_C_interval(-1, 0x10ffff);
+    for (utf8proc_ssize_t bytes = 1; bytes <= 4 && bytes <= len; bytes++)
+        if (Frama_C_nondet(0, 1))
+            return bytes;
+    return -3;
 }
 
 char *stub_strpbrk(const char *text, const char *wanted)

@@ -19,6 +19,7 @@
 /* ---- dates, with a time_t of 64 bits ---- */
 
 int __secs_to_tm(long long seconds, struct tm *ret); /* NOLINT: musl's calendar */
+long long __tm_to_secs(const struct tm *date);       /* NOLINT: musl's calendar */
 
 static struct tm *seconds_to_tm(time_t seconds, int utc_offset, struct tm *ret)
 {
@@ -38,6 +39,13 @@ struct tm *gmtime_r(const time_t *seconds, struct tm *ret)
 struct tm *localtime_r(const time_t *seconds, struct tm *ret)
 {
     return seconds_to_tm(*seconds, host_zone_offset((double)*seconds), ret);
+}
+
+time_t timegm(struct tm *date)
+{
+    const time_t seconds = __tm_to_secs(date);
+
+    return gmtime_r(&seconds, date) != NULL ? seconds : -1;
 }
 
 time_t time(time_t *ret)

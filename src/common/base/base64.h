@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Canonical Base64 (RFC 4648, section 4): each byte string has exactly one encoding. It is unpadded
- * in age headers, and padded in armor, JSON and reports. Do not use it for secrets, because table
- * lookups depend on the data: use sl_secret_encode_base64() and sl_secret_from_base64().
+ * in age headers, and padded in armor, JSON and reports. Do not use it for secrets, because copies
+ * stay on the stack: use sl_secret_encode_base64() and sl_secret_from_base64().
  */
 #pragma once
 

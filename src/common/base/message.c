@@ -8,33 +8,18 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <utf8proc.h>
 
 #include "base/limits.h"
 #include "base/utf8.h"
 
 uint32_t sl_utf8_decode_char(struct sl_view in, size_t *length)
 {
-    static const uint32_t min_point[] = { 0, 0, 0x80, 0x800, 0x10000 };
-    uint8_t first = in.at[0];
-    size_t len = first < 0x80       ? 1
-                 : first >> 5 == 6  ? 2
-                 : first >> 4 == 14 ? 3
-                 : first >> 3 == 30 ? 4
-                                    : 0;
+    utf8proc_int32_t point = 0;
+    const utf8proc_ssize_t len = utf8proc_iterate(in.at, (utf8proc_ssize_t)in.len, &point);
 
-    *length = 0;
-    if (len == 0 || len > in.len)
-        return 0;
-    uint32_t point = len == 1 ? first : first & (0xffu >> (len + 1));
-    for (size_t i = 1; i < len; i++) {
-        if (in.at[i] >> 6 != 2)
-            return 0;
-        point = point << 6 | (in.at[i] & 0x3fu);
-    }
-    if (point < min_point[len] || point > 0x10ffff || (point >= 0xd800 && point <= 0xdfff))
-        return 0;
-    *length = len;
-    return point;
+    *length = len > 0 ? (size_t)len : 0;
+    return len > 0 ? (uint32_t)point : 0;
 }
 
 /* Matches the backslash, and characters that are invisible or change the display: controls, bidi

@@ -263,6 +263,11 @@ uint64_t sl_net_refresh_last_wake_ns(struct sl_net *net);
 /* Returns whether this handle's connection was opened before the computer last slept. */
 bool sl_net_is_stale_after_sleep(const struct sl_net *net);
 
+/* ---- dates ---- */
+
+/* Converts an HTTP date to Unix time. Returns -1 if it is invalid or before 1970. */
+int64_t sl_net_parse_date(struct sl_view text);
+
 /* ---- addresses ---- */
 
 struct sl_net_url {                       /* the parts of scheme://[name@]host[:port]/path */

@@ -50,16 +50,15 @@ static unsigned parse_date_number(struct sl_view text)
 
 static bool parse_date(const char *text, char ret[16])
 {
-    static const unsigned days[] = { 31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31 };
     const uint8_t separator = strchr(text, '/') != NULL ? '/' : '-';
     struct sl_view rest = sl_view_of(text);
     const unsigned year = parse_date_number(sl_view_until(&rest, separator));
     const unsigned month = parse_date_number(sl_view_until(&rest, separator));
     const unsigned day = parse_date_number(rest);
-    const bool leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
+    struct tm date = { .tm_year = (int)year - 1900, .tm_mon = (int)month - 1, .tm_mday = (int)day };
 
-    if (year < 1970 || year > 9999 || month < 1 || month > 12 || day < 1 || day > days[month - 1] ||
-        (month == 2 && day == 29 && !leap))
+    /* timegm() moves a day that does not exist into another month. */
+    if (timegm(&date) < 0 || date.tm_mon != (int)month - 1 || date.tm_mday != (int)day)
         return false;
     return snprintf(ret, 16, "%04u-%02u-%02u", year, month, day) > 0;
 }

@@ -8,6 +8,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #include "base/confusables.h"
 #include "base/message.h"
@@ -23,14 +24,9 @@
 
 static long gregorian_to_day_number(int year, int month, int day)
 {
-    static const int days_before_month[] = {
-        0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334
-    };
-    const long past_years = year - 1;
-    const bool leap = (year % 4 == 0 && year % 100 != 0) || year % 400 == 0;
+    struct tm date = { .tm_year = year - 1900, .tm_mon = month - 1, .tm_mday = day };
 
-    return 365 * past_years + past_years / 4 - past_years / 100 + past_years / 400 +
-           days_before_month[month - 1] + (leap && month > 2 ? 1 : 0) + day - 1 - 719162;
+    return (long)(timegm(&date) / DAY_S);
 }
 
 static long solar_hijri_to_day_number(int year, int month, int day)

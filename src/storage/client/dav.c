@@ -215,7 +215,7 @@ sl_rc sl_dav_propfind(struct dav_keeper *d, enum sl_access_role role, const char
     if (response.status != 207)
         return sl_dav_fail_response(d, &response, err);
     if (date_s != NULL)
-        *date_s = sl_dav_parse_date(sl_view_of(response.date));
+        *date_s = sl_net_parse_date(sl_view_of(response.date));
     return sl_dav_multistatus_parse(sl_buf_view(&xml), each, ctx, err);
 }
 

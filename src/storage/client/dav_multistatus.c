@@ -9,7 +9,6 @@
 #include <assert.h>
 #include <string.h>
 #include <strings.h>
-#include <time.h>
 
 #include "base/message.h"
 #include "net/net.h"
@@ -76,7 +75,7 @@ static void parse_property(struct parser *parser, const char *xmlns, const char 
     if (is_dav_element(xmlns, name, "quota-available-bytes"))
         parser->pending.free_bytes = sl_view_number(text);
     if (is_dav_element(xmlns, name, "getlastmodified"))
-        parser->pending.modified_s = sl_dav_parse_date(text);
+        parser->pending.modified_s = sl_net_parse_date(text);
 }
 
 /* Copies the properties of a successful <propstat> into the resource. */
@@ -136,41 +135,6 @@ sl_rc sl_dav_multistatus_parse(struct sl_view in, sl_dav_resource_fn *each, void
     struct parser parser = { .each = each, .ctx = ctx };
 
     return sl_xml_parse_small_document(in, parse_multistatus_element, &parser, err);
-}
-
-/* ---- parsing HTTP dates ---- */
-
-static bool parse_digits(const uint8_t *at, size_t count, int *ret)
-{
-    *ret = 0;
-    for (size_t i = 0; i < count; i++) {
-        if (at[i] < '0' || at[i] > '9')
-            return false;
-        *ret = *ret * 10 + (at[i] - '0');
-    }
-    return true;
-}
-
-int64_t sl_dav_parse_date(struct sl_view text)
-{
-    static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
-    const uint8_t *at = text.at;
-    struct tm tm = { 0 };
-    int year = 0;
-
-    if (text.len != 29 || memcmp(at + 3, ", ", 2) != 0 || memcmp(at + 25, " GMT", 4) != 0 ||
-        at[7] != ' ' || at[11] != ' ' || at[16] != ' ' || at[19] != ':' || at[22] != ':')
-        return -1;
-    while (tm.tm_mon < 12 && memcmp(months + (ptrdiff_t)tm.tm_mon * 3, at + 8, 3) != 0)
-        tm.tm_mon++;
-    if (tm.tm_mon == 12 || !parse_digits(at + 5, 2, &tm.tm_mday) ||
-        !parse_digits(at + 12, 4, &year) || !parse_digits(at + 17, 2, &tm.tm_hour) ||
-        !parse_digits(at + 20, 2, &tm.tm_min) || !parse_digits(at + 23, 2, &tm.tm_sec) ||
-        tm.tm_mday < 1 || tm.tm_mday > 31 || year < 1970 || tm.tm_hour > 23 || tm.tm_min > 59 ||
-        tm.tm_sec > 60)
-        return -1;
-    tm.tm_year = year - 1900;
-    return timegm(&tm);
 }
 
 /* ---- extracting a file's name from a URL in a WebDAV listing ---- */

@@ -26,10 +26,6 @@ typedef sl_rc sl_dav_resource_fn(void *ctx, const struct sl_dav_resource *resour
 sl_rc sl_dav_multistatus_parse(struct sl_view in, sl_dav_resource_fn *each, void *ctx,
                                struct sl_err *err);
 
-/* Converts a date such as "Sat, 28 Nov 2026 05:23:33 GMT" to Unix time. Returns -1 for any other
- * text. */
-int64_t sl_dav_parse_date(struct sl_view text);
-
 /* Extracts the name of `href` as a direct child of the folder `path` (percent-decoded, ending in
  * '/') on `host`. The result is percent-decoded, has no trailing '/', and is "" for the folder
  * itself. Returns false if `href` is elsewhere, is deeper, or does not fit in `capacity` bytes. The

@@ -10,7 +10,6 @@
 
 #include "base/message.h"
 #include "client/client.h"
-#include "client/dav_multistatus.h"
 #include "client/s3.h"
 #include "keeper/credentials.h"
 #include "net/net.h"
@@ -72,7 +71,7 @@ static sl_rc fail_clock_skew(const struct s3_keeper *k, const struct s3_response
                              struct sl_err *err)
 {
     struct sl_view date = sl_view_of(response->http.date);
-    int64_t server_s = sl_dav_parse_date(date), local_s = sl_s3_local_clock_seconds(k);
+    int64_t server_s = sl_net_parse_date(date), local_s = sl_s3_local_clock_seconds(k);
 
     if (server_s < 0)
         return sl_fail(err, SL_E_REFUSED,

@@ -11,6 +11,7 @@ typedef long long time_t;
 #define __DEFINED_time_t /* NOLINT: musl's name */
 #define gmtime_r         page_gmtime_r
 #define localtime_r      page_localtime_r
+#define timegm           page_timegm
 
 #define strerrordesc_np strerror
 
