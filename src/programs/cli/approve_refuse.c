@@ -18,15 +18,15 @@ static sl_rc parse_answer_args(struct sl_cli *c, struct answer_args *args,
                                struct sl_answer_job *job, struct sl_err *err)
 {
     const struct sl_cli_option options[] = {
-        { "in", .text = &job->in },
-        { "out", .text = &job->out },
+        { "in", .text = &job->in, .is_path = true },
+        { "out", .text = &job->out, .is_path = true },
         /* For `refuse`, the NULL name ends the table at this row. */
         { job->yes ? "vouch" : NULL, .flag = &job->vouch },
         { "yes", .flag = &args->skip_confirmation },
-        { "dry-run", .flag = &args->dry_run },
+        { "dry-run", .flag = &args->dry_run, .is_dry_run = true },
         { "now", .flag = &job->now },
-        { "watched", .text = &job->watched },
-        { "names", .text = &job->names },
+        { "watched", .text = &job->watched, .is_path = true },
+        { "names", .text = &job->names, .is_path = true },
         { 0 },
     };
 

@@ -48,32 +48,6 @@ static const struct option COMMON_OPTIONS[] = {
 };
 #define COMMON_COUNT (sizeof COMMON_OPTIONS / sizeof *COMMON_OPTIONS)
 
-/* Options that take a path or a selection, in at least one command. The values of all others are
- * the user's text, and stay as they were typed. */
-static const char *const PATH_OPTIONS[] = {
-    "access",      "body",
-    "card",        "deleted",
-    "dir",         "disk",
-    "folder",      "for",
-    "forget",      "grant",
-    "identity",    "in",
-    "invitations", "keeper",
-    "kit",         "leave-out",
-    "letter",      "lost",
-    "mail",        "names",
-    "new-kit",     "new-passphrase-file",
-    "original",    "out",
-    "parcels",     "output",
-    "reason-file", "recipients-file",
-    "report",      "roll",
-    "root",        "roots",
-    "summary",     "test",
-    "to",          "trustee",
-    "used-in",     "verify",
-    "voice",       "watched",
-    "answer-file", "not-needed",
-};
-
 struct sl_cli_safe_text sl_cli_escape(const char *text)
 {
     struct sl_cli_safe_text escaped;
@@ -139,25 +113,14 @@ sl_rc sl_cli_parse_size(const char *text, const char *option_name, uint64_t *ret
     return SL_OK;
 }
 
-/* Parses a rate in bytes per second, such as "500K". K, M and G are powers of 1000. */
 static sl_rc parse_rate(const char *text, const char *option_name, uint64_t *ret,
                         struct sl_err *err)
 {
-    static const char letters[] = "KMG";
-    size_t len = strspn(text, "0123456789");
-    struct sl_view digits = { (const uint8_t *)text, len };
-    uint64_t value = len >= 1 && len <= 9 ? sl_view_number(digits) : 0;
-    const char *letter = text[len] != '\0' ? strchr(letters, text[len]) : NULL;
-
-    for (const char *at = letters; letter != NULL && at <= letter; at++)
-        value *= 1000;
-    if (value == 0 || (text[len] != '\0' && (letter == NULL || text[len + 1] != '\0')))
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("%s needs a rate above 0 in bytes per second, such as 500K or 2M, not '%s'"),
-            option_name, sl_cli_escape(text).text);
-    *ret = value;
-    return SL_OK;
+    if (sl_cli_parse_size(text, option_name, ret, NULL) == SL_OK)
+        return SL_OK;
+    return sl_fail(err, SL_E_USAGE,
+                   _("%s needs a rate above 0 in bytes per second, such as 500K or 2M, not '%s'"),
+                   option_name, sl_cli_escape(text).text);
 }
 
 static sl_rc set_progress_mode(struct sl_cli *c, const char *mode, struct sl_err *err)
@@ -269,17 +232,10 @@ static void append_option_value(struct sl_cli *c, const struct sl_cli_option *op
     list[(*option->count)++] = value;
 }
 
-static const char *get_optarg_converting_paths(const char *name)
-{
-    for (size_t i = 0; i < sizeof PATH_OPTIONS / sizeof *PATH_OPTIONS; i++)
-        if (strcmp(name, PATH_OPTIONS[i]) == 0)
-            return sl_user_path_to_internal(optarg);
-    return optarg;
-}
-
 static sl_rc apply_command_option(struct sl_cli *c, const struct sl_cli_option *option,
                                   struct sl_err *err)
 {
+    const char *value = option->is_path ? sl_user_path_to_internal(optarg) : optarg;
     char option_name[40];
     unsigned fd = 0;
 
@@ -287,12 +243,12 @@ static sl_rc apply_command_option(struct sl_cli *c, const struct sl_cli_option *
     if (option->flag != NULL)
         *option->flag = true;
     /* Some dry runs call jobs that have no `dry_run` of their own. */
-    if (strcmp(option->name, "dry-run") == 0)
+    if (option->is_dry_run)
         sl_set_dry_run(c->sl, true);
     if (option->text != NULL)
-        *option->text = get_optarg_converting_paths(option->name);
+        *option->text = value;
     if (option->list != NULL)
-        append_option_value(c, option, get_optarg_converting_paths(option->name));
+        append_option_value(c, option, value);
     if (option->number != NULL)
         return sl_cli_parse_number(optarg, option->max, option_name, option->number, err);
     if (option->fd == NULL)

@@ -83,6 +83,8 @@ struct sl_cli_option {
     unsigned *number;         /* from 0 to `max` */
     unsigned max;
     int *fd;
+    bool is_path;    /* a path or a selection; other values stay as they were typed */
+    bool is_dry_run; /* the flag also stops the engine from writing */
 };
 
 /* Fails the build if a table of options is too long, or is a pointer and so has no known length. */
@@ -136,7 +138,7 @@ sl_rc sl_cli_parse_size(const char *text, const char *option_name, uint64_t *ret
 
 /* Option rows for a new passphrase. The job must be initialised with new_from.fd = -1. */
 #define SL_CLI_NEW_PASSPHRASE_OPTIONS(job)                                                         \
-    { "new-passphrase-file", .text = &(job)->new_from.file },                                      \
+    { "new-passphrase-file", .text = &(job)->new_from.file, .is_path = true },                     \
         { "new-passphrase-fd", .fd = &(job)->new_from.fd },                                        \
         { "new-passphrase-command", .text = &(job)->new_from.command },                            \
     {                                                                                              \

@@ -24,7 +24,7 @@ const char *sl_cmd_app_help(void)
 sl_rc sl_cmd_app(struct sl_cli *c, struct sl_err *err)
 {
     const char *out = NULL;
-    const struct sl_cli_option options[] = { { "out", .text = &out }, { 0 } };
+    const struct sl_cli_option options[] = { { "out", .text = &out, .is_path = true }, { 0 } };
     struct sl_app_page page = { 0 };
 
     SL_TRY(sl_cli_parse_options(c, options, err));

@@ -161,7 +161,7 @@ static sl_rc test_folder_for_storage(struct sl_cli *c, const char *folder, struc
 sl_rc sl_cmd_cards(struct sl_cli *c, struct sl_err *err)
 {
     const char *folder_to_test = NULL, *only = NULL, *private_folder = NULL;
-    const struct sl_cli_option options[] = { { "test", .text = &folder_to_test },
+    const struct sl_cli_option options[] = { { "test", .text = &folder_to_test, .is_path = true },
                                              { "only", .text = &only },
                                              { "private", .text = &private_folder },
                                              { 0 } };

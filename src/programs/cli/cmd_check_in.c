@@ -57,7 +57,8 @@ static sl_rc show_activity(struct sl_cli *c, struct sl_err *err)
 sl_rc sl_cmd_check_in(struct sl_cli *c, struct sl_err *err)
 {
     bool dry_run = false;
-    const struct sl_cli_option options[] = { { "dry-run", .flag = &dry_run }, { 0 } };
+    const struct sl_cli_option options[] = { { "dry-run", .flag = &dry_run, .is_dry_run = true },
+                                             { 0 } };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));

@@ -392,7 +392,7 @@ sl_rc sl_cmd_confirm(struct sl_cli *c, struct sl_err *err)
         { "reject-all", .flag = &args.reject_all },
         { "reject-unknown", .flag = &args.reject_unknown },
         { "rejected", .flag = &args.rejected },
-        { "dry-run", .flag = &args.dry_run },
+        { "dry-run", .flag = &args.dry_run, .is_dry_run = true },
         SL_CLI_REPLY_OPTION(&args.reply),
         { 0 },
     };

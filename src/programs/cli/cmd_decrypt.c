@@ -28,9 +28,9 @@ sl_rc sl_cmd_decrypt(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_unseal job = { 0 };
     const struct sl_cli_option options[] = {
-        { "identity", .letter = 'i', .list = &job.identity_files,
-          .count = &job.identity_file_count },
-        { "output", .text = &job.out, .letter = 'o' },
+        { "identity", .letter = 'i', .list = &job.identity_files, .count = &job.identity_file_count,
+          .is_path = true },
+        { "output", .text = &job.out, .letter = 'o', .is_path = true },
         { "force", .flag = &job.force },
         { 0 },
     };

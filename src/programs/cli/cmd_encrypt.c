@@ -42,10 +42,10 @@ sl_rc sl_cmd_encrypt(struct sl_cli *c, struct sl_err *err)
     const struct sl_cli_option options[] = {
         { "recipient", .letter = 'r', .list = &job.recipients, .count = &job.recipient_count },
         { "recipients-file", .letter = 'R', .list = &job.recipient_files,
-          .count = &job.recipient_file_count },
+          .count = &job.recipient_file_count, .is_path = true },
         { "passphrase", .flag = &job.passphrase, .letter = 'p' },
         { "armor", .flag = &job.armor, .letter = 'a' },
-        { "output", .text = &job.out, .letter = 'o' },
+        { "output", .text = &job.out, .letter = 'o', .is_path = true },
         { "force", .flag = &job.force },
         { 0 },
     };

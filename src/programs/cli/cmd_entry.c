@@ -131,9 +131,12 @@ static sl_rc parse_entry_options(struct sl_cli *c, struct entry_args *args, unsi
                                  struct sl_err *err)
 {
     const struct sl_cli_option options[] = {
-        { "out", .text = &args->show.out },   { "care", .flag = &args->show.care },
-        { "bare", .flag = &args->show.bare }, { "card", .text = &args->contact },
-        { "body", .text = &args->body },      { 0 },
+        { "out", .text = &args->show.out, .is_path = true },
+        { "care", .flag = &args->show.care },
+        { "bare", .flag = &args->show.bare },
+        { "card", .text = &args->contact, .is_path = true },
+        { "body", .text = &args->body, .is_path = true },
+        { 0 },
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));

@@ -130,11 +130,11 @@ sl_rc sl_cmd_hand_over(struct sl_cli *c, struct sl_err *err)
     struct sl_handed_over result = { 0 };
     struct sl_hand_over job = { 0 };
     const struct sl_cli_option options[] = {
-        { "to", .text = &job.to },
-        { "out", .text = &job.out },
-        { "dry-run", .flag = &job.dry_run },
+        { "to", .text = &job.to, .is_path = true },
+        { "out", .text = &job.out, .is_path = true },
+        { "dry-run", .flag = &job.dry_run, .is_dry_run = true },
         { "revoked", .flag = &job.revoked },
-        { "used-in", .list = &job.used_in, .count = &job.used_in_count },
+        { "used-in", .list = &job.used_in, .count = &job.used_in_count, .is_path = true },
         { 0 },
     };
 

@@ -76,7 +76,7 @@ sl_rc sl_cmd_home(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_home_make job = { .new_from.fd = -1 };
     const struct sl_cli_option options[] = {
-        { "out", .text = &job.out },
+        { "out", .text = &job.out, .is_path = true },
         { "locker", .list = &job.lockers, .count = &job.locker_count },
         { "alias", .text = &job.alias },
         SL_CLI_NEW_PASSPHRASE_OPTIONS(&job),

@@ -76,7 +76,7 @@ sl_rc sl_cmd_invite(struct sl_cli *c, struct sl_err *err)
     struct sl_invited result = { 0 };
     const struct sl_cli_option options[] = {
         { "grant", .list = &job.grants, .count = &job.grant_count },
-        { "out", .text = &job.out },
+        { "out", .text = &job.out, .is_path = true },
         { "me", .flag = &job.me },
         { 0 },
     };

@@ -55,9 +55,12 @@ struct keep_args {
 static sl_rc parse_keep_options(struct sl_cli *c, struct keep_args *args, struct sl_err *err)
 {
     const struct sl_cli_option options[] = {
-        { "root", .text = &args->root },        { "listen", .text = &args->listen },
-        { "address", .text = &args->address },  { "name", .text = &args->name },
-        { "quota", .text = &args->quota_text }, { 0 },
+        { "root", .text = &args->root, .is_path = true },
+        { "listen", .text = &args->listen },
+        { "address", .text = &args->address },
+        { "name", .text = &args->name },
+        { "quota", .text = &args->quota_text },
+        { 0 },
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));

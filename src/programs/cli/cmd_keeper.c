@@ -603,15 +603,15 @@ static sl_rc parse_keeper_args(struct sl_cli *c, struct keeper_args *args, struc
 {
     struct sl_kit_make *kit = &args->set.kit;
     const struct sl_cli_option options[] = {
-        { "access", .text = &args->access },
-        { "dry-run", .flag = &args->dry_run, .letter = 'n' },
+        { "access", .text = &args->access, .is_path = true },
+        { "dry-run", .flag = &args->dry_run, .letter = 'n', .is_dry_run = true },
         { "asked", .flag = &args->asked },
         { "undo", .flag = &args->undo },
-        { "kit", .text = &c->at.kit },
+        { "kit", .text = &c->at.kit, .is_path = true },
         { "quick", .flag = &args->quick },
         { "kind", .text = &args->trial.kind },
         { "account", .text = &args->trial.account },
-        { "folder", .text = &args->trial.folder },
+        { "folder", .text = &args->trial.folder, .is_path = true },
         { "proxy", .text = &args->trial.proxy },
         { "country", .text = &args->country },
         { "replaces", .text = &args->replaces },
@@ -620,7 +620,7 @@ static sl_rc parse_keeper_args(struct sl_cli *c, struct keeper_args *args, struc
         { "close-set", .flag = &args->close_set },
         { "with", .list = &args->set.others, .count = &args->set.other_count },
         { "in-advance", .flag = &args->set.in_advance },
-        { "out", .text = &kit->out },
+        { "out", .text = &kit->out, .is_path = true },
         { "name", .text = &kit->alias },
         { "locker", .list = &kit->lockers, .count = &kit->locker_count },
         { "before-acceptance", .flag = &kit->before_acceptance },

@@ -124,10 +124,10 @@ sl_rc sl_cmd_letter(struct sl_cli *c, struct sl_err *err)
     unsigned subcommand = SUB_MAKE;
     const struct sl_cli_option options[] = {
         { "at", .number = &make_job.names, .max = SL_JOINT_NAMES_MAX },
-        { "out", .text = &make_job.out },
-        { "dry-run", .flag = &make_job.dry_run },
-        { "letter", .text = &names_job->letter },
-        { "voice", .text = &names.signers_file },
+        { "out", .text = &make_job.out, .is_path = true },
+        { "dry-run", .flag = &make_job.dry_run, .is_dry_run = true },
+        { "letter", .text = &names_job->letter, .is_path = true },
+        { "voice", .text = &names.signers_file, .is_path = true },
         { "list", .flag = &names.list },
         { "keep", .list = &names_job->keep.at, .count = &names_job->keep.count },
         { "another", .list = &names_job->another.at, .count = &names_job->another.count },

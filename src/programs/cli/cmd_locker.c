@@ -243,7 +243,7 @@ static sl_rc run_locker_close(struct sl_cli *c, struct sl_json_writer *writer, c
 sl_rc sl_cmd_locker(struct sl_cli *c, struct sl_err *err)
 {
     const char *operands[2] = { NULL, NULL }, *instead_of = NULL;
-    const struct sl_cli_option options[] = { { "kit", .text = &c->at.kit },
+    const struct sl_cli_option options[] = { { "kit", .text = &c->at.kit, .is_path = true },
                                              { "instead-of", .text = &instead_of },
                                              { 0 } };
     unsigned subcommand = SUB_LIST;

@@ -242,9 +242,9 @@ sl_rc sl_cmd_mail(struct sl_cli *c, struct sl_err *err)
     };
     struct mail_args args = { 0 };
     const struct sl_cli_option options[] = {
-        { "out", .text = &args.out },
+        { "out", .text = &args.out, .is_path = true },
         { "yes", .flag = &args.code_compared },
-        { "dry-run", .flag = &args.dry_run },
+        { "dry-run", .flag = &args.dry_run, .is_dry_run = true },
         { "incomplete", .flag = &args.incomplete },
         { 0 },
     };

@@ -146,7 +146,7 @@ sl_rc sl_cmd_mhl(struct sl_cli *c, struct sl_err *err)
         { "write", .flag = &job.write },
         { "mhl-hash", .text = &hash },
         { "accept-folders", .flag = &job.accept_folders },
-        { "roll", .text = &job.roll },
+        { "roll", .text = &job.roll, .is_path = true },
         { 0 },
     };
     struct sl_mhl_verified result = { 0 };

@@ -448,13 +448,13 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
     struct sl_cli_reply_options reply = { 0 };
     size_t count = 0;
     bool dry_run = false;
-    const struct sl_cli_option options[] = { { "dry-run", .flag = &dry_run },
+    const struct sl_cli_option options[] = { { "dry-run", .flag = &dry_run, .is_dry_run = true },
                                              SL_CLI_WORK_OPTIONS(&work),
                                              SL_CLI_REPLY_OPTION(&reply),
                                              { "quorum", .number = &trustees_job.quorum,
                                                .max = 16 },
                                              { "dealers", .text = &trustees_job.dealers },
-                                             { "out", .text = &out },
+                                             { "out", .text = &out, .is_path = true },
                                              { 0 } };
 
     SL_TRY(sl_cli_parse_options(c, options, err));

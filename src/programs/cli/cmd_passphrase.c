@@ -68,7 +68,7 @@ sl_rc sl_cmd_passphrase(struct sl_cli *c, struct sl_err *err)
     static const char *const subcommands[] = { "change", "suggest", "test", NULL };
     struct sl_passphrase_new job = { .new_from.fd = -1 };
     const struct sl_cli_option options[] = {
-        { "kit", .text = &c->at.kit },
+        { "kit", .text = &c->at.kit, .is_path = true },
         SL_CLI_NEW_PASSPHRASE_OPTIONS(&job),
         { 0 },
     };

@@ -427,9 +427,9 @@ sl_rc sl_cmd_receive(struct sl_cli *c, struct sl_err *err)
         { "all", .flag = &all },
         { "report", .flag = &report },
         { "unplug", .flag = &unplug },
-        { "out", .text = &file },
+        { "out", .text = &file, .is_path = true },
         { "read-all", .flag = &job.read_all },
-        { "dry-run", .flag = &job.dry_run },
+        { "dry-run", .flag = &job.dry_run, .is_dry_run = true },
         { 0 },
     };
 

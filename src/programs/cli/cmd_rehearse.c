@@ -98,10 +98,14 @@ sl_rc sl_cmd_rehearse(struct sl_cli *c, struct sl_err *err)
     struct sl_verdict_line verdict_line = { 0 };
     bool disks = false, capacity = false, dry_run = false;
     const struct sl_cli_option options[] = {
-        { "card", .text = &job.card },   { "dir", .text = &job.dir },
-        { "keep", .flag = &job.keep },   { "clip-mb", .number = &job.clip_mb, .max = CLIP_MB_MAX },
-        { "disks", .flag = &disks },     { "capacity", .flag = &capacity },
-        { "dry-run", .flag = &dry_run }, { 0 },
+        { "card", .text = &job.card, .is_path = true },
+        { "dir", .text = &job.dir, .is_path = true },
+        { "keep", .flag = &job.keep },
+        { "clip-mb", .number = &job.clip_mb, .max = CLIP_MB_MAX },
+        { "disks", .flag = &disks },
+        { "capacity", .flag = &capacity },
+        { "dry-run", .flag = &dry_run, .is_dry_run = true },
+        { 0 },
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));

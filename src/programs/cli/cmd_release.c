@@ -209,13 +209,13 @@ static sl_rc parse_release_options(struct sl_cli *c, struct release_args *args, 
 {
     struct sl_release_make *job = &args->make;
     const struct sl_cli_option options[] = {
-        { "voice", .text = &args->signers_file },
+        { "voice", .text = &args->signers_file, .is_path = true },
         { "film", .text = &job->film },
         { "cut", .text = &job->cut },
         { "not-before", .text = &job->not_before },
         { "contact", .list = &job->contacts, .count = &job->contact_count },
         { "although", .flag = &job->although },
-        { "dry-run", .flag = &job->dry_run },
+        { "dry-run", .flag = &job->dry_run, .is_dry_run = true },
         { "reason", .text = &args->reason },
         { "if-silent", .text = &args->if_silent },
         { "details", .text = &args->signing.options.details },

@@ -303,9 +303,9 @@ sl_rc sl_cmd_repair(struct sl_cli *c, struct sl_err *err)
     bool lost_entries = false;
     const struct sl_cli_option options[] = {
         { "budget", .text = &budget },
-        { "lost", .text = &lost },
+        { "lost", .text = &lost, .is_path = true },
         { "lost-entries", .flag = &lost_entries },
-        { "dry-run", .flag = &job.dry_run },
+        { "dry-run", .flag = &job.dry_run, .is_dry_run = true },
         { 0 },
     };
 

@@ -145,7 +145,7 @@ sl_rc sl_cmd_report(struct sl_cli *c, struct sl_err *err)
     struct sl_report_rolls_got result = { 0 };
     const struct sl_cli_option options[] = {
         { "day", .text = &job.day },
-        { "out", .text = &job.get.out },
+        { "out", .text = &job.get.out, .is_path = true },
         { "kind", .text = &job.get.kind },
         { "report-pictures", .flag = &job.get.pictures },
         { 0 },

@@ -109,11 +109,11 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
         { "all", .flag = &all },
         { "new", .flag = &every.only_new },
         { "except", .list = &every.except, .count = &every.except_count },
-        { "dry-run", .flag = &job.dry_run },
+        { "dry-run", .flag = &job.dry_run, .is_dry_run = true },
         { "ask", .flag = &job.ask },
         { "revoked", .flag = &job.revoked },
         { "proxies", .flag = &job.proxies },
-        { "used-in", .list = &job.used_in, .count = &job.used_in_count },
+        { "used-in", .list = &job.used_in, .count = &job.used_in_count, .is_path = true },
         { 0 },
     };
     const char *const *operands = NULL;

@@ -123,10 +123,10 @@ sl_rc sl_cmd_scrub(struct sl_cli *c, struct sl_err *err)
     struct sl_scrub job = { 0 };
     const char *picture = NULL, *sound = NULL;
     const struct sl_cli_option options[] = {
-        { "out", .text = &job.out },
+        { "out", .text = &job.out, .is_path = true },
         { "picture", .text = &picture },
         { "sound", .text = &sound },
-        { "dry-run", .flag = &job.dry_run },
+        { "dry-run", .flag = &job.dry_run, .is_dry_run = true },
         { 0 },
     };
 

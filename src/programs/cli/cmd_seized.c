@@ -426,7 +426,7 @@ sl_rc sl_cmd_seized(struct sl_cli *c, struct sl_err *err)
     const struct sl_cli_option options[] = {
         { "locker", .list = &job.lockers, .count = &job.locker_count },
         { "only", .list = &job.only, .count = &job.only_count },
-        { "dry-run", .flag = &job.dry_run },
+        { "dry-run", .flag = &job.dry_run, .is_dry_run = true },
         SL_CLI_WORK_OPTIONS(&q.options),
         { 0 },
     };

@@ -229,18 +229,18 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
     struct sl_send job = { 0 };
     struct sl_cli_parcel_options parcels = { 0 };
     const struct sl_cli_option options[] = {
-        { "kit", .text = &c->at.kit },
-        { "new-kit", .text = &job.newer },
+        { "kit", .text = &c->at.kit, .is_path = true },
+        { "new-kit", .text = &job.newer, .is_path = true },
         { "stay", .flag = &job.stay },
         { "disks-only", .flag = &job.disks_only },
-        { "disk", .text = &disk },
-        { "parcels", .text = &parcels.folder },
+        { "disk", .text = &disk, .is_path = true },
+        { "parcels", .text = &parcels.folder, .is_path = true },
         { "budget", .text = &parcels.budget },
         { "parcel-size", .text = &parcels.parcel_size },
         { "again", .text = &parcels.again },
-        { "used-in", .list = &parcels.used_in, .count = &parcels.used_in_count },
+        { "used-in", .list = &parcels.used_in, .count = &parcels.used_in_count, .is_path = true },
         { "courier", .flag = &parcels.courier },
-        { "dry-run", .flag = &parcels.dry_run },
+        { "dry-run", .flag = &parcels.dry_run, .is_dry_run = true },
         { "arrived", .flag = &parcels.arrived },
         { 0 },
     };

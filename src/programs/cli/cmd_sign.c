@@ -150,11 +150,11 @@ sl_rc sl_cmd_sign(struct sl_cli *c, struct sl_err *err)
     struct sl_cli_signing signing = { 0 };
     const struct sl_cli_option options[] = {
         { "mine", .flag = &job.mine },
-        { "out", .text = &job.out },
-        { "original", .text = &job.original },
+        { "out", .text = &job.out, .is_path = true },
+        { "original", .text = &job.original, .is_path = true },
         { "collect", .flag = &signing.options.collect },
         { "signature", .text = &signing.options.signature },
-        { "dry-run", .flag = &job.dry_run },
+        { "dry-run", .flag = &job.dry_run, .is_dry_run = true },
         { 0 },
     };
 

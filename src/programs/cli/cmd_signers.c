@@ -130,10 +130,10 @@ sl_rc sl_cmd_signers(struct sl_cli *c, struct sl_err *err)
     bool already_compared = false;
     const struct sl_cli_option options[] = {
         { "mine", .flag = &job.mine },
-        { "out", .text = &job.out },
-        { "dry-run", .flag = &job.dry_run },
+        { "out", .text = &job.out, .is_path = true },
+        { "dry-run", .flag = &job.dry_run, .is_dry_run = true },
         { "without", .list = &job.without, .count = &job.without_count },
-        { "in", .text = &job.in },
+        { "in", .text = &job.in, .is_path = true },
         { "yes", .flag = &already_compared },
         { 0 },
     };

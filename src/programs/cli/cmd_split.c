@@ -38,8 +38,8 @@ sl_rc sl_cmd_split(struct sl_cli *c, struct sl_err *err)
     const struct sl_cli_option options[] = {
         { "size", .number = &size, .max = UINT_MAX },
         { "piece", .number = &piece, .max = UINT_MAX },
-        { "out", .text = &job.out },
-        { "verify", .list = &job.files, .count = &job.file_count },
+        { "out", .text = &job.out, .is_path = true },
+        { "verify", .list = &job.files, .count = &job.file_count, .is_path = true },
         { "batch", .flag = &batch },
         { 0 },
     };

@@ -673,7 +673,7 @@ sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)
     const struct sl_cli_option options[] = {
         { "all", .flag = &fetch_all },
         { "known", .flag = &known_only },
-        { "kit", .text = &c->at.kit },
+        { "kit", .text = &c->at.kit, .is_path = true },
         { 0 },
     };
 

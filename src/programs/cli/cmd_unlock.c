@@ -44,10 +44,10 @@ static sl_rc parse_unlock_options(struct sl_cli *c, struct sl_open *job, bool *c
 {
     const struct sl_cli_option options[] = {
         { "reason", .text = &job->reason },
-        { "reason-file", .text = &job->reason_file },
+        { "reason-file", .text = &job->reason_file, .is_path = true },
         { "expires", .number = &job->expires_days, .max = EXPIRES_DAYS_MAX },
-        { "out", .text = &job->out },
-        { "in", .list = &job->in, .count = &job->in_count },
+        { "out", .text = &job->out, .is_path = true },
+        { "in", .list = &job->in, .count = &job->in_count, .is_path = true },
         { "again", .flag = &job->again },
         { "write", .flag = confirm },
         { 0 },

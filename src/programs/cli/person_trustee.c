@@ -405,18 +405,18 @@ static sl_rc parse_person_args(struct sl_cli *c, struct person_args *args, unsig
     bool no_passphrase = false;
     const struct sl_cli_option options[] = {
         { "name", .text = &args->name },
-        { "out", .text = &args->out },
+        { "out", .text = &args->out, .is_path = true },
         { "no-passphrase", .flag = &no_passphrase },
         { "proxy", .text = &args->proxy },
         { "yes", .flag = &args->codes_compared },
-        { "dry-run", .flag = &args->dry_run },
-        { "mail", .text = &args->mail },
+        { "dry-run", .flag = &args->dry_run, .is_dry_run = true },
+        { "mail", .text = &args->mail, .is_path = true },
         { "again", .flag = &args->again },
         SL_CLI_WORK_OPTIONS(&args->work),
         { "test", .flag = &args->recovery.test },
         { "words-fd", .fd = &args->recovery.fd },
-        { "card", .text = &args->recovery.contact_file },
-        { "keeper", .text = &args->keeper },
+        { "card", .text = &args->recovery.contact_file, .is_path = true },
+        { "keeper", .text = &args->keeper, .is_path = true },
         { "way-back", .flag = &args->recovery.store_record },
         { 0 },
     };

@@ -14,7 +14,7 @@ struct sl_cli_work_options {
     size_t answer_count;
 };
 #define SL_CLI_WORK_OPTIONS(o)                                                                     \
-    { "answer-file", .text = &(o)->answer_file },                                                  \
+    { "answer-file", .text = &(o)->answer_file, .is_path = true },                                 \
     {                                                                                              \
         "answer", .list = &(o)->answers, .count = &(o)->answer_count                               \
     }
