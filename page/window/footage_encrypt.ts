@@ -24,16 +24,16 @@ import { plainDisks } from "./footage";
 export async function encryptClip(clip: StoredFile, key: Key) {
     const name = encryptedFileName();
     const some = () => world.person || plainDisks()[0]?.path || "";
-    let tried: AnswerOf<"try-seal"> | undefined, text: string | Back;
+    let tried: AnswerOf<"try-seal"> | undefined, upload: Blob | Back;
     do {
         const refused = tried;
-        text = await askContact(() => _("Who is the clip for?"),
+        upload = await askContact(() => _("Who is the clip for?"),
             () => refused && invalidContact(refused));
-        if (text === BACK)
+        if (upload === BACK)
             return;
         moment();
         tried =
-            await run("try-seal", { what: exactPath(clip.path), text, place: some(), name }, key);
+            await run("try-seal", { what: exactPath(clip.path), upload, place: some(), name }, key);
     } while (tried.exit === 2 || tried.exit === 4);
     const recipient = tried;
     if (recipient.exit !== 0)
@@ -49,5 +49,5 @@ export async function encryptClip(clip: StoredFile, key: Key) {
         shelfOf(plainDisks().map((one) => diskPicture(one, "", { onclick: () => done(one.path) }))),
         back(done)]);
     if (place !== BACK)
-        await awaitStart(begin("seal", { what: exactPath(clip.path), text, place, name }, key));
+        await awaitStart(begin("seal", { what: exactPath(clip.path), upload, place, name }, key));
 }

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The director, who has only safelight.html, and the editor's first steps in Send a cut."""
+import email.message
 import pathlib
 import re
 
@@ -24,7 +25,12 @@ class Director(Person):
         self.contact.write_text(self.read("output"))
 
     def is_chosen_in(self, editor: Screens) -> None:
-        editor.choose("#card-file", [self.contact])
+        """The editor has saved her whole mail, with a long text before the attachment."""
+        mail, saved = email.message.EmailMessage(), self.contact.with_suffix(".eml")
+        mail.set_content("Here it is.\n" * 2000)
+        mail.add_attachment(self.contact.read_bytes(), "text", "plain", filename="contact.txt")
+        saved.write_bytes(bytes(mail))
+        editor.choose("#card-file", [saved])
         editor.at("compare")
         assert re.findall("[0-9]+", editor.text(".code")) == self.code
         editor.click("yes")

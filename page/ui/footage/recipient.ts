@@ -6,20 +6,13 @@ import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
 import { type Answer } from "../core/answers";
 import { actions, back, button, field, fileButton, form, submit, typed } from "../core/controls";
+import { UPLOAD_BYTES } from "../core/jobs";
 import { details } from "../core/messages";
 import { big, heading, sixNumbers, wrong } from "../core/parts";
 import { type Back, BACK, question, type View } from "../core/screen";
 import { say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Code } from "../people/answers";
-
-const CONTACT_BYTES = 16000; // A contact file may have a mail around it.
-
-async function contactText(file: File) {
-    const bytes = new Uint8Array(await file.slice(0, CONTACT_BYTES).arrayBuffer());
-    const wide = bytes[0] === 255 ? "utf-16le" : bytes[0] === 254 && "utf-16be";
-    return new TextDecoder(wide || "utf-8").decode(bytes).replace(/\0/g, "");
-}
 
 export function invalidContact(refused: Answer): Content {
     return [wrong(_("That is not a valid contact file. Ask them to send it again.")),
@@ -28,13 +21,13 @@ export function invalidContact(refused: Answer): Content {
 
 /** @param problem why the one before was refused */
 export function askContact(title: View, problem: View) {
-    return question<string | Back>("whose-card", (done) => form("whose-card",
-        () => done(typed("card")), heading(title()),
+    return question<Blob | Back>("whose-card", (done) => form("whose-card",
+        () => done(new Blob([typed("card")])), heading(title()),
         big(
             _("You need the contact file that this person made in safelight.html and sent to you.")),
         problem(),
         fileButton("card-file", _("Choose the contact file"),
-            ([file]) => contactText(file).then(done, () => done(""))),
+            ([file]) => done(file.slice(0, UPLOAD_BYTES))),
         field("card", _("Or paste its text"), { rows: 3, required: true, dir: "ltr" }),
         actions(submit(_("Continue")), back(done))));
 }

@@ -33,11 +33,11 @@ async function belongsToFilm(contact: AnswerOf<"show-contact">, key: Key) {
 
 async function chooseRecipient(key: Key) {
     for (let problem: View = () => ""; ;) {
-        const text = await askContact(() => _("Who is the cut for?"), problem);
-        if (text === BACK)
+        const upload = await askContact(() => _("Who is the cut for?"), problem);
+        if (upload === BACK)
             return BACK;
         moment();
-        const contact = await run("show-contact", { upload: new Blob([text]) });
+        const contact = await run("show-contact", { upload });
         if (contact.exit !== 0)
             problem = () => invalidContact(contact);
         else if (await belongsToFilm(contact, key))

@@ -14,7 +14,7 @@
 #include "home/home.h"
 #include "web/internal.h"
 
-#define TEXT_MAX 16384u /* size limit of {text}: a contact file or a reason */
+#define TEXT_MAX 16384u /* size limit of {text}, which is a reason */
 
 static const struct web_job JOBS[] = {
     /* Jobs on set. */
@@ -124,8 +124,10 @@ static const struct web_job JOBS[] = {
       { "restore", "--used-in={upload}", "--revoked{revoked?}", "--", "{disk}" } },
     { "try-seal",
       0,
-      { "hand-over", "--dry-run", "--to={text}", "--out={place}/{name}", "--", "{what}" } },
-    { "seal", WEB_SHARED, { "hand-over", "--to={text}", "--out={place}/{name}", "--", "{what}" } },
+      { "hand-over", "--dry-run", "--to={upload}", "--out={place}/{name}", "--", "{what}" } },
+    { "seal",
+      WEB_SHARED,
+      { "hand-over", "--to={upload}", "--out={place}/{name}", "--", "{what}" } },
     { "encrypt-cut",
       WEB_SHARED,
       { "encrypt", "--recipient={recipient}", "--output={place}/{name}", "--", "{item}" } },
