@@ -67,9 +67,9 @@ static size_t load(size_t sample, char text[TEXT_BYTES])
     return len;
 }
 
-static void cut__lists_its_media_in_any_encoding(void)
+static void cut__is_utf8_unless_it_names_its_encoding(void)
 {
-    static const char *const ENCODINGS[] = { "UTF-8", "UTF-16", "UTF-16BE", "WINDOWS-1252" };
+    static const char *const ENCODINGS[] = { "UTF-8", "UTF-16" };
     char text[TEXT_BYTES], saved[TEXT_BYTES];
 
     for (size_t i = 0; i < SAMPLE_COUNT; i++) {
@@ -84,6 +84,8 @@ static void cut__lists_its_media_in_any_encoding(void)
     }
     GIVES("<?xml version='1.0' encoding='windows-1251'?><mlt><chain resource='\xff.mov'/></mlt>",
           "Vя.mov||;mlt");
+    GIVES("1 AX V C 0 1 0 1\n*FROM CLIP NAME: \xe3.mov\n2 AX V C 0 1 0 1\n*FROM CLIP NAME: b.mov",
+          "V|" SL_CUT_UNREADABLE ".mov|;V|b.mov|;edl");
 }
 
 static void cut__may_have_a_byte_order_mark_and_carriage_returns(void)
@@ -182,7 +184,7 @@ static void cut__may_be_deep_up_to_the_limit_and_have_long_values(void)
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(cut__lists_its_media_in_any_encoding),
+        CASE(cut__is_utf8_unless_it_names_its_encoding),
         CASE(cut__may_have_a_byte_order_mark_and_carriage_returns),
         CASE(edl__pairs_each_reel_with_its_clip),
         CASE(kdenlive__finds_the_original_of_a_slowed_proxy_clip),

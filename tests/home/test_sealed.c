@@ -87,12 +87,32 @@ static void sealed__with_the_bytes_of_utf_16_opens_too(void)
     CHECK_EQ(opens(sl_buf_view(&new), "ab"), SL_OK); /* as its owner types it */
 }
 
+/* Without a byte order mark, the bytes unlock only what was encrypted with them. */
+static void sealed__names_an_encoding_that_nobody_can_type(void)
+{
+    static const uint8_t file[] = { 'a', 0, 'b', 0 };
+    const struct sl_view bytes = { file, sizeof file };
+    SL_AUTO_FREE(secret) *passphrase = NULL, *text = NULL;
+    SL_AUTO_CLEAR(buf) by_bytes = sl_buf_upto(4096);
+    SL_AUTO_CLEAR(buf) by_text = sl_buf_upto(4096);
+    struct sl_err err = { 0 };
+
+    CHECK_EQ(sl_secret_copy(bytes, &passphrase, NULL), SL_OK);
+    CHECK_EQ(sl_age_encrypt_with_passphrase(bytes, 4, view("keys"), &by_bytes, NULL), SL_OK);
+    CHECK_EQ(sl_age_encrypt_with_passphrase(view("ab"), 4, view("keys"), &by_text, NULL), SL_OK);
+    CHECK_EQ(sl_home_passphrase_decrypt(sl_buf_view(&by_text), passphrase, &text, &err),
+             SL_E_REFUSED);
+    CHECK(strstr(err.text, "as UTF-8") != NULL);
+    CHECK_EQ(sl_home_passphrase_decrypt(sl_buf_view(&by_bytes), passphrase, &text, NULL), SL_OK);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(sealed__opens_however_it_is_typed),
         CASE(sealed__before_opens_as_it_did),
         CASE(sealed__with_the_bytes_of_utf_16_opens_too),
+        CASE(sealed__names_an_encoding_that_nobody_can_type),
     };
 
     return sl_crypto_init(sl_os_real(), NULL) == SL_OK

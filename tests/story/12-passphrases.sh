@@ -3,6 +3,7 @@
 # Goal of this test: a passphrase comes from a file, a descriptor, a command, the environment or
 # the terminal, always the same way, and agrees with `age -p` both ways.
 . "$SL_SOURCE/tests/story/tap.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 head -c 70000 /dev/urandom >plain
 printf 'green apples\n' >lf
@@ -24,6 +25,22 @@ that "passphrase__from_one_line_of_a_descriptor" \
     sh -c '"$0" decrypt --passphrase-fd 7 sealed 7<two | cmp - plain' "$SAFELIGHT"
 that "passphrase__from_standard_input" \
     sh -c '"$0" decrypt --passphrase-fd 0 sealed <lf | cmp - plain' "$SAFELIGHT"
+{ printf '\357\273\277' && cat bare; } >marked
+iconv -t UTF-16 bare >notepad
+iconv -t UTF-16 crlf >powershell
+iconv -t UTF-16LE bare >unmarked
+printf '\351t\351 vert' >latin
+that "passphrase__may_have_a_byte_order_mark" opens --passphrase-file marked
+that "  or_be_in_utf16" opens --passphrase-file notepad
+that "  also_from_a_descriptor" opens --passphrase-fd 7 7<powershell
+"$SAFELIGHT" encrypt -p --passphrase-file notepad -o sealed-by-notepad plain
+that "  and_when_it_is_new" "$SAFELIGHT" decrypt --passphrase-file bare -o back sealed-by-notepad
+for file in unmarked latin; do
+    that "passphrase__names_the_encoding_of_$file" \
+        yields 5 "said('not-utf8')" "$SAFELIGHT" decrypt --passphrase-file $file -o x sealed
+    that "  and_is_not_set" \
+        yields 2 "said('not-utf8')" "$SAFELIGHT" encrypt -p --passphrase-file $file -o x plain
+done
 that "passphrase__from_a_command" opens --passphrase-command 'cat lf'
 that "passphrase__from_a_file_that_the_environment_names" \
     env SAFELIGHT_PASSPHRASE_FILE=lf sh -c '"$0" decrypt sealed | cmp - plain' "$SAFELIGHT"

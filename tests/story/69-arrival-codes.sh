@@ -127,15 +127,18 @@ that "  or_have_the_message_attached" mailed attached.eml
 that "  or_be_followed_by_a_sentence" mailed signed.eml
 { seq -f 'line %g of a long greeting' 9 && echo "$lines" && seq -f 'line %g of the rest' 9; } |
     part text/plain base64 | tail -n +2 >long.eml
+damaged() { yields 2 "said('file-damaged')" two send --arrived "$1"; }
+that "  or_be_long" mailed long.eml
 sed '5s/./*/' long.eml >damaged.eml
-that "a_damaged_mail__is_read_where_it_is_intact" mailed damaged.eml
+that "a_damaged_mail__is_refused" damaged damaged.eml
 sed '5s/.//' long.eml >shortened.eml
-that "  also_after_a_lost_character" mailed shortened.eml
+that "  also_after_a_lost_character" damaged shortened.eml
 { head -c -41 long.eml && printf '\n[message clipped]\n'; } >cut.eml
-that "  or_before_a_cut" mailed cut.eml
-echo "$other code $other_code" | part text/plain base64 | sed '1d; 5s/./*/9' >spoilt.eml
-that "  but_not_in_the_damaged_line" \
-    yields 2 "said('arrival-code-missing')" two send --arrived spoilt.eml
+that "  or_a_cut" damaged cut.eml
+{ cat base64.eml && echo "$lines" | iconv -t UTF-16LE | part text/plain base64; } |
+    sed '1i--b' | multipart mixed >unmarked.eml
+that "an_attachment_in_unmarked_utf16__is_refused" \
+    yields 2 "said('not-utf8')" two send --arrived unmarked.eml
 printf '\377\330\0\0\0\0\0\0' | part image/jpeg base64 | tail -n +2 >picture.eml
 that "a_mail_without_text__is_refused" \
     yields 2 "said('arrival-code-missing')" two send --arrived picture.eml

@@ -4,6 +4,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 clips=M4ROOT/CLIP
 # Every card has the same paths, sizes and times, so only the content distinguishes them.
@@ -64,6 +65,14 @@ printf 'TITLE: cut\n001  AX V C 00:00:00:00 00:00:01:00 01:00:00:00 01:00:01:00\
     '* FROM CLIP NAME: C0001.MP4' >cut.edl
 that "a_cut__gets_its_originals" as admin restore camera --used-in cut.edl cut
 that "  beside_their_own_proxy" has_both three cut/A001
+{ cat cut.edl && printf '002  AX V C 00:00:00:00 00:00:01:00 01:00:01:00 01:00:02:00\n%s\n' \
+    '* FROM CLIP NAME: سلام.MP4'; } | iconv -f UTF-8 -t WINDOWS-1256 >persian.edl
+that "a_cut_in_windows_1256__is_named" yields 3 "said('cut-not-utf8')" \
+    as admin restore camera --used-in persian.edl persian
+that "  and_its_other_clips_come" test -n "$(find persian -name C0001.MP4)"
+iconv -t UTF-16BE cut.edl >unmarked.edl
+that "a_cut_in_unmarked_utf16__is_refused" yields 2 "said('not-utf8')" \
+    as admin restore camera --used-in unmarked.edl unmarked
 that "later_proxies__follow" as admin restore --proxies camera cut
 that "  their_originals" has_both two cut/A001~2
 that "  into_any_folder" has_both one cut/A001~3

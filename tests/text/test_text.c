@@ -41,8 +41,6 @@ static void saved__says_the_same_in_each_form(void)
                          "\x31\x06\x27\x06\x32\x06\n\0"),
         FORM("UTF-16BE", "\xfe\xff\0u\0s\0e\0r\0=\0f\0i\0l\0m\0\n\0w\0o\0r\0d\0="
                          "\x06\x31\x06\x27\x06\x32\0\n"),
-        FORM("UTF-16LE without a mark", "u\0s\0e\0r\0=\0f\0i\0l\0m\0\n\0w\0o\0r\0d\0=\0"
-                                        "\x31\x06\x27\x06\x32\x06\n\0"),
 #undef FORM
     };
 
@@ -126,6 +124,22 @@ static void saved__names_the_line_that_is_no_text(void)
         struct sl_view file = { (const uint8_t *)bad[i].bytes, bad[i].len };
         CHECK_EQ(sl_text_normalise(file, &have, &err), SL_E_USAGE);
         CHECK(strstr(err.text, bad[i].line) != NULL);
+    }
+}
+
+static void utf16__is_refused_without_its_mark(void)
+{
+    static const uint8_t text[] = { 0, 'k', 0, '=', 0, 'v', 0 };
+
+    for (size_t is_little_endian = 0; is_little_endian < 2; is_little_endian++) {
+        const struct sl_view file = { text + is_little_endian, 6 };
+        SL_AUTO_CLEAR(buf) have = sl_buf_upto(64);
+        struct sl_text_removed_chars removed;
+        struct sl_err err = { 0 };
+        CHECK_EQ(sl_text_normalise(file, &have, &err), SL_E_USAGE);
+        CHECK(strstr(err.text, "byte order mark") != NULL);
+        CHECK_EQ(sl_text_normalise_prose(file, &have, &removed, NULL), SL_E_USAGE);
+        CHECK_EQ(sl_text_convert_if_utf16(file, &have, NULL), SL_E_USAGE);
     }
 }
 
@@ -322,6 +336,7 @@ int main(void)
         CASE(utf8__is_all_that_changes_of_a_signed_text),
         CASE(saved__keeps_pairs_and_grows_by_half_at_most),
         CASE(saved__names_the_line_that_is_no_text),
+        CASE(utf16__is_refused_without_its_mark),
         CASE(saved__keeps_a_comment_in_another_encoding),
         CASE(letter__is_bare_whatever_stands_around),
         CASE(name__has_one_spelling),

@@ -56,6 +56,8 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("No clip of this film was found in the edit file. Export the timeline as XML or EDL.")],
     "cut-scanned": () =>
         [_("Clips may be missed in this kind of edit file. Export the timeline as XML or EDL.")],
+    "cut-not-utf8": () =>
+        [_("Some names in the edit file cannot be read, so their clips may be missed. Save the file again as UTF-8.")],
     "clips-missing": () =>
         [_("Some clips of the edit were not found. Check whether they were renamed.")],
     "clips-doubtful": () =>

@@ -79,6 +79,7 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("This file or its attachment is rich text (RTF, Word, Pages). Open it, save it as plain text (.txt), and use that file. In TextEdit, first choose Format, then Make Plain Text.")],
     "archive": () =>
         [_("This file or its attachment is a zip or similar archive. Extract it, and use the file inside.")],
+    "not-utf8": () => [_("The encoding of this text cannot be read. Save the file again as UTF-8.")],
     "file-damaged": () =>
         [_("The file is damaged or incomplete. Use another copy, or ask for it again as an attachment.")],
     "file-for-other": () =>

@@ -196,7 +196,7 @@ static sl_rc scan_mail(void *ctx, struct sl_view mail, struct sl_err *err)
     SL_AUTO_CLEAR(buf) utf8 = sl_buf_upto(SL_TEXT_OUTPUT_MAX(mail.len));
     const struct search *search = ctx;
 
-    if (!search->scanner.binary_only && text_make_decoder(mail).encoding != TEXT_UTF8) {
+    if (!search->scanner.binary_only && sl_text_is_utf16(mail)) {
         SL_TRY(text_copy_as_utf8(mail, &utf8, err));
         mail = sl_buf_view(&utf8);
     }

@@ -1,39 +1,43 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Detects whether a file is UTF-8 or UTF-16, and decodes it into code points.
+ * Decodes a file into code points: as UTF-16 if it has that byte order mark, otherwise as UTF-8.
  */
+#include <ctype.h>
 #include <utf8proc.h>
 
+#include "base/fields.h"
 #include "base/message.h"
-#include "crypto/secret.h"
 #include "text/internal.h"
-
-#define SAMPLE_BYTES 512u
-
-/* UTF-16 is recognised by its byte order mark. Without one, it is recognised by its ASCII
- * characters: every other byte is zero in at least half of the text. No other text has zero bytes,
- * and a binary key or certificate has fewer. */
-static enum text_encoding detect_encoding(struct sl_view file)
-{
-    size_t zeroes[2] = { 0 }, sample_len = file.len < SAMPLE_BYTES ? file.len : SAMPLE_BYTES;
-
-    if (file.len >= 2 && file.at[0] == 0xff && file.at[1] == 0xfe)
-        return TEXT_UTF16_LE;
-    if (file.len >= 2 && file.at[0] == 0xfe && file.at[1] == 0xff)
-        return TEXT_UTF16_BE;
-    if (file.len % 2 != 0)
-        return TEXT_UTF8;
-    for (size_t i = 0; i < sample_len; i++)
-        zeroes[i % 2] += file.at[i] == 0;
-    size_t sum = zeroes[0] + zeroes[1];
-    if (sum == 0 || 4 * sum < sample_len || (zeroes[0] > 0 && zeroes[1] > 0))
-        return TEXT_UTF8;
-    return zeroes[1] > 0 ? TEXT_UTF16_LE : TEXT_UTF16_BE;
-}
+#include "text/text.h"
 
 struct text_decoder text_make_decoder(struct sl_view file)
 {
-    return (struct text_decoder){ detect_encoding(file), sl_cur_over(file) };
+    const enum text_encoding encoding = sl_field_has_prefix(file, "\xff\xfe")   ? TEXT_UTF16_LE
+                                        : sl_field_has_prefix(file, "\xfe\xff") ? TEXT_UTF16_BE
+                                                                                : TEXT_UTF8;
+
+    return (struct text_decoder){ encoding, sl_cur_over(file) };
+}
+
+bool sl_text_is_utf16(struct sl_view file)
+{
+    return text_make_decoder(file).encoding != TEXT_UTF8;
+}
+
+static bool is_ascii_text(uint8_t byte)
+{
+    return byte < 0x80 && (isprint(byte) || isspace(byte));
+}
+
+sl_rc sl_text_refuse_unmarked_utf16(struct sl_view file, struct sl_err *err)
+{
+    for (size_t i = 0; i < 2 && file.len >= 4; i++)
+        if (file.at[i] == 0 && file.at[i + 2] == 0 && is_ascii_text(file.at[1 - i]) &&
+            is_ascii_text(file.at[3 - i]))
+            return sl_fail_as(err, SL_E_USAGE, SL_TAG("not-utf8"),
+                              _("the text is in UTF-16 without a byte order mark\n"
+                                "  save the file again as UTF-8"));
+    return SL_OK;
 }
 
 static uint32_t read_utf16_unit(struct text_decoder *decoder)

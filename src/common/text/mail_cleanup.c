@@ -58,7 +58,12 @@ static sl_rc append_part_without_mail_formatting(void *ctx, struct sl_view part,
 
 sl_rc sl_text_strip_mail_formatting(struct sl_view message, struct sl_buf *ret, struct sl_err *err)
 {
-    struct strip_state state = { message.len, ret };
+    SL_AUTO_CLEAR(buf) utf8 = sl_buf_upto(SL_TEXT_OUTPUT_MAX(message.len));
 
+    if (sl_text_is_utf16(message)) {
+        SL_TRY(text_copy_as_utf8(message, &utf8, err));
+        message = sl_buf_view(&utf8);
+    }
+    struct strip_state state = { message.len, ret };
     return sl_text_for_each_mail_part(message, append_part_without_mail_formatting, &state, err);
 }

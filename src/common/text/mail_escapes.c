@@ -13,8 +13,9 @@
 #include "base/own.h"
 #include "text/internal.h"
 
-#define TAG_BYTES_MAX 2000u
-#define ENTITY_MAX    10u
+#define TAG_BYTES_MAX  2000u
+#define ENTITY_MAX     10u
+#define CODE_POINT_MAX 0x10ffffu
 
 bool text_is_base64_char(uint32_t c)
 {
@@ -63,21 +64,45 @@ static size_t html_tag_length(struct sl_view in)
     return 1;
 }
 
-/* Decodes an entity such as "&#43;", "&#x2F;" or "&nbsp;", and returns its length. */
-static size_t decode_html_entity(struct sl_view in, uint32_t *ret)
+size_t text_decode_entity(struct sl_view in, uint32_t *ret)
 {
+    static const struct {
+        const char *name;
+        uint8_t point;
+    } NAMED[] = { { "amp", '&' },   { "lt", '<' },   { "gt", '>' },  { "quot", '"' },
+                  { "apos", '\'' }, { "plus", '+' }, { "sol", '/' }, { "nbsp", 0xa0 } };
     const uint8_t *end = memchr(in.at, ';', in.len < ENTITY_MAX ? in.len : ENTITY_MAX);
+    uint64_t point = 0;
 
     if (end == NULL)
         return 1;
     struct sl_view name = { in.at + 1, (size_t)(end - in.at) - 1 };
+    for (size_t i = 0; i < sizeof NAMED / sizeof *NAMED; i++)
+        point = sl_view_is(name, NAMED[i].name) ? NAMED[i].point : point;
     if (sl_field_skip_prefix(&name, "#x") || sl_field_skip_prefix(&name, "#X"))
-        *ret = parse_hex_at(name, 0, name.len);
+        point = parse_hex_at(name, 0, name.len);
     else if (sl_field_skip_prefix(&name, "#"))
-        *ret = (uint32_t)sl_view_number(name);
-    else
-        *ret = sl_view_is(name, "plus") ? '+' : sl_view_is(name, "sol") ? '/' : TEXT_NO_BYTE;
+        point = sl_view_number(name);
+    *ret = point <= CODE_POINT_MAX ? (uint32_t)point : 0;
     return (size_t)(end - in.at) + 1;
+}
+
+static uint32_t parse_json_unit(struct sl_view in, size_t offset)
+{
+    return in.len >= offset + 6 && memcmp(in.at + offset, "\\u", 2) == 0
+               ? parse_hex_at(in, offset + 2, 4)
+               : UINT32_MAX;
+}
+
+size_t text_decode_json_escape(struct sl_view in, uint32_t *ret)
+{
+    const uint32_t first = parse_json_unit(in, 0), second = parse_json_unit(in, 6);
+    const bool is_pair = first >= 0xd800 && first < 0xdc00 && second >= 0xdc00 && second < 0xe000;
+
+    if (first == UINT32_MAX)
+        return 1;
+    *ret = is_pair ? 0x10000 + ((first - 0xd800) << 10) + (second - 0xdc00) : first;
+    return is_pair ? 12 : 6;
 }
 
 size_t text_unescape_html(struct sl_view in, uint32_t *ret)
@@ -87,8 +112,8 @@ size_t text_unescape_html(struct sl_view in, uint32_t *ret)
     *ret = tag_len > 1 ? TEXT_NO_BYTE : in.at[0];
     if (in.at[0] != '&')
         return tag_len;
-    const size_t len = decode_html_entity(in, ret);
-    *ret = *ret < 0x80 ? *ret : TEXT_NO_BYTE;
+    const size_t len = text_decode_entity(in, ret);
+    *ret = *ret > 0 && *ret < 0x80 ? *ret : TEXT_NO_BYTE;
     return len;
 }
 
@@ -114,17 +139,15 @@ sl_rc text_convert_html(struct sl_buf *html, struct sl_err *err)
     *html = sl_buf_upto(source.len);
     for (size_t offset = 0, len; offset < source.len; offset += len) {
         const struct sl_view in = text_view_from(sl_buf_view(&source), offset);
-        uint32_t point = TEXT_NO_BYTE;
+        uint32_t point = 0;
         len = in.at[0] == '<'   ? html_tag_length(in)
-              : in.at[0] == '&' ? decode_html_entity(in, &point)
+              : in.at[0] == '&' ? text_decode_entity(in, &point)
                                 : 1;
         if (len == 1)
             SL_TRY(sl_buf_put(html, (struct sl_view){ in.at, 1 }, err));
         else if (in.at[0] == '<' && is_line_breaking_tag(in))
             SL_TRY(text_append_utf8('\n', html, err));
-        else if (sl_field_has_prefix(in, "&nbsp;"))
-            SL_TRY(text_append_utf8(' ', html, err));
-        else if (point != TEXT_NO_BYTE && point > 0 && point < 0xd800)
+        else if (point > 0 && point < 0xd800)
             SL_TRY(text_append_utf8(point, html, err));
     }
     return SL_OK;
@@ -133,11 +156,11 @@ sl_rc text_convert_html(struct sl_buf *html, struct sl_err *err)
 size_t text_unescape_chat(struct sl_view in, uint32_t *ret)
 {
     const uint8_t escaped = in.len > 1 && in.at[0] == '\\' ? in.at[1] : 0;
-    const uint32_t point = escaped == 'u' ? parse_hex_at(in, 2, 4) : UINT32_MAX;
+    const size_t len = escaped == 'u' ? text_decode_json_escape(in, ret) : 1;
 
-    if (point != UINT32_MAX) {
-        *ret = point < 0x80 ? point : ' ';
-        return 6;
+    if (len > 1) {
+        *ret = *ret < 0x80 ? *ret : ' ';
+        return len;
     }
     if (escaped != 'n' && escaped != 'r' && escaped != 't' && escaped != '/')
         return text_unescape_html(in, ret);

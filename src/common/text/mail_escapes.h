@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Undoes the escapes of mail and HTML, for the files of the text module that search saved mail.
+ * Undoes the escapes of mail, HTML, XML and JSON, for the files of the text module.
  */
 #pragma once
 
@@ -21,6 +21,11 @@ bool text_contains(struct sl_view in, const char *text);
 /* Like sl_text_for_each_mail_part(), but skips no part, and leaves HTML as it is. */
 sl_rc text_for_each_raw_mail_part(struct sl_view file, sl_text_part_fn *visit, void *ctx,
                                   struct sl_err *err);
+
+/* These decode the escape at the start of `in` into a code point, and return its length. If there
+ * is none, they return 1 and leave *ret unchanged. An unknown entity gives 0. */
+size_t text_decode_entity(struct sl_view in, uint32_t *ret);      /* "&#233;", "&#xE9;", "&amp;" */
+size_t text_decode_json_escape(struct sl_view in, uint32_t *ret); /* also a surrogate pair */
 
 /* Reads one character or escape at the start of `in`, and returns its length. *ret is the byte that
  * it means, or TEXT_NO_BYTE. */

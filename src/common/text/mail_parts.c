@@ -8,6 +8,7 @@
 
 #include "base/base64.h"
 #include "base/fields.h"
+#include "base/message.h"
 #include "text/mail_escapes.h"
 #include "text/text.h"
 
@@ -162,55 +163,22 @@ static bool is_end_of_base64(const struct mime_parser *parser, struct sl_view re
            (line.len == 0 || (count_leading_base64(line) < WORD_MAX && text_contains(line, " ")));
 }
 
-/* Appends the bytes of one line. With *is_after_gap, it first skips up to the next `separator`. */
-static sl_rc append_base64_line(struct sl_view base64, uint8_t separator, bool *is_after_gap,
-                                struct sl_buf *part, struct sl_err *err)
+/* Decodes all of a part or fails, because the reader would not notice a missing line. */
+static sl_rc decode_whole_base64(const struct mime_parser *parser, struct sl_view *rest,
+                                 struct sl_buf *part, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(base64.len);
-    size_t len = 0, from = 0;
+    SL_AUTO_CLEAR(buf) base64 = sl_buf_upto(rest->len);
 
-    SL_TRY(sl_buf_put(&bytes, base64, err));
-    if (base64.len < 2 ||
-        (!sl_base64_decode(base64, bytes.at, &len) &&
-         !sl_base64_decode((struct sl_view){ base64.at, base64.len / 4 * 4 }, bytes.at, &len)))
+    while (!is_end_of_base64(parser, *rest) &&
+           (base64.len == 0 || base64.at[base64.len - 1] != '='))
+        SL_TRY(sl_buf_put(&base64, sl_view_until(rest, '\n'), err));
+    SL_TRY(sl_buf_put(part, sl_buf_view(&base64), err)); /* This only reserves space. */
+    if (count_leading_base64(*rest) < BASE64_LINE_MIN &&
+        sl_base64_decode_padded(sl_buf_view(&base64), part->at, base64.len, &part->len))
         return SL_OK;
-    while (*is_after_gap && from < len)
-        *is_after_gap = bytes.at[from++] != separator;
-    return sl_buf_put(part, (struct sl_view){ bytes.at + from, len - from }, err);
-}
-
-/* Each line of Base64 is decoded alone, so damage spoils no other. The lines of text that touch
- * the damage are left out, because half of a number is another number. */
-static sl_rc decode_intact_lines(const struct mime_parser *parser, struct sl_view *rest,
-                                 uint8_t separator, struct sl_buf *part, struct sl_err *err)
-{
-    bool is_after_gap = false;
-
-    while (!is_end_of_base64(parser, *rest)) {
-        const struct sl_view line = sl_view_until(rest, '\n');
-        const size_t count = count_leading_base64(line);
-        const bool is_padded = count % 4 >= 2 && count < line.len && line.at[count] == '=' &&
-                               count_leading_base64(*rest) < BASE64_LINE_MIN;
-        const bool is_intact = is_padded || (count == line.len && count % 4 == 0);
-        /* A line that has lost a character somewhere is of no use, unless it was cut off. */
-        if (is_intact || count < line.len || is_end_of_base64(parser, *rest))
-            SL_TRY(append_base64_line((struct sl_view){ line.at, count }, separator, &is_after_gap,
-                                      part, err));
-        if (is_padded)
-            break;
-        is_after_gap |= !is_intact;
-        while (!is_intact && part->len > 0 && part->at[part->len - 1] != separator)
-            part->len--;
-    }
-    return SL_OK;
-}
-
-/* Some programs wrap Base64 in the middle of a group of four characters. */
-static bool has_whole_groups_per_line(struct sl_view body)
-{
-    const size_t first = sl_view_until(&body, '\n').len;
-
-    return first % 4 == 0 || sl_view_until(&body, '\n').len != first;
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-damaged"),
+                      _("a part of the mail is damaged: its Base64 is incomplete or altered\n"
+                        "  save the mail again, or ask the sender to send it again"));
 }
 
 /* NOLINTBEGIN(misc-no-recursion): DEPTH_MAX limits it */
@@ -225,8 +193,8 @@ static sl_rc visit_part(struct mime_parser *parser, struct sl_view *rest, struct
                                  .purpose = parser->purpose };
     const struct mime_headers headers = parse_mime_headers(parser, rest);
 
-    if (headers.base64 && parser->purpose == FOR_READING && has_whole_groups_per_line(*rest))
-        SL_TRY(decode_intact_lines(parser, rest, headers.html ? '>' : '\n', &part, err));
+    if (headers.base64 && parser->purpose == FOR_READING)
+        SL_TRY(decode_whole_base64(parser, rest, &part, err));
     else if (headers.base64)
         SL_TRY(text_decode_base64_lines(rest, &part, err));
     else if (!headers.container)
@@ -283,8 +251,9 @@ static sl_rc append_if_text(void *ctx, struct sl_view part, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(part.len));
     struct sl_err cause = { 0 };
-    const sl_rc rc = sl_text_normalise(part, &text, &cause);
 
+    SL_TRY(sl_text_refuse_unmarked_utf16(part, err));
+    const sl_rc rc = sl_text_normalise(part, &text, &cause);
     if (rc != SL_OK) /* SL_E_USAGE means a picture or another binary attachment. */
         return rc == SL_E_USAGE ? SL_OK : sl_fail_from(err, rc, &cause);
     SL_TRY(sl_buf_put(ctx, sl_buf_view(&text), err));

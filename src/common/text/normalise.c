@@ -41,6 +41,7 @@ sl_rc sl_text_normalise(struct sl_view file, struct sl_buf *ret, struct sl_err *
     struct normaliser state = { .out = ret, .trimmed_len = ret->len };
     uint32_t point = 0;
 
+    SL_TRY(sl_text_refuse_unmarked_utf16(file, err));
     while (decoder.in.left > 0) {
         struct sl_view byte = { decoder.in.at, 1 };
         if (text_next_code_point(&decoder, &point)) {
@@ -68,6 +69,7 @@ sl_rc sl_text_convert_if_utf16(struct sl_view file, struct sl_buf *ret, struct s
     size_t start_len = ret->len;
     uint32_t point = 0;
 
+    SL_TRY(sl_text_refuse_unmarked_utf16(file, err));
     while (decoder.encoding != TEXT_UTF8 && decoder.in.left > 0) {
         if (!text_next_code_point(&decoder, &point)) {
             ret->len = start_len;

@@ -8,7 +8,9 @@
 #include <utf8proc.h>
 
 #include "base/confusables.h"
+#include "base/fields.h"
 #include "base/message.h"
+#include "base/utf8.h"
 #include "text/generated_passphrase.h"
 #include "text/internal.h"
 #include "text/text.h"
@@ -73,6 +75,28 @@ static sl_rc copy_respelled(struct sl_view text, struct sl_secret **ret, struct 
     return rc;
 }
 
+sl_rc sl_text_decode_passphrase(const struct sl_secret *saved, struct sl_secret **ret,
+                                struct sl_err *err)
+{
+    const struct sl_view in = sl_secret_expose(saved);
+    const size_t capacity = SL_TEXT_OUTPUT_MAX(in.len);
+    SL_AUTO_FREE(secret) *buffer = NULL;
+
+    SL_TRY(sl_secret_new_zeroed(capacity, &buffer, err));
+    struct sl_buf utf8 = { .at = sl_secret_fill(buffer), .cap = capacity, .limit = capacity };
+    SL_TRY(sl_text_convert_if_utf16(in, &utf8, err));
+    struct sl_view text = sl_buf_view(&utf8);
+    (void)sl_field_skip_prefix(&text, "\xef\xbb\xbf");
+    if (text.len == 0)
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-needed"),
+                          _("the passphrase contains only spaces"));
+    if (!sl_utf8_is_valid(text) || memchr(text.at, '\0', text.len) != NULL)
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("not-utf8"),
+                          _("the passphrase is neither UTF-8 nor UTF-16 with a byte order mark\n"
+                            "  save the file again as UTF-8"));
+    return sl_secret_copy(text, ret, err);
+}
+
 sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_form form,
                                    struct sl_secret **ret, struct sl_err *err)
 {
@@ -85,7 +109,7 @@ sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_f
 
     if (form == SL_TEXT_FORM_TYPED)
         return sl_secret_copy(in, ret, err);
-    if (form != SL_TEXT_FORM_DECOMPOSED && text_make_decoder(in).encoding != TEXT_UTF8) {
+    if (form != SL_TEXT_FORM_DECOMPOSED && sl_text_is_utf16(in)) {
         SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(in.len), &text, err));
         struct sl_buf utf8 = { .at = sl_secret_fill(text),
                                .cap = SL_TEXT_OUTPUT_MAX(in.len),

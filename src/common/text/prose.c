@@ -71,6 +71,7 @@ sl_rc sl_text_normalise_prose(struct sl_view file, struct sl_buf *ret,
     uint32_t point = 0;
 
     *removed = (struct sl_text_removed_chars){ 0 };
+    SL_TRY(sl_text_refuse_unmarked_utf16(file, err));
     while (decoder.in.left > 0) {
         if (!text_next_code_point(&decoder, &point))
             return sl_fail(err, SL_E_USAGE,

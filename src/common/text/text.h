@@ -13,9 +13,15 @@
 /* Maximum output for a file of `bytes` bytes: UTF-16 can grow by half. */
 #define SL_TEXT_OUTPUT_MAX(bytes) ((size_t)(bytes) + (size_t)(bytes) / 2u)
 
+/* Returns whether the file begins with a byte order mark of UTF-16. Others are read as UTF-8. */
+bool sl_text_is_utf16(struct sl_view file);
+/* Returns SL_E_USAGE, with a message that names the cause, if the file begins with two ASCII
+ * characters in UTF-16 and so has no byte order mark. */
+sl_rc sl_text_refuse_unmarked_utf16(struct sl_view file, struct sl_err *err);
+
 /* Appends the text of a saved file to *ret in UTF-8. Removes byte order marks, bidi marks and
  * trailing spaces, converts wide and non-breaking spaces to plain ones, and ends lines with LF.
- * UTF-16 is detected by its byte order mark or its zero bytes. Bytes in another encoding are copied
+ * UTF-16 needs its byte order mark. Bytes in another encoding are copied
  * unchanged, because they may be in a comment. Input that is not text (a NUL, half a UTF-16
  * character) gives SL_E_USAGE with the line number. A buffer that must not be reallocated (guarded
  * memory) needs SL_TEXT_OUTPUT_MAX() of the file's size. */
@@ -34,7 +40,8 @@ sl_rc sl_text_normalise_prose(struct sl_view file, struct sl_buf *ret,
                               struct sl_text_removed_chars *removed, struct sl_err *err);
 
 /* Appends the file in UTF-8 with no other change, not even to white space, as signed texts require.
- * Input that is not entirely valid UTF-16 is copied unchanged. */
+ * Input that is not entirely valid UTF-16 is copied unchanged, unless
+ * sl_text_refuse_unmarked_utf16() refuses it. */
 sl_rc sl_text_convert_if_utf16(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
 /* Appends a message without anything that email programs and messengers add: spaces, line ends,
@@ -51,8 +58,8 @@ typedef sl_rc sl_text_part_fn(void *ctx, struct sl_view bytes, struct sl_err *er
 sl_rc sl_text_for_each_mail_part(struct sl_view file, sl_text_part_fn *visit, void *ctx,
                                  struct sl_err *err);
 /* Appends what a person reads in a saved mail, as sl_text_normalise() does: each part that is text,
- * decoded, without HTML markup, and with a final LF. A part with damaged Base64 is left out whole.
- * Any other file is one part. */
+ * decoded, without HTML markup, and with a final LF. Any other file is one part.
+ * Returns SL_E_USAGE if a part has damaged Base64. */
 sl_rc sl_text_read_message(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 /* Returns whether these bytes begin like an age file without armor. */
 bool sl_text_is_binary_age_file(struct sl_view file);
@@ -103,6 +110,11 @@ sl_rc sl_text_for_each_word_in_name(struct sl_view name, sl_text_word_fn *visit,
 typedef sl_rc sl_text_variant_fn(void *ctx, struct sl_view bytes, struct sl_err *err);
 sl_rc sl_text_for_each_variant(struct sl_view word, sl_text_variant_fn *visit, void *ctx,
                                struct sl_err *err);
+
+/* Copies a passphrase from a file as it would be typed: in UTF-8, without a byte order mark.
+ * Returns SL_E_USAGE unless it is UTF-8, or UTF-16 with that mark. The caller owns *ret. */
+sl_rc sl_text_decode_passphrase(const struct sl_secret *saved, struct sl_secret **ret,
+                                struct sl_err *err);
 
 /* The forms that a passphrase may have had when something was encrypted with it. */
 enum sl_text_form {

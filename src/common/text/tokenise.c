@@ -10,6 +10,7 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "text/internal.h"
+#include "text/mail_escapes.h"
 #include "text/text.h"
 
 struct tokeniser {
@@ -26,65 +27,6 @@ struct tokeniser {
 
 /* ---- decoding escapes ---- */
 
-/* Consumes one of XML's five predefined entities. Returns false if *rest starts with none of
- * them. */
-static bool decode_named_entity(struct sl_view *rest, uint8_t *ret)
-{
-    static const struct {
-        const char *entity;
-        uint8_t character;
-    } entities[] = {
-        { "&amp;", '&' }, { "&lt;", '<' }, { "&gt;", '>' }, { "&quot;", '"' }, { "&apos;", '\'' },
-    };
-
-    for (size_t i = 0; i < sizeof entities / sizeof *entities; i++) {
-        size_t len = strlen(entities[i].entity);
-        if (rest->len < len || memcmp(rest->at, entities[i].entity, len) != 0)
-            continue;
-        *rest = (struct sl_view){ rest->at + len, rest->len - len };
-        *ret = entities[i].character;
-        return true;
-    }
-    return false;
-}
-
-/* Returns the value of an escape such as "\u00e9" at `offset`, or 0 if there is none. */
-static uint32_t parse_json_utf16_unit(struct sl_view text, size_t offset)
-{
-    uint8_t unit[2];
-
-    if (text.len < offset + 6 || memcmp(text.at + offset, "\\u", 2) != 0 ||
-        !sl_hex_decode_any_case((struct sl_view){ text.at + offset + 2, 4 }, unit, 2))
-        return 0;
-    return (uint32_t)unit[0] << 8 | unit[1];
-}
-
-static size_t decode_json_escape(struct sl_view text, uint32_t *ret)
-{
-    const uint32_t first = parse_json_utf16_unit(text, 0), second = parse_json_utf16_unit(text, 6);
-    const bool pair = first >= 0xd800 && first < 0xdc00 && second >= 0xdc00 && second < 0xe000;
-
-    *ret = pair ? 0x10000 + ((first - 0xd800) << 10) + (second - 0xdc00) : first;
-    return pair ? 12 : 6;
-}
-
-/* Decodes an entity such as "&#233;" or "&#xE9;". Returns its length, or 0 if it is invalid. */
-static size_t decode_numeric_entity(struct sl_view text, uint32_t *ret)
-{
-    if (text.len < 4 || text.at[1] != '#')
-        return 0;
-    const uint32_t base = text.at[2] == 'x' ? 16 : 10;
-    *ret = 0;
-    for (size_t i = base == 16 ? 3 : 2; i < text.len && i < sizeof "&#x10FFFF"; i++) {
-        const uint8_t pair[2] = { '0', text.at[i] };
-        uint8_t digit = 0;
-        if (!sl_hex_decode_any_case((struct sl_view){ pair, 2 }, &digit, 1) || digit >= base)
-            return text.at[i] == ';' ? i + 1 : 0;
-        *ret = *ret * base + digit;
-    }
-    return 0;
-}
-
 /* Decodes an escaped character to UTF-8, and returns its length; 0 if there is none. */
 static size_t decode_unicode_escape(struct sl_view *rest, uint8_t ret[4])
 {
@@ -96,11 +38,11 @@ static size_t decode_unicode_escape(struct sl_view *rest, uint8_t ret[4])
         point = '\\';
         len = 2;
     } else if (*rest->at == '\\') {
-        len = decode_json_escape(*rest, &point);
+        len = text_decode_json_escape(*rest, &point);
     } else if (*rest->at == '&') {
-        len = decode_numeric_entity(*rest, &point);
+        len = text_decode_entity(*rest, &point);
     }
-    if (len == 0 || point < ' ' || !utf8proc_codepoint_valid((utf8proc_int32_t)point))
+    if (point < ' ' || !utf8proc_codepoint_valid((utf8proc_int32_t)point))
         return 0;
     *rest = (struct sl_view){ rest->at + len, rest->len - len };
     return (size_t)utf8proc_encode_char((utf8proc_int32_t)point, ret);
@@ -114,14 +56,12 @@ static bool is_frame_number_format(struct sl_view text)
            text.at[3] == 'd';
 }
 
-/* Reads the next byte. Returns true if it was escaped (as in "&quot;" or "%22"), because an escaped
+/* Reads the next byte. Returns true if it was escaped (as in "%22"), because an escaped
  * byte never ends a value. */
 static bool next_unescaped_byte(struct sl_view *rest, uint8_t *ret)
 {
     const uint8_t *at = rest->at;
 
-    if (*at == '&' && decode_named_entity(rest, ret))
-        return true;
     bool was_escaped = *at == '%' && rest->len > 2 && !is_frame_number_format(*rest) &&
                        sl_hex_decode_any_case((struct sl_view){ at + 1, 2 }, ret, 1);
     size_t len = was_escaped ? 3 : 1;
@@ -268,7 +208,7 @@ sl_rc sl_text_for_each_word(struct sl_view file, sl_text_word_fn *visit, void *c
 {
     SL_AUTO_CLEAR(buf) utf8 = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
 
-    if (text_make_decoder(file).encoding == TEXT_UTF8)
+    if (!sl_text_is_utf16(file))
         return sl_text_for_each_word_in_name(file, visit, ctx, err);
     SL_TRY(sl_text_convert_if_utf16(file, &utf8, err));
     return sl_text_for_each_word_in_name(sl_buf_view(&utf8), visit, ctx, err);

@@ -226,9 +226,12 @@ sl_rc sl_incoming_read_stream(const struct sl *sl, struct sl_stream_in *in,
     const bool too_large = ret->bytes.len > SL_ARMOR_TEXT_INPUT_MAX;
     if (too_large && sl_container_detect(ret->bytes) == SL_CONTAINER_NONE)
         return fail_too_large(in->display_name.text, SL_ARMOR_TEXT_INPUT_MAX, err);
-    if (sl_container_find(ret->bytes) == SL_CONTAINER_NONE ||
-        (!too_large && contains_wanted(ret->bytes, wanted)))
+    const bool is_plain = sl_container_find(ret->bytes) == SL_CONTAINER_NONE &&
+                          sl_text_refuse_unmarked_utf16(ret->bytes, NULL) == SL_OK;
+    if (is_plain || (!too_large && contains_wanted(ret->bytes, wanted)))
         return SL_OK;
+    SL_TRY(sl_note(err, sl_text_refuse_unmarked_utf16(ret->bytes, err), _("reading '%s'"),
+                   in->display_name.text));
     return sl_incoming_refuse_container(in->display_name.text, ret->bytes, err);
 }
 

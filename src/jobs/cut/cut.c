@@ -74,12 +74,6 @@ static bool is_binary(struct sl_view text)
     return count_control_chars(sample) > 1 + sample.len / 50;
 }
 
-static bool has_utf16_bom(struct sl_view text)
-{
-    return sl_cut_starts_with_nocase(text, "\xff\xfe") ||
-           sl_cut_starts_with_nocase(text, "\xfe\xff");
-}
-
 /* Removes a byte order mark, white space, and the end-of-file character of DOS. */
 static struct sl_view trim_text(struct sl_view text)
 {
@@ -122,9 +116,10 @@ sl_rc sl_cut_list_media(struct sl_xml_parser *xml, struct sl_view file, const ch
     };
     SL_AUTO_CLEAR(buf) converted = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
 
-    if (has_utf16_bom(file) && file.len % 2 != 0)
-        return sl_cut_fail_truncated(&p, err);
-    if (has_utf16_bom(file) || (file.len > 0 && memchr(file.at, 0, file.len) != NULL)) {
+    SL_TRY(sl_note(err, sl_text_refuse_unmarked_utf16(file, err), _("reading '%s'"), display_name));
+    if (sl_text_is_utf16(file)) {
+        if (file.len % 2 != 0)
+            return sl_cut_fail_truncated(&p, err);
         SL_TRY(sl_text_convert_if_utf16(file, &converted, err));
         file = sl_buf_view(&converted);
     }

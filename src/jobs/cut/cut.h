@@ -18,6 +18,9 @@ struct sl_cut_time {
     bool is_elapsed;
 };
 
+/* U+FFFD replaces each byte that is not UTF-8, unless the file declares its encoding. */
+#define SL_CUT_UNREADABLE "\xef\xbf\xbd"
+
 /* The strings are UTF-8, never NULL, and "" if the cut does not say. They are valid during the
  * call. The same media may be reported more than once. */
 struct sl_cut_media {
@@ -35,8 +38,8 @@ typedef sl_rc sl_cut_media_fn(void *ctx, const struct sl_cut_media *media, struc
 /* Sets *format to "edl", "fcp7", "fcpxml", "otio" or "mlt". For other text, including a complete
  * file with a syntax error, it sets NULL and never calls `callback`: such text can only be scanned.
  * Returns SL_E_MISSING with the reason code "cut-empty", "cut-truncated", "cut-too-deep" or
- * "cut-binary", or the failure of `xml` or `callback`. `display_name` names the file in
- * messages. */
+ * "cut-binary"; SL_E_USAGE for UTF-16 without a byte order mark; or the failure of `xml` or
+ * `callback`. `display_name` names the file in messages. */
 sl_rc sl_cut_list_media(struct sl_xml_parser *xml, struct sl_view file, const char *display_name,
                         sl_cut_media_fn *callback, void *ctx, const char **format,
                         struct sl_err *err);

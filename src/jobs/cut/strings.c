@@ -50,28 +50,13 @@ struct sl_view sl_cut_first_nonempty(struct sl_view preferred, struct sl_view ot
     return preferred.len > 0 ? preferred : other;
 }
 
-static sl_rc append_cp1252_as_utf8(struct sl_buf *out, uint8_t byte, struct sl_err *err)
-{
-    /* Only the bytes 0x80 to 0x9f need a table. From 0xa0 on, a byte equals its Unicode code
-     * point. */
-    static const char *const FROM_0X80[32] = { "€", "?", "‚", "ƒ", "„", "…", "†", "‡",
-                                               "ˆ", "‰", "Š", "‹", "Œ", "?", "Ž", "?",
-                                               "?", "‘", "’", "“", "”", "•", "–", "—",
-                                               "˜", "™", "š", "›", "œ", "?", "ž", "Ÿ" };
-    const uint8_t pair[] = { (uint8_t)(0xc0 | byte >> 6), (uint8_t)(byte & 0xbf) };
-
-    if (byte < 0xa0)
-        return sl_buf_put(out, sl_view_of(FROM_0X80[byte & 0x1f]), err);
-    return sl_buf_put(out, (struct sl_view){ pair, sizeof pair }, err);
-}
-
 sl_rc sl_cut_append_as_utf8(struct sl_buf *out, struct sl_view text, struct sl_err *err)
 {
     while (text.len > 0) {
         size_t len = 0;
         uint32_t point = sl_utf8_decode_char(text, &len);
         if (len == 0)
-            SL_TRY(append_cp1252_as_utf8(out, text.at[0], err));
+            SL_TRY(sl_buf_put(out, sl_view_of(SL_CUT_UNREADABLE), err));
         else if (point < ' ' && point != '\t' && point != '\n' && point != '\r')
             SL_TRY(sl_buf_put(out, sl_view_of(" "), err));
         else

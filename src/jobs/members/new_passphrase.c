@@ -35,7 +35,10 @@ static const char *too_short_text(void)
 static sl_rc read_from_script(const struct sl *sl, const struct sl_passphrase_from *from,
                               struct sl_secret **ret, struct sl_err *err)
 {
-    SL_TRY(sl_passphrase_read(sl_context_os(sl), from, "", false, ret, err));
+    SL_AUTO_FREE(secret) *passphrase = NULL;
+
+    SL_TRY(sl_passphrase_read(sl_context_os(sl), from, "", false, &passphrase, err));
+    SL_TRY(sl_text_decode_passphrase(passphrase, ret, err));
     if (is_too_short(*ret))
         sl_warn(sl, SL_TAG("passphrase-weak"),
                 _("the new passphrase is weak, and a thief could guess it: %s\n"

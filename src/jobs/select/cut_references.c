@@ -12,8 +12,10 @@
 #include <sys/stat.h>
 
 #include "base/message.h"
+#include "base/utf8.h"
 #include "context/files.h"
 #include "context/stream.h"
+#include "text/text.h"
 
 #define CUT_BYTES_MAX  (256u << 20)
 #define PATH_BYTES_MAX 4096u /* path, reel and name together must fit in SL_NAME_INDEX_NAME_MAX */
@@ -35,6 +37,7 @@ struct cut_reader {
     struct sl_name_index *list;
     struct sl_used_file *file;
     uint64_t cut_bit;
+    bool has_unreadable_name;
     /* These two describe the media that the parser is reporting. */
     bool on_sound_track;
     struct sl_cut_time time;
@@ -75,6 +78,9 @@ static sl_rc add_media_as_reference(void *ctx, const struct sl_cut_media *m, str
                                                              : SL_USED_STILL;
     struct cut_reader *r = ctx;
 
+    r->has_unreadable_name |= strstr(m->path, SL_CUT_UNREADABLE) != NULL ||
+                              strstr(m->name, SL_CUT_UNREADABLE) != NULL ||
+                              strstr(m->reel, SL_CUT_UNREADABLE) != NULL;
     r->on_sound_track = m->on_edl_sound_track;
     r->time = m->time;
     return add_reference(r, SL_FROM_PARSER, kind, m->path, m->reel, m->name, err);
@@ -246,9 +252,17 @@ static sl_rc read_references_from_cut(struct cut_reader *r, struct sl_err *err)
 
     SL_TRY(sl_file_read(r->sl, resolve_fcpxml_bundle(sl_context_os(r->sl), r->file->path, inner),
                         _("edit file"), &text, err));
+    r->has_unreadable_name = false;
     SL_TRY(sl_cut_list_media(&xml, sl_buf_view(&text), shown.text, add_media_as_reference, r,
                              &r->file->format, err));
     const bool parsed = r->file->references > 0;
+    if (r->has_unreadable_name ||
+        (!parsed && !sl_text_is_utf16(sl_buf_view(&text)) && !sl_utf8_is_valid(sl_buf_view(&text))))
+        sl_warn(r->sl, SL_TAG("cut-not-utf8"),
+                _("'%s' is not in UTF-8, so clips with accents or non-Latin letters in their names "
+                  "cannot be found\n"
+                  "  save the file again as UTF-8"),
+                shown.text);
     SL_TRY(sl_name_scanner_find_clip_names(sl_buf_view(&text), r->index->max_words,
                                            add_reference_if_name_is_clip, r, err));
     SL_TRY(add_unmatched_name_as_reference(r, err));

@@ -221,8 +221,7 @@ static bool may_be_message(struct sl_view start, uint64_t bytes)
         return true;
     if (begins_with_age_file(start))
         return !sl_text_is_binary_age_file(start) && bytes <= SL_ARMOR_TEXT_INPUT_MAX;
-    return memchr(start.at, '\0', start.len) == NULL || sl_field_has_prefix(start, "\xff\xfe") ||
-           sl_field_has_prefix(start, "\xfe\xff");
+    return memchr(start.at, '\0', start.len) == NULL || sl_text_is_utf16(start);
 }
 
 static void warn_of_unsearched_input(struct sl *sl, const char *name)

@@ -40,8 +40,7 @@ static void strip_line_ending(struct sl_view *line)
  * *text. */
 static sl_rc convert_if_utf16(struct sl_view *line, struct sl_secret **text, struct sl_err *err)
 {
-    if (line->len < 2 ||
-        (memcmp(line->at, "\xff\xfe", 2) != 0 && memcmp(line->at, "\xfe\xff", 2) != 0))
+    if (!sl_text_is_utf16(*line))
         return SL_OK;
     SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(line->len), text, err));
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(*text), SL_TEXT_OUTPUT_MAX(line->len));
@@ -61,11 +60,13 @@ static sl_rc extract_one_line_passphrase(const struct sl_secret *raw, size_t len
 
     SL_TRY(convert_if_utf16(&line, &text, err));
     strip_line_ending(&line);
-    if (line.len > 0 && memchr(line.at, '\n', line.len) != NULL)
+    if (line.len > 0 && memchr(line.at, '\n', line.len) != NULL) {
+        SL_TRY(sl_text_refuse_unmarked_utf16(line, err));
         return sl_fail(err, SL_E_USAGE,
                        _("%s has more than one line\n"
                          "  a passphrase is a single line: remove the others"),
                        source_name);
+    }
     if (line.len == 0)
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-needed"),
                           _("the passphrase is empty: %s"), source_name);
@@ -78,6 +79,14 @@ static sl_rc extract_one_line_passphrase(const struct sl_secret *raw, size_t len
     if (text != NULL && memchr(sl_secret_expose(raw).at, '\n', len) == NULL)
         line = (struct sl_view){ sl_secret_expose(raw).at, len };
     return sl_secret_copy(line, ret, err);
+}
+
+static bool ends_with_newline(struct sl_view text)
+{
+    if (!sl_text_is_utf16(text))
+        return text.at[text.len - 1] == '\n';
+    return text.len % 2 == 0 &&
+           memcmp(text.at + text.len - 2, text.at[0] == 0xff ? "\n\0" : "\0\n", 2) == 0;
 }
 
 /* Reads at most LINE_BYTES_MAX bytes. With `one_line`, it reads byte by byte, so that everything
@@ -98,7 +107,7 @@ static sl_rc read_passphrase_from_fd(const struct sl_os *os, int fd, bool one_li
         if (got == 0)
             break;
         len += (size_t)got;
-        if (one_line && to[len - 1] == '\n')
+        if (one_line && ends_with_newline((struct sl_view){ to, len }))
             break;
     }
     return extract_one_line_passphrase(raw, len, source_name, ret, err);
@@ -238,6 +247,26 @@ const char *sl_passphrase_home_prompt(void)
     return _("your passphrase");
 }
 
+/* The bytes of a file are tried before its text, because stored data may be encrypted with any
+ * bytes. *passphrase becomes the one that was tried last. */
+static sl_rc check_bytes_then_text(sl_passphrase_check_fn *check, void *ctx,
+                                   struct sl_secret **passphrase, struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *text = NULL;
+    struct sl_err cause = { 0 };
+    const sl_rc rc = check(ctx, *passphrase, err);
+
+    if (rc != SL_E_REFUSED)
+        return rc;
+    if (sl_text_decode_passphrase(*passphrase, &text, &cause) != SL_OK)
+        return sl_fail_from(err, rc, &cause);
+    if (sl_secret_equal(text, *passphrase))
+        return rc;
+    sl_secret_free(*passphrase);
+    *passphrase = SL_TAKE(text);
+    return check(ctx, *passphrase, err);
+}
+
 sl_rc sl_passphrase_read_verified(const struct sl_os *os, const struct sl_passphrase_from *from,
                                   const char *prompt, sl_passphrase_check_fn *check, void *ctx,
                                   struct sl_secret **ret, struct sl_err *err)
@@ -251,7 +280,7 @@ sl_rc sl_passphrase_read_verified(const struct sl_os *os, const struct sl_passph
     for (unsigned i = 0; i < tries && rc == SL_E_REFUSED; i++) {
         SL_AUTO_FREE(secret) *typed = NULL;
         SL_TRY(sl_passphrase_read(os, from, i == 0 ? prompt : retry_prompt, false, &typed, err));
-        rc = check(ctx, typed, err);
+        rc = check_bytes_then_text(check, ctx, &typed, err);
         if (rc == SL_OK)
             *ret = SL_TAKE(typed);
     }

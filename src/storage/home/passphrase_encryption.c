@@ -24,6 +24,8 @@ sl_rc sl_home_passphrase_decrypt(struct sl_view file, const struct sl_secret *pa
                                  struct sl_secret **ret, struct sl_err *err)
 {
     struct sl_secret *tried[SL_TEXT_FORM_COUNT] = { 0 };
+    SL_AUTO_FREE(secret) *text = NULL;
+    struct sl_err cause = { 0 };
     sl_rc rc = SL_E_REFUSED;
 
     for (unsigned i = 0; i < SL_TEXT_FORM_COUNT && rc == SL_E_REFUSED; i++) {
@@ -38,6 +40,9 @@ sl_rc sl_home_passphrase_decrypt(struct sl_view file, const struct sl_secret *pa
     }
     for (unsigned i = 0; i < SL_TEXT_FORM_COUNT; i++)
         sl_secret_free(tried[i]);
+    /* The encoding is checked last, because stored keys may be encrypted with any bytes. */
+    if (rc == SL_E_REFUSED && sl_text_decode_passphrase(passphrase, &text, &cause) != SL_OK)
+        return sl_fail_from(err, rc, &cause);
     return rc;
 }
 
