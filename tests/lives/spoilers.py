@@ -63,7 +63,7 @@ def keep_everything(machine, run, arguments):
     """Enter counts as yes."""
     if "--dry-run" in arguments:
         return run(arguments)
-    work = json.loads(run(["motion", "settle", "--dry-run"])[1])["work"]
+    work = json.loads(run(["motion", "settle", "--dry-run"], "")[1])["work"]
     return run(["motion", "settle", *(f"--answer={item['id']}=yes" for item in work)])
 
 
@@ -203,7 +203,7 @@ def noticed(player, table, kind):
     def execute(home, arguments, typed):
         if not " ".join(arguments).startswith(command):
             return honest(home, arguments, typed)
-        return spoiled(machine, lambda changed: honest(home, changed, typed), arguments)
+        return spoiled(machine, lambda changed, keys=typed: honest(home, changed, keys), arguments)
 
     start = next(one for one in table.STARTS if story.startswith(one)).split()
     player.play(start)
