@@ -34,7 +34,7 @@ static sl_rc take_id(void *ctx, const struct sl_id *id, struct sl_err *)
     return SL_OK;
 }
 
-/* PLIST-13. A list of one block has the size that earlier releases expect. */
+/* PLIST-13 */
 static void list__has_whole_blocks_of_rows(void)
 {
     SL_AUTO_FREE(packing_lists) *lists = NULL;
@@ -54,8 +54,7 @@ static void list__has_whole_blocks_of_rows(void)
         CHECK_EQ(sl_packing_lists_load(lists, &id, &got, NULL), SL_OK);
         CHECK(got.pack_count == list.pack_count && got.shards != NULL &&
               memcmp(got.shards, noise, got.pack_count * row_bytes) == 0);
-        CHECK_EQ(content_bytes_of("*.list"),
-                 (list.pack_count > 65 ? 63u : 62u) + (1u + LENGTHS[i].rows) * row_bytes);
+        CHECK_EQ(content_bytes_of("*.list"), 63u + (1u + LENGTHS[i].rows) * row_bytes);
     }
 }
 
@@ -77,10 +76,41 @@ static void supplement__has_whole_blocks_of_rows(void)
                  SL_OK);
         CHECK(got.pack_count == s.pack_count && got.heads != NULL &&
               memcmp(got.heads, noise, (size_t)got.pack_count * SL_PACKING_LIST_HEAD_BYTES) == 0);
-        CHECK_EQ(content_bytes_of("*.????????"), (s.pack_count > 65 ? 31u : 30u) +
-                                                     SL_STORED_ENTRY_BYTES +
-                                                     LENGTHS[i].rows * SL_PACKING_LIST_HEAD_BYTES);
+        CHECK_EQ(content_bytes_of("*.????????"),
+                 31u + SL_STORED_ENTRY_BYTES + LENGTHS[i].rows * SL_PACKING_LIST_HEAD_BYTES);
     }
+}
+
+/* Before version 3, the number of packs has one byte. */
+static void list__of_version_2_is_read(void)
+{
+    enum { AT_NUMBER = 28, AT_KEEPERS = 56, AT_PACKS = 57, AT_ROWS = 74 };
+    uint8_t plain[62 + 32 + 65 * 32] = "SLPLIST\n\2";
+    struct sl_packing_list got = { 0 };
+    char number[SL_ROLL_NUMBER_TEXT];
+
+    sl_session_roll_number(ENTRY_HASH, number);
+    memcpy(plain + AT_NUMBER, number, sizeof number - 1);
+    plain[AT_KEEPERS] = 1;
+    plain[AT_PACKS] = 65;
+    CHECK_EQ(sl_packing_list_parse((struct sl_view){ plain, sizeof plain }, &got, NULL), SL_OK);
+    CHECK(got.pack_count == 65 && (const uint8_t *)got.shards == plain + AT_ROWS);
+}
+
+static void supplement__of_version_1_is_read(void)
+{
+    enum { AT_IS_PART = 12, AT_PACKS = 13, AT_ENTRY = 30, ROWS = 65 * SL_PACKING_LIST_HEAD_BYTES };
+    static uint8_t plain[AT_ENTRY + SL_STORED_ENTRY_BYTES + 2 * ROWS] = "SLSUPPL\n\1";
+    struct sl_supplement got = { 0 };
+
+    plain[AT_IS_PART] = 1;
+    plain[AT_PACKS] = 65;
+    const struct sl_view one_block = { plain, sizeof plain - ROWS };
+    CHECK_EQ(sl_packing_list_parse_supplement(one_block, &got, NULL), SL_OK);
+    CHECK(got.pack_count == 65 && got.entry == plain + AT_ENTRY);
+    plain[AT_PACKS] = 66;
+    const struct sl_view two_blocks = { plain, sizeof plain };
+    CHECK_EQ(sl_packing_list_parse_supplement(two_blocks, &got, NULL), SL_E_BROKEN);
 }
 
 static int report_ten_mebibytes(void *, int, struct sl_os_space *ret)
@@ -110,6 +140,8 @@ int main(void)
 {
     static const struct check_case cases[] = { CASE(list__has_whole_blocks_of_rows),
                                                CASE(supplement__has_whole_blocks_of_rows),
+                                               CASE(list__of_version_2_is_read),
+                                               CASE(supplement__of_version_1_is_read),
                                                CASE(supplement__leaves_the_reserve_free) };
 
     for (size_t i = 0; i < sizeof noise; i++)

@@ -10,7 +10,7 @@ import sys
 import age
 import vault
 
-HEAD_BYTES, KEEPER_COUNT_AT, BYTES_PER_KEEPER = 62, 56, 32 + 65 * 32
+HEAD_BYTES, KEEPER_COUNT_AT, BYTES_PER_KEEPER = 63, 56, 32 + 65 * 32
 MAGICS = {"index": b"SLROLLS\n", "entries": b"SLNAMES\n", ".list": b"SLPLIST\n",
           ".plan": b"SLPLANS\n"}
 

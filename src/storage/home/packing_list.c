@@ -57,25 +57,12 @@ static size_t padded_rows(size_t packs)
                : packs + SL_PACKING_LIST_BLOCK_ROWS - 1 - (packs - 1) % SL_PACKING_LIST_BLOCK_ROWS;
 }
 
-/* A file of one block has the previous version, which earlier releases read. */
-static bool is_long(size_t packs)
-{
-    return packs > SL_PACKING_LIST_BLOCK_ROWS;
-}
-
-static void write_pack_count(struct sl_writer *w, uint16_t packs)
-{
-    if (is_long(packs))
-        sl_writer_u16(w, packs);
-    else
-        sl_writer_u8(w, (uint8_t)packs);
-}
-
-/* Returns false if the count does not suit the file's version. */
+/* Older versions have a count of one byte, and one block of rows. Returns false if the count is too
+ * large for the file's version. */
 static bool read_pack_count(struct sl_cur *c, bool has_newest_version, uint16_t *ret)
 {
     *ret = has_newest_version ? sl_cur_u16(c) : sl_cur_u8(c);
-    return *ret <= SL_PACKING_LIST_PACKS_MAX && is_long(*ret) == has_newest_version;
+    return *ret <= (has_newest_version ? SL_PACKING_LIST_PACKS_MAX : SL_PACKING_LIST_BLOCK_ROWS);
 }
 
 static void write_rows(struct sl_writer *w, const void *rows, size_t packs, size_t row_bytes)
@@ -106,7 +93,7 @@ static sl_rc encode_list(const struct sl_packing_list *list, struct sl_buf *out,
     const size_t row_bytes = list->keeper_count * sizeof *list->shards;
 
     SL_TRY(allocate_body(list->pack_count, row_bytes, out, err));
-    sl_writer_versioned_magic(&w, MAGIC, is_long(list->pack_count) ? VERSION : VERSION - 1);
+    sl_writer_versioned_magic(&w, MAGIC, VERSION);
     sl_writer_bytes(&w, list->roll.bytes, SL_ID_BYTES);
     sl_writer_bytes(&w, list->number, SL_ROLL_NUMBER_TEXT - 1);
     sl_writer_u64(&w, list->run);
@@ -115,7 +102,7 @@ static sl_rc encode_list(const struct sl_packing_list *list, struct sl_buf *out,
                  (uint8_t)((list->is_last ? FLAG_LAST : 0) | (list->goes_early ? FLAG_EARLY : 0) |
                            (list->manifest_in_pack ? FLAG_MANIFEST : 0)));
     sl_writer_u8(&w, list->keeper_count);
-    write_pack_count(&w, list->pack_count);
+    sl_writer_u16(&w, list->pack_count);
     sl_writer_bytes(&w, list->keepers, list->keeper_count * sizeof *list->keepers);
     write_rows(&w, list->shards, list->pack_count, row_bytes);
     sl_writer_u32(&w, list->absent);
@@ -129,10 +116,9 @@ static sl_rc encode_supplement(const struct sl_supplement *s, struct sl_buf *out
     struct sl_writer w = sl_writer_to(out, err);
 
     SL_TRY(allocate_body(s->pack_count, SL_PACKING_LIST_HEAD_BYTES, out, err));
-    sl_writer_versioned_magic(&w, SUPPLEMENT_MAGIC,
-                              is_long(s->pack_count) ? SUPPLEMENT_VERSION : SUPPLEMENT_VERSION - 1);
+    sl_writer_versioned_magic(&w, SUPPLEMENT_MAGIC, SUPPLEMENT_VERSION);
     sl_writer_u8(&w, s->is_part);
-    write_pack_count(&w, s->pack_count);
+    sl_writer_u16(&w, s->pack_count);
     sl_writer_bytes(&w, s->entry_name, sizeof s->entry_name);
     sl_writer_bytes(&w, s->entry, SL_STORED_ENTRY_BYTES);
     if (s->is_part)

@@ -23,7 +23,7 @@
  *
  *   bytes     field of the list
  *   8         magic, "SLPLIST" and a newline
- *   4         version: 3 for more than 65 packs, otherwise 2. Version 1 lacks the last two fields
+ *   4         version, 3. Version 1 lacks the last two fields
  *   16        the roll's random id
  *   11        the roll's number, as text. If the lists of a roll differ, its first part decides
  *   8         the number of rolls' folders, lists of version 1 and lists of this roll when the run
@@ -32,7 +32,7 @@
  *   1         flags: 1 for the last part, 2 for an early roll (PLIST-1), 4 if the manifest is in
  *             the last pack, which is then sent first
  *   1         n, the number of keepers in this run and of absent disks, from 1 to 32
- *   2         the number of packs, at most 4,097; one byte before version 3
+ *   2         the number of packs, at most 4,097; before version 3, one byte and at most 65
  *   16 n      the keepers' ids
  *   r x 32 n  r rows (PLIST-13): for each pack, and in it for each keeper: the shard's name (16)
  *             and the XXH128 of its object (16). Unused rows are zero
@@ -50,9 +50,9 @@
  * absent disk, until that disk is updated.
  *
  *   bytes     field
- *   12        magic, "SLSUPPL" and a newline; version: 2 for more than 65 packs, otherwise 1
+ *   12        magic, "SLSUPPL" and a newline; version, 2
  *   1         1 if the entry is a part, otherwise 0
- *   2         the number of packs; one byte in version 1
+ *   2         the number of packs; in version 1, one byte and at most 65
  *   16        the entry's name at the disk
  *   65536     the disk's copy of the entry. Its padding is encrypted, so it cannot be shortened
  *             without a key
