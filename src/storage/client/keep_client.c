@@ -473,10 +473,6 @@ static sl_rc keep_enable_entry_token(struct sl_keeper *keeper, struct sl_err *er
     sl_rc rc = send_request_with_bearer_token(k, &request, &response, err);
     sl_wipe(read_token, sizeof read_token);
     SL_TRY(rc);
-    if (response.status == 404 || response.status == 405)
-        return sl_fail(err, SL_E_MISSING,
-                       _("the keeper server runs an older version of Safelight, which cannot allow "
-                         "adding journal entries without also allowing footage to be written"));
     return response.status == 200 ? SL_OK : fail_http_status(response.status, err);
 }
 
