@@ -12,7 +12,7 @@ asan_tests = ['packing_lists', 'offload_evening', 'offload_update',
   'offload_proxy_clips', 'out_keys', 'restore_selection', 'random_access', 'journal_flood',
   'consent', 'closing', 'people', 'syncs', 'quorum_attacks', 'quorum_dealer', 'revoked', 'voice',
   'check_in', 'release', 'signing_requests', 'recovery', 'recovery_phrase', 'restore_parts',
-  'missing_parts',
+  'missing_parts', 'acknowledgements',
   'new_administrator', 'statement_author', 'out_hostile', 'seized', 'offload_guided', 'mail']
 tsan_tests = ['in_lanes', 'in_hunt_lanes', 'journey', 'keepers_added', 'keep', 'send',
   'status_shards', 'offload_queue', 'stalled_keeper', 'offload_sleep', 'offload_batches']

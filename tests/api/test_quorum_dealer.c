@@ -462,7 +462,7 @@ static void acceptance__of_another_founding_is_none(void)
     CHECK(world_said(&c.w, "somebody else"));
     inside_enter(&other_maker, &other, "maker");
     inside_enter(&maker, &c, "maker");
-    struct sl_age_identity *const with[] = { other_maker.o.vault->person };
+    struct sl_age_identity *const with[] = { other_maker.o.vault->journal_identity };
     CHECK_EQ(sl_file_read_armored(maker.sl, team_paper(&other, "t1", "ack"), SL_ARMOR_TEXT_ANSWER,
                                   &sealed, NULL),
              SL_OK);

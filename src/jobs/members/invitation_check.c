@@ -151,9 +151,6 @@ sl_rc sl_invitation_write_ack_text(const struct sl_vault *v, const struct sl_sha
     SL_TRY(sl_invitation_approve_test_locker_as_ack(v, share, &answer, err));
     const struct sl_view bytes = { answer.bytes, sizeof answer.bytes };
 
-    /* Earlier releases read the first text, or the first two. With two recipients the answer would
-     * be too long for one text, so it is written twice. */
-    SL_TRY(sl_signers_encrypt_for_readers(v, bytes, SL_FOR_FIRST_ADMIN, out, err));
-    SL_TRY(sl_signers_write_encrypted_key_announcement(v, out, err));
-    return sl_signers_encrypt_for_readers(v, bytes, SL_FOR_JOURNAL_KEY, out, err);
+    SL_TRY(sl_signers_encrypt_for_administrator(v, bytes, out, err));
+    return sl_signers_write_encrypted_key_announcement(v, out, err);
 }

@@ -33,7 +33,7 @@ sl_rc sl_invitation_verified_share(const struct sl_invitation *invitation,
 /* sl_invitation_approve_test_locker_as_ack() makes the signed acknowledgement, which is an answer
  * for the test locker. sl_invitation_write_ack_text() appends the acknowledgement and the trustee's
  * signing key as SL_ACK_TEXTS texts for the administrator. */
-#define SL_ACK_TEXTS 3u
+#define SL_ACK_TEXTS 2u
 sl_rc sl_invitation_approve_test_locker_as_ack(const struct sl_vault *v,
                                                const struct sl_share *share, struct sl_answer *ret,
                                                struct sl_err *err);

@@ -110,12 +110,10 @@ sl_rc sl_signers_publish_entry_counted(struct sl *sl, struct sl_production *prod
                                        const struct sl_journal *j,
                                        const struct sl_entry_content *entry, uint32_t *stored,
                                        struct sl_err *err);
-/* Appends an encrypted text for `acks`, which writes it to the journal. A trustee who is offline
- * cannot know about an appointed administrator, so such an administrator decrypts the text with the
- * journal key. */
-enum { SL_FOR_FIRST_ADMIN = 1, SL_FOR_JOURNAL_KEY = 2 };
-sl_rc sl_signers_encrypt_for_readers(const struct sl_vault *v, struct sl_view bytes,
-                                     unsigned readers, struct sl_buf *out, struct sl_err *err);
+/* Appends a text for `acks`, which writes it to the journal. It is encrypted to the journal key,
+ * because a trustee who is offline cannot know who the administrator is now. */
+sl_rc sl_signers_encrypt_for_administrator(const struct sl_vault *v, struct sl_view bytes,
+                                           struct sl_buf *out, struct sl_err *err);
 /* Appends such a text that announces this trustee's signing key. */
 sl_rc sl_signers_write_encrypted_key_announcement(const struct sl_vault *v, struct sl_buf *out,
                                                   struct sl_err *err);

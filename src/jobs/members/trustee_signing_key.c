@@ -118,20 +118,12 @@ sl_rc sl_signers_publish_entry_counted(struct sl *sl, struct sl_production *prod
     return sl_entries_publish_counted(sl, prod, j, entries, 2, stored, err);
 }
 
-sl_rc sl_signers_encrypt_for_readers(const struct sl_vault *v, struct sl_view bytes,
-                                     unsigned readers, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_signers_encrypt_for_administrator(const struct sl_vault *v, struct sl_view bytes,
+                                           struct sl_buf *out, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(4096);
-    struct sl_age_recipient to[2];
-    size_t count = 0;
-    struct sl_request request;
 
-    SL_TRY(sl_request_read_and_verify(sl_buf_view(&v->test_request), &request, err));
-    if ((readers & SL_FOR_FIRST_ADMIN) != 0)
-        SL_TRY(sl_age_recipient_parse(sl_view_of(request.recipient), &to[count++], err));
-    if ((readers & SL_FOR_JOURNAL_KEY) != 0)
-        to[count++] = v->journal_recipient;
-    SL_TRY(sl_age_encrypt(to, count, bytes, &encrypted, err));
+    SL_TRY(sl_age_encrypt(&v->journal_recipient, 1, bytes, &encrypted, err));
     return sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&encrypted), out, err);
 }
 
@@ -143,8 +135,7 @@ sl_rc sl_signers_write_encrypted_key_announcement(const struct sl_vault *v, stru
 
     SL_TRY(make_original_key_announcement(v, &announcement, err));
     SL_TRY(sl_signing_key_body_write(&announcement, &body, err));
-    return sl_signers_encrypt_for_readers(v, sl_buf_view(&body),
-                                          SL_FOR_FIRST_ADMIN | SL_FOR_JOURNAL_KEY, out, err);
+    return sl_signers_encrypt_for_administrator(v, sl_buf_view(&body), out, err);
 }
 
 sl_rc sl_signers_verify_announcement(const struct sl_vault *v, const struct sl_journal *j,

@@ -78,12 +78,13 @@ static sl_rc import_encrypted_ack(struct ack_import *import, struct sl_view encr
                                   struct sl_ack_taken *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANSWER_BYTES);
+    /* An older acknowledgement may be encrypted only to the first administrator's own key. */
     struct sl_age_identity *const identities[] = { import->prod.vault->person,
                                                    import->prod.vault->journal_identity };
 
     sl_rc rc = sl_age_decrypt(encrypted, identities, 2, &body, err);
-    /* A text for another key is skipped. It is the copy for the first administrator, or an answer
-     * to somebody's request. */
+    /* A text for another key is skipped. It is an answer to somebody's request, or an older
+     * acknowledgement's copy for the first administrator. */
     if (rc == SL_E_REFUSED)
         return SL_OK;
     SL_TRY(rc);
