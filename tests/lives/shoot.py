@@ -9,8 +9,7 @@ Without a choice, this plays every variant and the spoilers; with --short, a sam
 
 The user does only what verdicts and `status` say. In the nightly variants, the cards have real
 clips and sound, the parcels' budget fits no original, and an ordinary night must bring no warning.
-Run the long form after you change advice about disks. It needs no root. `./check --all 'stored
-sets_release'` plays a shoot with the last release that had no sets.
+Run the long form after you change advice about disks. It needs no root.
 """
 import argparse
 import collections
@@ -32,7 +31,7 @@ VARIANTS = {
     "trustees": Plan(trustees=("ana", "bo", "cy")),
     "server": Plan(has_server=True, need=2, disks=3),
     "guided": Plan(options=("--unplug",)),
-    "without": Plan(options=("--without",)),  # Earlier releases can play this one, and fail.
+    "without": Plan(options=("--without",)),
     "set_in_advance": Plan(new_set="in advance"),
     "set_when_warned": Plan(new_set="when warned"),
     "set_when_refused": Plan(new_set="when refused"),

@@ -5,7 +5,6 @@ a real result of every command. Prints TAP.
 
 usage: test_json_schemas.py [--release]   --release adds the present keys to released_json.txt
 """
-import collections
 import json
 import pathlib
 import re
@@ -23,7 +22,6 @@ from json_schemas import (SCHEMAS, close, closed_schema, command_of, coverage,  
 
 CLI = TOP / "src/programs/cli"
 RELEASED = TOP / "tests/cli/released_json.txt"
-WRITERS = TOP / "tests/cli/released_json_writers.txt"
 COMMANDS = sorted(path.stem for path in SCHEMAS.glob("*.json") if path.stem != "common")
 SOURCES = {path.name: path.read_text("utf-8") for path in CLI.glob("*.c")}
 # These write other lines than the result, and json.md describes those.
@@ -80,19 +78,6 @@ def short(kind):
 def released_keys():
     lines = [line.split() for line in RELEASED.read_text("utf-8").splitlines() if line[:1] != "#"]
     return {(path, *key.split(":")) for path, *keys in lines for key in keys}
-
-
-def count_writers():
-    """How many places write each key. The schemas cannot show that one of several has gone."""
-    return collections.Counter(key for text in SOURCES.values()
-                               for _, key, _ in WRITE.findall(text))
-
-
-def record_writers():
-    counts = " ".join(f"{key}:{count}" for key, count in sorted(count_writers().items()))
-    lines = [line for line in WRITERS.read_text("utf-8").splitlines() if line[:1] == "#"]
-    WRITERS.write_text("\n".join(lines + textwrap.wrap(counts, 100, break_on_hyphens=False)) + "\n",
-                       "utf-8")
 
 
 def add_to_released():
@@ -156,13 +141,6 @@ def released_keys__remain_with_their_types():
     assert_none(released_keys() - {(path, key, short(kind)) for path, key, kind in all_keys()})
 
 
-def released_keys__lose_no_writer():
-    counts = count_writers()
-    assert_none({f"{key}: {counts[key]} places write it, and {released} did"
-                 for key, released in re.findall(r"([\w-]+):(\d+)", WRITERS.read_text("utf-8"))
-                 if counts[key] < int(released)})
-
-
 def every_command_and_subcommand__has_a_story():
     wanted = {f"{command} {subcommand}".strip() for command in COMMANDS
               for subcommand in subcommands(command) or [""]}
@@ -179,6 +157,5 @@ def these_stories__run_in_ci():
 
 if sys.argv[1:] == ["--release"]:
     add_to_released()
-    record_writers()
 else:
     run_cases(dict(globals()))

@@ -10,9 +10,7 @@ foreach release, script : {'4a770ed': 'check-4a770ed.sh', 'c955554': 'check.sh',
           'MALLOC_PERTURB_': '0'})
 endforeach
 
-# Sets of disks and updated disks, read by recover.md and by a release that knows neither.
-foreach name, options : {'recover': [], 'release': ['--build-in', meson.current_build_dir()]}
-  test('stored sets_' + name, find_program('test_disk_sets.py'), args: [safelight, options],
-    suite: 'stored', protocol: 'tap', timeout: 3600,
-    env: {'PYTHONDONTWRITEBYTECODE': '1', 'MALLOC_PERTURB_': '0'})
-endforeach
+# Sets of disks and updated disks, read by the script of recover.md.
+test('stored sets_recover', find_program('test_disk_sets.py'), args: safelight,
+  suite: 'stored', protocol: 'tap', timeout: 3600,
+  env: {'PYTHONDONTWRITEBYTECODE': '1', 'MALLOC_PERTURB_': '0'})

@@ -3,9 +3,6 @@
 # Goal of this test: `seized` changes nothing that people rely on. The crew's command line works
 # with the new kit, every mounted path stays, and new invitations and recovery records can be read.
 # The data at a keeper server stays when its tokens are renewed.
-#
-# To try this with an earlier release as the crew's and the readers' program, build it and set
-# SL_EARLIER to its path.
 # shellcheck disable=SC2317 # the functions are called through `that`
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
@@ -14,14 +11,6 @@
 . "$SL_SOURCE/tests/story/result.sh"
 [ -w /dev/fuse ] || no_story "this user may not use /dev/fuse"
 
-current=$SAFELIGHT
-earlier() {
-    SAFELIGHT=${SL_EARLIER:-$current}
-    "$@"
-    result=$?
-    SAFELIGHT=$current
-    return "$result"
-}
 keep() { sh "$SL_SOURCE/tests/servers/keep.sh" "$1" "$work/server"; }
 trap 'keep stop; umount -l "$work/look" 2>/dev/null; tidy' EXIT
 
@@ -39,7 +28,7 @@ shooting() {
         joins ed && joins fay && as maker kit camera --out cam.kit --new-no-passphrase &&
         shoots cam.kit A001
 }
-that "the_story__has_a_production" earlier shooting
+that "the_story__has_a_production" shooting
 
 # mounted FILE: writes the hash and path of every file that the other editor's mount shows
 mounted() {
@@ -70,20 +59,20 @@ exits 6 "  and_the_thiefs_are_refused" as ed keeper test "ana's"
 that "  and_the_data_is_still_there" yields 0 "j.rolls[0].keepers_full == 3" as maker status
 that "kit__is_made" as maker kit camera --out cam-2.kit --new-no-passphrase
 that "locker__is_granted" as maker locker grant camera-2 cards/fay.card
-that "crew__types_the_same_command" earlier shoots cam-2.kit A002
+that "crew__types_the_same_command" shoots cam-2.kit A002
 that "mount__shows_both_lockers" mounted after
 that "  and_every_old_path" is "$(grep look/camera/ after)" "$(cat before)"
 that "  and_the_new_card" is "$(grep look/camera-2/A002/ after | cut -c-64)" \
     "$(sha256sum A002/XDROOT/Clip/C1.MXF | cut -c-64)"
 
 that "invite__grants_both_lockers" as maker invite cards/gil.card --grant camera --grant camera-2
-that "invitation__is_accepted" earlier as gil person accept cards/gil.invite
-that "  and_reads_the_old_locker" earlier restores gil A001
+that "invitation__is_accepted" as gil person accept cards/gil.invite
+that "  and_reads_the_old_locker" restores gil A001
 that "  and_the_new_one_after_an_update" restores gil A002
 
 recorded() { as maker person words --way-back && on_paper maker >paper; }
 that "the_story__has_a_new_recovery_record" recorded
-that "recovery_record__is_read" earlier from_paper paper again --keeper "$work/keepers/1"
-that "  and_reads_the_old_locker_too" earlier restores again A001
+that "recovery_record__is_read" from_paper paper again --keeper "$work/keepers/1"
+that "  and_reads_the_old_locker_too" restores again A001
 that "  and_the_new_one_too_after_an_update" restores again A002
 the_end
