@@ -210,8 +210,7 @@ static bool add_root_certificate(struct sl_timestamp_page *page, struct sl_view 
     return true;
 }
 
-/* Replies come before certificates, because earlier releases number an export's reply files by
- * position. Space is reserved for each reply's root certificate. */
+/* Replies come before certificates. Space is reserved for each reply's root certificate. */
 static void add_proofs(struct timestamp_run *run, const bool valid[SL_AUTHORITIES_MAX])
 {
     struct sl_timestamp_page *page = &run->page.data;

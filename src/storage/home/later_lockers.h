@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * What a home remembers about lockers that were created after setup: one file for each, in the
- * folder "lockers" (docs/format/later-lockers.md). The vault file never has them, so earlier
- * versions can read it. A home remembers only the lockers that it created, was granted or asked
+ * folder "lockers" (docs/format/later-lockers.md). The vault file never has them.
+ * A home remembers only the lockers that it created, was granted or asked
  * for. They are appended to the vault's table of lockers in memory.
  */
 #pragma once

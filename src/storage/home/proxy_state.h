@@ -2,7 +2,7 @@
  *
  * Records how far the proxy clips of a card have progressed, separately from the state of its roll.
  * Like a state (state.h), it is encrypted under the home's state key and the card's identity, so
- * nobody can decrypt it without the card. Older versions ignore it.
+ * nobody can decrypt it without the card.
  *
  * The file is `state/HEX.grown`. A later write of such a file deletes it after 60 days.
  */

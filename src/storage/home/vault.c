@@ -18,8 +18,7 @@
 #include "format/field_writer.h"
 #include "home/home.h"
 
-/* A vault with successor trustees has version 2, so that older programs refuse it. They would
- * otherwise ask trustees who no longer have shares. */
+/* A vault has the lowest version that allows its content. */
 #define HEADER_V1            "safelight-home 1"
 #define HEADER_V2_SUCCESSORS "safelight-home 2"
 #define HEADER_V3_BUNDLE     "safelight-home 3"

@@ -62,8 +62,7 @@ static sl_rc validate_primarycache_label(const struct sl_keeper_info *k, struct 
     return SL_OK;
 }
 
-/* Validates the label set=, and moves it to the front. A reader that does not know the label would
- * otherwise take it for the end of the previous label's value (SHOOT-7). */
+/* Validates the label set=, and moves it to the front (SHOOT-7). */
 static sl_rc move_set_label_to_front(struct sl_keeper_info *k, struct sl_err *err)
 {
     char labels[sizeof k->labels + 1];

@@ -73,8 +73,7 @@ bool sl_release_is_ignored_path(const char *path)
     return sl_release_is_metadata_path(path) || sl_system_files_match_path(path);
 }
 
-/* A release lists no file that ends in ".sig". This keeps it readable for earlier versions, which
- * treat every such file as a signature (RELEASE-1). */
+/* In a release, the extension ".sig" is reserved for signatures (RELEASE-1). */
 static bool has_sig_extension(const char *path)
 {
     size_t len = strlen(path);
