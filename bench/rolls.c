@@ -48,7 +48,7 @@ struct film {
 static unsigned long packs_before(const struct film *f, unsigned long part)
 {
     const unsigned long first =
-        f->packs < SL_PART_SHORT_PACKS_MAX ? f->packs : SL_PART_SHORT_PACKS_MAX;
+        f->packs < SL_PART_FIRST_PACKS_MAX ? f->packs : SL_PART_FIRST_PACKS_MAX;
 
     return part == 0 ? 0 : first + (part - 1) * f->packs;
 }
@@ -174,7 +174,7 @@ static void write_part(struct film *f, struct sl_part *part, uint8_t hash[SL_SHA
     part->epoch = locker->epoch;
     memcpy(part->previous_part, hash, SL_SHA256_BYTES);
     part->last = part->number + 1 == f->parts;
-    part->is_long = part->number > 0 && !f->old;
+    part->is_long = !f->old;
     part->pack_count = listed.pack_count = packs_before(f, part->number + 1) - listed.first_pack;
     MUST(sl_age_header_create_with_new_key(&locker->recipient, 1, &header, &key, &err));
     sl_secret_free(key.bytes);

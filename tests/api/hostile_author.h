@@ -133,7 +133,7 @@ static inline void hostile_pack(struct hostile *h, const uint8_t *bytes, size_t 
     h->headers[i] = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
     insider_must(&h->in, sl_buf_put(&h->headers[i], part.packs[0].header, &h->in.err), "head");
     h->packs[i] = (struct sl_part_pack){ .number = i, .header = sl_buf_view(&h->headers[i]) };
-    memcpy(h->packs[i].nonce, part.packs[0].nonce, SL_AGE_NONCE_BYTES);
+    memcpy(h->packs[i].nonce, sl_part_pack_at(&part, 0).nonce, SL_AGE_NONCE_BYTES);
 }
 
 /* ---- manifests, as text ---- */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Interrupts a simulated offload inside an open part. Part 0 is always short, so the clock jumps
+ * Interrupts a simulated offload inside an open part. Part 0 ends at 64 packs, so the clock jumps
  * once at the first pack, and ends it early. A card of 80 packs then has a part of more than 65.
  */
 #pragma once
@@ -38,6 +38,7 @@ static struct open_part {
     bool struck;
 } open_part;
 static size_t open_part_longest; /* packs of the longest part that was read from a journal */
+static bool open_part_read_version_1;
 
 /* NOLINTBEGIN(bugprone-reserved-identifier): the linker chooses these names */
 __typeof__(sl_part_read) __real_sl_part_read, __wrap_sl_part_read;
@@ -47,6 +48,7 @@ sl_rc __wrap_sl_part_read(struct sl_view in, unsigned need, struct sl_part *ret,
     SL_TRY(__real_sl_part_read(in, need, ret, err));
     (void)pthread_mutex_lock(&key_watch_mutex);
     open_part_longest = ret->pack_count > open_part_longest ? ret->pack_count : open_part_longest;
+    open_part_read_version_1 |= !ret->is_long;
     (void)pthread_mutex_unlock(&key_watch_mutex);
     return SL_OK;
 }

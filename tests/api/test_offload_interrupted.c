@@ -359,6 +359,28 @@ static void kill__at_each_write_of_the_closing_costs_only_the_open_part(void)
     }
 }
 
+/* PART-20. No clock ends a part here, as in the first minutes of an offload. */
+static void kill__in_the_first_minutes_leaves_the_first_part_to_resume(void)
+{
+    for (unsigned i = 0; i < sample_size(MODES, 1); i++) {
+        const uint64_t packs_before = key_watch.packs;
+
+        begin((enum mode)i, false, i);
+        insert_clip(SL_PART_FIRST_PACKS_MAX + 4);
+        open_part_longest = 0;
+        open_part_read_version_1 = false;
+        const struct open_part plan = { .ending = ENDS_KILLED,
+                                        .at_pack = SL_PART_FIRST_PACKS_MAX + 2 };
+        CHECK(offload("A001", plan) != SL_OK && !desk.v.safe && desk.m.dead);
+        open_part.ending = ENDS_WELL;
+        machine_boot(&desk.m, i != BROWSER);
+        CHECK(desk_check("A001", false, false) != SL_OK && !desk.v.safe);
+        CHECK_EQ(finish(packs_before), 3); /* the packs of the open part */
+        CHECK_EQ(open_part_longest, SL_PART_FIRST_PACKS_MAX);
+        CHECK(!open_part_read_version_1);
+    }
+}
+
 /* ---- keys ---- */
 
 static void restore_key_folder(void)
@@ -451,6 +473,7 @@ int main(void)
         CASE(next_run__sends_only_the_rest_with_threads),
         CASE(retries__and_a_restored_key_folder_end_in_a_true_verdict),
         CASE(kill__at_each_write_of_the_closing_costs_only_the_open_part),
+        CASE(kill__in_the_first_minutes_leaves_the_first_part_to_resume),
         CASE(next_run__sends_only_the_rest_of_random_cards),
         LONG_CASE(next_run__sends_only_the_rest_of_a_long_part),
         CASE(sleep__ends_the_open_part_once),

@@ -442,15 +442,16 @@ static void example__part_without_packs(void)
 static void example__mark_of_a_long_roll(void)
 {
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(4096);
-    const struct sl_part_journal_body body = { .pack_count = 64,
-                                               .verified = 7,
-                                               .long_parts_follow = true };
+    const struct sl_part_journal_body body = { .pack_count = 64, .verified = 7 };
     struct sl_part_journal_body back = { 0 };
+    uint8_t mark[SL_PART_EARLIER_BYTES] = { [40] = 1 };
 
     begin();
+    memset(mark, 0xff, SL_SHA256_BYTES);
     CHECK_EQ(sl_part_journal_body_write(&body, &out, NULL), SL_OK);
+    CHECK_EQ(sl_buf_put(&out, (struct sl_view){ mark, sizeof mark }, NULL), SL_OK);
     CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&out), &back, NULL), SL_OK);
-    CHECK(back.long_parts_follow && back.earlier_count == 0);
+    CHECK(back.pack_count == 64 && back.earlier_count == 0);
     dump("journal body", sl_buf_view(&out));
     page_holds_it("part");
 }

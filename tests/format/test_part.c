@@ -300,9 +300,9 @@ static void part_care__reads_what_it_writes_and_nothing_else(void)
 }
 
 /* PART-29 */
-static void journal_body__marks_a_long_roll_with_a_range_that_readers_ignore(void)
+static void journal_body__is_read_without_the_mark_of_older_data(void)
 {
-    struct sl_part_journal_body body = { .pack_count = 64, .long_parts_follow = true }, back;
+    struct sl_part_journal_body body = { .pack_count = 64 }, back;
     const uint8_t reused[SL_SHA256_BYTES] = { 0xff };
     uint8_t mark[SL_PART_EARLIER_BYTES] = { [40] = 1 };
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(256);
@@ -310,12 +310,13 @@ static void journal_body__marks_a_long_roll_with_a_range_that_readers_ignore(voi
     memset(mark, 0xff, SL_SHA256_BYTES);
     CHECK(sl_part_add_reused_pack(&body, reused, 5));
     CHECK_EQ(sl_part_journal_body_write(&body, &b, NULL), SL_OK);
-    CHECK_EQ(b.len, 32 + 2 * sizeof mark);
-    CHECK(memcmp(b.at + b.len - sizeof mark, mark, sizeof mark) == 0);
+    CHECK_EQ(b.len, 32 + sizeof mark);
+    CHECK_EQ(sl_buf_put(&b, view_of(mark, sizeof mark), NULL), SL_OK);
     CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_OK);
-    CHECK(back.long_parts_follow && back.earlier_count == 1 && back.earlier[0].first_pack == 5);
-    CHECK_EQ(sl_part_journal_body_read(view_of(b.at, b.len - sizeof mark), &back, NULL), SL_OK);
-    CHECK(!back.long_parts_follow && back.earlier_count == 1);
+    CHECK(back.earlier_count == 1 && back.earlier[0].first_pack == 5);
+    b.at[b.len - 4] = 2; /* Any other range names packs that an audit must find. */
+    CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_OK);
+    CHECK_EQ(back.earlier_count, 2);
 }
 
 int main(void)
@@ -331,7 +332,7 @@ int main(void)
         CASE(part__roll_name_is_64_bytes_at_most),
         CASE(long_part__has_one_header_for_4097_packs),
         CASE(part_care__reads_what_it_writes_and_nothing_else),
-        CASE(journal_body__marks_a_long_roll_with_a_range_that_readers_ignore),
+        CASE(journal_body__is_read_without_the_mark_of_older_data),
     };
 
     fixed_start();

@@ -254,7 +254,7 @@ static struct sl_buf age_file(const struct sl_pack *p)
     struct sl_buf file = sl_buf_upto(SIZE_MAX / 2);
 
     put(&file, part.packs[0].header.at, part.packs[0].header.len);
-    put(&file, part.packs[0].nonce, SL_AGE_NONCE_BYTES);
+    put(&file, sl_part_pack_at(&part, 0).nonce, SL_AGE_NONCE_BYTES);
     put(&file, p->payload, p->payload_bytes);
     return file;
 }
@@ -351,15 +351,15 @@ static void part_keys__give_each_pack_its_own_key(void)
         CHECK(i == 0 || memcmp(seen[i], seen[i - 1], sizeof seen[i]) != 0);
     }
     sl_part_keys_wipe_unused(shared);
-    for (size_t i = 0; i < 6; i++) {
-        struct sl_part described = { .is_long = i >= 3, .pack_count = 3 };
+    for (size_t i = 0; i < 3; i++) {
+        struct sl_part described = { .pack_count = 3 };
         struct sl_age_key key = { 0 };
         CHECK_EQ(sl_part_keys_describe_packs(shared, &described, NULL), SL_OK);
-        const struct sl_part_pack pack = sl_part_pack_at(&described, i % 3);
-        CHECK_EQ(pack.number, 255 + i % 3);
+        const struct sl_part_pack pack = sl_part_pack_at(&described, i);
+        CHECK_EQ(pack.number, 255 + i);
         CHECK_EQ(sl_age_header_unwrap_key(pack.header, &reader, 1, &key, NULL), SL_OK);
         sl_age_derive_payload_key(&key, pack.nonce, derived);
-        CHECK(memcmp(derived, seen[i % 3], sizeof derived) == 0);
+        CHECK(memcmp(derived, seen[i], sizeof derived) == 0);
         sl_secret_free(key.bytes);
     }
 }

@@ -99,7 +99,7 @@ rm -rf keepers/1 keepers/2
 that "recover__uses_an_updated_disk" back_to back-6
 that "recover__brings_every_byte_from_it" same later back-6/D004
 
-# Long names fill part 0, so the last clip is in a part of version 2, and runs through its packs.
+# Long names fill part 0, so the last clip is in a later part, and runs through its packs.
 rm -rf keepers all-keepers abroad on-set back-*
 long=$(printf '%0250d' 0) && deep=parts/M/$long/$long/$long/$long/$long/$long/$long/$long
 clip parts/A.MXF 1 && clip parts/Z/Z.MXF 10 && mkdir -p "$deep"

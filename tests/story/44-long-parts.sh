@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A large clip takes a short first part and one long part (PART-20, PART-23). A stop loses no pack
-# that was delivered (PART-24). A second offload of the card refers to the same packs.
+# A large clip takes a first part of 64 packs and one long part (PART-20, PART-23).
+# A stop loses no pack that was delivered (PART-24). A second offload refers to the same packs.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/result.sh"

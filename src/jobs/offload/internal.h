@@ -110,12 +110,6 @@ struct pending_part { /* one part of the roll, from its first pack until its ent
     struct sl_listed_shard listed[];
 };
 
-/* PART-20: earlier releases can read part 0, and so know that the roll exists. */
-static inline bool sl_offload_is_long_part(const struct pending_part *p)
-{
-    return p->number > 0;
-}
-
 static inline size_t sl_offload_max_packs(const struct pending_part *p)
 {
     return p->max_packs;
@@ -632,7 +626,7 @@ size_t sl_offload_batch_max(const struct offload *o);
 size_t sl_offload_batch_buffer_count(const struct offload *o);
 /* Returns the uncompressed size of the manifest at which a part ends. */
 size_t sl_offload_max_manifest_bytes(const struct offload *o);
-/* Returns the number of packs at which a long part ends. */
+/* Returns the number of packs at which a part after the first ends. */
 size_t sl_offload_max_long_part_packs(const struct offload *o);
 /* Warns if the --low-memory limit cannot be met. */
 void sl_offload_warn_of_memory_use(const struct offload *o);

@@ -107,7 +107,7 @@ size_t sl_offload_max_long_part_packs(const struct offload *o)
     const size_t left = used + LIST_BYTES_MIN < limit ? limit - used : LIST_BYTES_MIN;
     const size_t packs = min_size(left / list_bytes_per_pack(o), SL_PART_PACKS_MAX);
 
-    return packs > SL_PART_SHORT_PACKS_MAX ? packs : SL_PART_SHORT_PACKS_MAX;
+    return packs > SL_PART_FIRST_PACKS_MAX ? packs : SL_PART_FIRST_PACKS_MAX;
 }
 
 static size_t list_memory(const struct offload *o)

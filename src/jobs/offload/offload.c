@@ -72,8 +72,8 @@ static sl_rc create_session_writer(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-/* Computes how many bytes of a stored entry remain for the manifest if the part lists the
- * maximum number of packs. */
+/* Computes how many bytes of a stored entry remain for the manifest. The margin for the part's
+ * other fields is generous: they have only one age header. */
 static sl_rc compute_manifest_capacity(struct offload *o, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);

@@ -20,9 +20,8 @@ sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err)
     SL_TRY(sl_check_alloc(p, err));
     p->number = r->next_part++;
     p->first_pack = r->next_pack;
-    p->max_packs =
-        sl_offload_is_long_part(p) ? sl_offload_max_long_part_packs(o) : SL_PART_SHORT_PACKS_MAX;
-    p->journal_body.long_parts_follow = p->number == 0; /* unless it becomes the last part */
+    /* PART-20: after a kill, the next run resumes at the end of a part, so the first ends soon. */
+    p->max_packs = p->number == 0 ? SL_PART_FIRST_PACKS_MAX : sl_offload_max_long_part_packs(o);
     p->manifest = sl_buf_upto(SL_MANIFEST_RAW_MAX);
     p->verified_slots = sl_session_slot_mask(o->slot_count);
     r->part = p;

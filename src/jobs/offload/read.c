@@ -92,8 +92,7 @@ static void start_manifest_line(struct offload *o)
     l->size = item->type == SL_CARD_FILE ? item->stamp.size : 0;
     l->from = l->until = 0;
     l->extent_count = 0;
-    l->pack_bytes =
-        sl_offload_is_long_part(r->part) ? sl_pack_content_bytes(o->args->vault->need) : 0;
+    l->pack_bytes = sl_pack_content_bytes(o->args->vault->need);
     l->generated_kind[0] = '\0';
     l->replaces = false;
     l->chain = (struct sl_manifest_chain){ 0 };

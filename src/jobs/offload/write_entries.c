@@ -221,7 +221,6 @@ static void fill_part_fields(const struct offload *o, const struct pending_part 
         .last = p->last,
         .files = p->last ? p->end.files : 0,
         .bytes = p->last ? p->end.bytes : 0,
-        .is_long = sl_offload_is_long_part(p),
         .pack_count = p->pack_count,
         .manifest_raw_bytes = p->manifest_raw_bytes,
         .manifest_bytes = p->manifest.len,
@@ -248,7 +247,6 @@ static sl_rc build_part_entry(struct offload *o, const struct pending_part *p,
     fields.first_pack = p->first_pack;
     fields.pack_count = p->pack_count;
     fields.verified = p->verified_slots;
-    fields.long_parts_follow &= !p->last;
     fill_part_fields(o, p, &part);
     SL_TRY(sl_part_keys_describe_packs(p->keys, &part, err));
     SL_TRY(sl_part_write(&part, &body, err));

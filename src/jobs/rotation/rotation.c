@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "format/part.h"
 #include "rotation/internal.h"
 
 /* The largest of this many recent cards stands for the next ones, because a sound card or a short
@@ -103,7 +104,7 @@ uint64_t sl_rotation_missing_bytes(const struct sl_copy_table *table, unsigned s
  * last card needs no such margin, because 0 means that the disks are full. */
 static uint64_t count_cards_in(uint64_t space, uint64_t card)
 {
-    const uint64_t first_part = (uint64_t)SL_PART_SHORT_PACKS_MAX * SL_SHARD_BYTES;
+    const uint64_t first_part = (uint64_t)SL_PART_FIRST_PACKS_MAX * SL_SHARD_BYTES;
     const uint64_t long_part = (uint64_t)SL_PART_PACKS_MAX * SL_SHARD_BYTES;
     const uint64_t rest = card > first_part ? card - first_part : 0;
     const uint64_t abandoned = rest < long_part ? rest : long_part;

@@ -300,7 +300,7 @@ bool sl_part_add_reused_pack(struct sl_part_journal_body *p, const uint8_t entry
         ranges[at].first_pack--;
         ranges[at].pack_count++;
         return true;
-    } else if (p->earlier_count + p->long_parts_follow == SL_PART_EARLIER_MAX) {
+    } else if (p->earlier_count == SL_PART_EARLIER_MAX) {
         return false;
     }
     /* The pack filled the gap between two ranges, so the second is removed. */
@@ -357,18 +357,7 @@ static sl_rc validate_journal_body(const struct sl_part_journal_body *p, struct 
     return validate_reused_ranges(p, err);
 }
 
-/* PART-29: a release that knows only version 1 takes this range for packs that it cannot find. So
- * it does not report success after it has copied or verified only part 0. */
-static void write_long_roll_mark(struct sl_writer *writer)
-{
-    uint8_t entry[SL_SHA256_BYTES];
-
-    memset(entry, MARK_BYTE, sizeof entry);
-    sl_writer_bytes(writer, entry, sizeof entry);
-    sl_writer_u64(writer, 0);
-    sl_writer_u32(writer, 1);
-}
-
+/* PART-29: in older data, the ranges of part 0 may end with this mark, which names no packs. */
 static bool is_long_roll_mark(const struct sl_part_pack_range *range)
 {
     for (size_t i = 0; i < sizeof range->entry; i++)
@@ -392,9 +381,6 @@ sl_rc sl_part_journal_body_write(const struct sl_part_journal_body *body, struct
         sl_writer_u64(&writer, body->earlier[i].first_pack);
         sl_writer_u32(&writer, body->earlier[i].pack_count);
     }
-    assert(!body->long_parts_follow || body->earlier_count < SL_PART_EARLIER_MAX);
-    if (body->long_parts_follow)
-        write_long_roll_mark(&writer);
     return sl_writer_finish(&writer);
 }
 
@@ -419,10 +405,8 @@ sl_rc sl_part_journal_body_read(struct sl_view in, struct sl_part_journal_body *
     /* Leftover bytes mean an incomplete range (PART-11) or too many ranges (PART-14). */
     SL_TRY(sl_cur_end(&c, what, err));
     SL_TRY(validate_journal_body(&body, err));
-    if (body.earlier_count > 0 && is_long_roll_mark(&body.earlier[body.earlier_count - 1])) {
-        body.long_parts_follow = true;
+    if (body.earlier_count > 0 && is_long_roll_mark(&body.earlier[body.earlier_count - 1]))
         body.earlier[--body.earlier_count] = (struct sl_part_pack_range){ 0 };
-    }
     *ret = body;
     return SL_OK;
 }

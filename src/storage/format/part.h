@@ -12,6 +12,7 @@
 #include "crypto/derive.h"
 #include "format/object_name.h"
 
+#define SL_PART_FIRST_PACKS_MAX 64u /* a writer ends part 0 here (PART-20) */
 /* maximum size of a pack's age header (hybrid headers are longer) */
 #define SL_PART_PACK_HEADER_MAX 8192u
 #define SL_PART_SPAN_MAX        8192u /* range of pack numbers in a journal body */
@@ -79,7 +80,6 @@ struct sl_part_journal_body {
     size_t earlier_count;
     /* sorted; no two ranges overlap or are adjacent */
     struct sl_part_pack_range earlier[SL_PART_EARLIER_MAX];
-    bool long_parts_follow; /* PART-29; its mark takes the place of one range */
 };
 /* Records that files of the part are in this pack of an earlier part. Returns false and changes
  * nothing if the list is full; the part must then end before that file. */

@@ -127,15 +127,12 @@ sl_rc sl_part_keys_describe_packs(const struct sl_part_keys *keys, struct sl_par
     uint8_t checksum[SL_SHA256_BYTES];
 
     assert(part->pack_count <= keys->taken);
-    assert(part->is_long || part->pack_count <= sizeof part->packs / sizeof *part->packs);
     hash_header(keys, checksum);
     if (memcmp(checksum, keys->checksum, sizeof checksum) != 0)
         return fail_memory_faulty(err);
-    for (size_t i = 0; i < (part->is_long ? 1 : part->pack_count); i++) {
-        struct sl_part_pack *pack = &part->packs[i];
-        pack->number = keys->first_pack + i;
-        pack->header = sl_buf_view(&keys->header);
-        sl_part_pack_nonce(keys->base_nonce, part->is_long ? 0 : pack->number, pack->nonce);
-    }
+    part->is_long = true;
+    part->packs[0].number = keys->first_pack;
+    part->packs[0].header = sl_buf_view(&keys->header);
+    memcpy(part->packs[0].nonce, keys->base_nonce, sizeof keys->base_nonce);
     return SL_OK;
 }

@@ -25,6 +25,6 @@ sl_rc sl_part_keys_move_next(struct sl_part_keys *keys, struct sl_pack *pack, st
 /* Wipes the keys that no pack has taken. */
 void sl_part_keys_wipe_unused(struct sl_part_keys *keys);
 
-/* Fills in part->packs, according to its `is_long` and `pack_count`. They borrow from `keys`. */
+/* Makes `part` one of version 2, and fills in its packs. Their header borrows from `keys`. */
 sl_rc sl_part_keys_describe_packs(const struct sl_part_keys *keys, struct sl_part *part,
                                   struct sl_err *err);
