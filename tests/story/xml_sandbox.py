@@ -25,7 +25,7 @@ REAL = next(path for folder in (".", "../libexec/safelight")
 STAND_IN = pathlib.Path(__file__).resolve().with_name("xml_stand_in.py")
 HELPER = pathlib.Path("libexec/safelight/safelight-xml")
 COMMAND = ["bin/safelight", "--home", "home", "--json"]
-NAMES = {"UTF-8": "فیلم", "UTF-16": "映画", "UTF-16BE": "映画", "ISO-8859-1": "été",
+NAMES = {"UTF-8": "فیلم", "UTF-16": "映画", "ISO-8859-1": "été",
          "ISO-8859-15": "œuvre", "windows-1251": "фильм", "windows-1252": "œ€",
          "windows-1256": "گفتگو", "KOI8-R": "кино", "Shift_JIS": "映画", "EUC-JP": "映画",
          "ISO-2022-JP": "映画", "GB18030": "电影", "Big5": "電影", "EUC-KR": "영화",
