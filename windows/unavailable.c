@@ -3,7 +3,7 @@
  * Stubs for the features that safelight.exe lacks. Each fails before any work begins, with one
  * sentence that names the alternative.
  */
-#include <safelight/record.h>
+#include <safelight.h>
 #include <stdio.h>
 
 #include "base/message.h"
@@ -43,8 +43,8 @@ UNAVAILABLE_COMMAND(keep, _("'keep' does not work on Windows: run the server on 
 UNAVAILABLE_COMMAND(mount,
                     _("'mount' does not work on Windows: use 'safelight restore' to get the files"))
 
-sl_rc sl_record_date(struct sl *, const struct sl_home_at *, struct sl_record_dated *,
-                     struct sl_err *err)
+sl_rc sl_timestamp_testimony(struct sl *, const struct sl_key_location *, struct sl_timestamped *,
+                             struct sl_err *err)
 {
     return fail_not_on_windows(
         _("'testimony date' does not work on Windows: get the timestamps with Safelight on Linux"),

@@ -2,7 +2,7 @@
  *
  * Saves the app beside safelight.exe when the window cannot open, for users without a terminal.
  */
-#include <safelight/app.h>
+#include <safelight.h>
 
 #include <stdio.h>
 #include <string.h>

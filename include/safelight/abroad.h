@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: whether the whole film is abroad, according to the receiver's message
+ * Whether the whole film is abroad, according to the receiver's message
  * (docs/reference/parcels.md). In each mask, bit i stands for keeper i.
  */
 #ifndef SAFELIGHT_ABROAD_H
@@ -87,7 +87,7 @@ struct sl_wrap_reading { /* the receiver's side: what the keepers there hold */
     struct sl_wrap_keeper_names names;
     uint32_t read;       /* they have at least one whole roll */
     uint32_t incomplete; /* they answer, but lack data, or have damaged data */
-    uint32_t unproved;   /* what they returned may have come from a cache */
+    uint32_t unverified; /* what they returned may have come from a cache */
     uint32_t other_sets; /* the disks of the sets whose cards need a message of their own */
     unsigned spare;      /* every card that has a code survives the loss of so many */
     bool unplugged;

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the table of copies, which says where each card is. Every statement about raids, dead
- * disks and disks to carry follows from it, and no verdict does. In each mask, bit i stands for
- * keeper i.
+ * The table of copies, which says where each card is. Every statement about raids, dead disks and
+ * disks to carry follows from it, and no verdict does. In each mask, bit i stands for keeper i.
  */
 #ifndef SAFELIGHT_COPIES_H
 #define SAFELIGHT_COPIES_H
@@ -16,7 +15,7 @@ enum sl_abroad {
     SL_ABROAD_UNKNOWN, /* also while its parcels travel */
     SL_ABROAD_MISSING, /* this key has not sent it */
     SL_ABROAD_COPIED,  /* somebody said that it has arrived */
-    SL_ABROAD_VERIFIED /* the receiver's code proved that */
+    SL_ABROAD_VERIFIED /* the receiver's code confirmed that */
 };
 
 /* From where a roll can be restored, from worst to best. */

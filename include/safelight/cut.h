@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the result of a restore for each clip that a cut uses. Include
- * this header in addition to safelight.h. docs/reference/cuts.md explains the results.
+ * The result of a restore for each clip that a cut uses. docs/reference/cuts.md explains the
+ * results.
  */
 #ifndef SAFELIGHT_CUT_H
 #define SAFELIGHT_CUT_H
 
-#include <safelight.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 
 enum sl_used_kind { SL_USED_VIDEO, SL_USED_SOUND, SL_USED_STILL, SL_USED_OTHER };
 enum sl_used_result { SL_USED_RESTORED, SL_USED_AMBIGUOUS, SL_USED_MISSING };

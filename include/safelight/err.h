@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: how every Safelight function reports failure. The code says what to do next, and the
- * text says what happened. See safelight.h.
+ * How every Safelight function reports failure. The code says what to do next, and the text says
+ * what happened. See safelight.h.
  */
 #ifndef SAFELIGHT_ERR_H
 #define SAFELIGHT_ERR_H

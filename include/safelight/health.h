@@ -1,17 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the health of a production, as `status` and `repair` report it. Include safelight.h,
- * not this file.
+ * The health of a production, as `status` and `repair` report it.
  */
-#include <safelight.h> /* outside the guard: it needs these structs for repair.h */
-
 #ifndef SAFELIGHT_HEALTH_H
 #define SAFELIGHT_HEALTH_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <safelight/err.h>
+#include <safelight/status.h>
 
 /* From best to worst. */
 enum sl_health_level {
     SL_HEALTH_GOOD,
-    SL_HEALTH_UNKNOWN,  /* this home has not verified some keeper or roll in 12 months */
+    SL_HEALTH_UNKNOWN,  /* this key folder has not verified some keeper or roll in 12 months */
     SL_HEALTH_WEAK,     /* a pack or entry has fewer than k + 1 good copies on different disks */
     SL_HEALTH_DAMAGED,  /* one cannot be rebuilt, even if every unreachable keeper returns */
     SL_HEALTH_DISPUTED, /* copies with valid authentication tags disagree */
@@ -28,7 +32,7 @@ enum sl_health_step {
     SL_STEP_RESTORE,   /* restore `roll`, to see which keeper lies */
     SL_STEP_MARK_LOST, /* `keeper` forged a shard */
     SL_STEP_FILL, /* run `keeper fill` for `keeper`: repair would not copy from these sources */
-    SL_STEP_FIX_KEEPER, /* `keeper` is full, or does not let this home write */
+    SL_STEP_FIX_KEEPER, /* `keeper` is full, or does not let this key folder write */
     SL_STEP_GIVE_UP,    /* `roll` never arrived, and the key that offloaded it is revoked */
     SL_STEP_DECIDE,     /* the administrator answers for undecided work, such as `roll` */
     SL_STEP_UPDATE,     /* update Safelight: a newer version wrote some journal entries */
@@ -44,12 +48,12 @@ struct sl_health {
     uint64_t rolls;              /* that are at this level, if it is weak or worse */
     uint64_t given_up;           /* rolls that are not counted */
     /* The worst roll, if the level is weak or worse; "": entries that belong to no roll. `roll` is
-     * LOCKER/ROLL, or the number if this home cannot read the name. */
+     * LOCKER/ROLL, or the number if this key folder cannot read the name. */
     char roll[146], number[12];
     uint64_t packs, entries; /* of that roll, at this level */
     bool restorable;         /* the reachable keepers suffice to restore it */
     char keeper[65];         /* the keeper that `next` is about, or "" */
-    int64_t keeper_reached;  /* when this home last verified anything there; 0: never */
+    int64_t keeper_reached;  /* when this key folder last verified anything there; 0: never */
     uint32_t distrusted;     /* bit i: keeper i has a copy that is damaged or disputed */
 };
 
@@ -57,8 +61,8 @@ struct sl_health {
 struct sl_health_detail {
     uint64_t undecided; /* rolls of revoked or unknown keys that are neither trusted nor rejected */
     char entry[33];     /* if `roll` is one of these: its ID for sl_work_decide_items(); or "" */
-    bool spooled;       /* some of what `roll` lacks is in this home's spool */
-    uint32_t blocked;   /* bit i: this home's last attempt to repair keeper i failed */
+    bool spooled;       /* some of what `roll` lacks is in this key folder's spool */
+    uint32_t blocked;   /* bit i: this key folder's last attempt to repair keeper i failed */
     int obstacle;       /* enum sl_repair_obstacle: why it failed at `keeper` */
     unsigned unreachable_count; /* keepers that do not answer, and are not marked lost */
     char unreachable[32][65];
@@ -87,7 +91,7 @@ struct sl_roll_health {
 };
 
 /* Call these during the `show` callback of sl_status_show(). The first two return NULL in a
- * write-only home. */
+ * write-only key folder. */
 const struct sl_health *sl_status_health(const struct sl_status_rolls *rolls);
 const struct sl_health_detail *sl_status_health_detail(const struct sl_status_rolls *rolls);
 sl_rc sl_status_roll_health(const struct sl_status_rolls *rolls, size_t number,

@@ -1,13 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: what `status` knows about each disk, connected or not. Include this file in addition
- * to safelight.h. In each mask, bit i stands for keeper i.
+ * What `status` knows about each disk, connected or not. In each mask, bit i stands for keeper i.
  */
 #ifndef SAFELIGHT_HOLDINGS_H
 #define SAFELIGHT_HOLDINGS_H
 
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
 #include <safelight/copies.h>
+#include <safelight/err.h>
 #include <safelight/rotation.h>
+#include <safelight/status.h>
 
 /* What the disks have told a kit or an on-set key folder (NOTICE-3). */
 enum sl_kit_state {
@@ -45,10 +50,10 @@ struct sl_roll_holders {
     /* Each keeper of the set that is not marked lost is in one of these, as last seen. */
     uint32_t verified, copied, lacking, unknown;
     enum sl_raid_outcome raid; /* of a raid that takes the connected disks */
-    /* Like `safe_by_lists`, `kept` and `said_disks` of struct sl_status_roll, with the disks that
-     * are away. */
+    /* Like `safe_by_lists`, `kept` and `declared_disks` of struct sl_status_roll, with the disks
+     * that are away. */
     bool safe_as_last_seen, kept;
-    unsigned said_disks;
+    unsigned declared_disks;
 };
 
 /* Call these during the `show` callback of sl_status_show(). */

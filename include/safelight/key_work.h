@@ -1,13 +1,28 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the work of a key that may be stolen, and the questions that the administrator
- * answers about it (docs/format/arrest.md). Include this file in addition to safelight.h if you
- * need it.
+ * The work of a key that may be stolen, and the questions that the administrator answers about it
+ * (docs/format/arrest.md).
  */
 #ifndef SAFELIGHT_KEY_WORK_H
 #define SAFELIGHT_KEY_WORK_H
 
-#include <safelight.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <safelight/context.h>
+#include <safelight/err.h>
+#include <safelight/key_location.h>
+#include <safelight/status.h>
+
+/* The administrator's decision on work of a revoked or unknown key. These values are stored: see
+ * docs/format/access-entries.md. */
+enum sl_decision {
+    SL_DECISION_ACCEPT = 1,
+    SL_DECISION_REJECT = 2,
+    SL_DECISION_REJECT_KEY = 3,     /* all work of that key that is not accepted, now or later */
+    SL_DECISION_REJECT_UNKNOWN = 4, /* the same for every unknown key */
+};
 
 /* An item with acts of several kinds has the first of these kinds. */
 enum sl_work_kind {
@@ -35,8 +50,8 @@ struct sl_work_act {
 
 struct sl_work_item { /* one roll, or what one run of another command wrote */
     char id[33];
-    char who[65]; /* the key's name; "" for an unknown key */
-    char key[65]; /* in hex */
+    char author[65]; /* the key's name; "" for an unknown key */
+    char key[65];    /* in hex */
     enum sl_work_kind kind;
     int64_t claimed; /* a thief can claim any time */
     size_t act_count;
@@ -89,20 +104,20 @@ enum sl_access_state sl_work_list_state_of(const struct sl_work_list *list, size
 /* `ask` is called once, before anything is written, also in a dry run and for an empty list. It may
  * change only each item's `answer` and each question's `reply`. If it fails, nothing is revoked. */
 struct sl_work_question {
-    sl_rc (*ask)(void *who, struct sl_work_list *list, struct sl_err *err);
-    void *who;
+    sl_rc (*ask)(void *ctx, struct sl_work_list *list, struct sl_err *err);
+    void *ctx;
 };
 
 struct sl_seized_done;
 struct sl_key_revoke {
-    struct sl_home_at at;
+    struct sl_key_location at;
     const char *name; /* an alias, or a prefix of the key */
     bool kit;         /* false: a member */
     bool again;       /* the key is already revoked: trust all its work, and ask nothing */
     bool dry_run;
     const struct sl_work_question *question; /* NULL: every answer is Yes */
-    /* Receives a member's replaced lockers (safelight/seized.h). The caller zeroes it first, and
-     * clears it, even after a failure. May be NULL. */
+    /* Receives a member's replaced lockers (seized.h). The caller zeroes it first, and clears it,
+     * even after a failure. May be NULL. */
     struct sl_seized_done *replaced;
 };
 struct sl_member_revoked {
@@ -115,8 +130,8 @@ struct sl_member_revoked {
  * with a Yes stays trusted; later sessions of the key are listed, but marked as untrusted.
  * SL_E_MISSING: no key has that name. SL_E_USAGE: several have. SL_E_REFUSED: the key is already
  * revoked and `again` is not set, or it is a key from the production's setup. */
-sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
-                        struct sl_member_revoked *ret, struct sl_err *err);
+sl_rc sl_key_revoke(struct sl *sl, const struct sl_key_revoke *job, struct sl_member_revoked *ret,
+                    struct sl_err *err);
 
 /* ---- after a revocation ---- */
 
@@ -128,17 +143,19 @@ struct sl_work_reader { /* what this key folder can do, and what it could not re
 };
 /* List the undecided work. `reader` may be NULL. Call the second function from the callback of
  * sl_status_show(). The caller clears *ret, even after a failure. */
-sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
-                             struct sl_work_reader *reader, struct sl_err *err);
+sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_key_location *at,
+                             struct sl_work_list *ret, struct sl_work_reader *reader,
+                             struct sl_err *err);
 sl_rc sl_status_undecided_work(const struct sl_status_rolls *rolls, struct sl_work_list *ret,
                                struct sl_err *err);
 /* Works like sl_work_list_undecided(), for the work with a No, which can still become a Yes. */
-sl_rc sl_work_list_rejected(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
-                            struct sl_work_reader *reader, struct sl_err *err);
+sl_rc sl_work_list_rejected(struct sl *sl, const struct sl_key_location *at,
+                            struct sl_work_list *ret, struct sl_work_reader *reader,
+                            struct sl_err *err);
 
 /* Records the replies to the questions of such a list. A question without a reply stays open. */
-sl_rc sl_work_record_replies(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *list,
-                             struct sl_err *err);
+sl_rc sl_work_record_replies(struct sl *sl, const struct sl_key_location *at,
+                             struct sl_work_list *list, struct sl_err *err);
 
 struct sl_work_decided {
     struct sl_work_list work; /* one item for each different ID */
@@ -150,14 +167,14 @@ struct sl_work_decided {
     const struct sl_work_list *also_rejected;
 };
 struct sl_work_decide {
-    struct sl_home_at at;
+    struct sl_key_location at;
     enum sl_decision decision;
     const char *const *ids; /* of undecided or rejected work; none for SL_DECISION_REJECT_UNKNOWN */
     size_t id_count;
     bool dry_run;
     /* If set, it is called before anything is written, and its failure stops the job. */
-    sl_rc (*confirm)(void *who, const struct sl_work_decided *plan, struct sl_err *err);
-    void *who;
+    sl_rc (*confirm)(void *ctx, const struct sl_work_decided *plan, struct sl_err *err);
+    void *ctx;
 };
 /* Records one answer for several items. Nothing is deleted, and rejected work can still be accepted
  * later. One bad ID stops the job before it writes anything. Work that already has a Yes is skipped

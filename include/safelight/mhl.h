@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: verify footage against its checksum manifests (MHL). This needs only a disk, and no
- * production. Include safelight.h, not this file.
+ * Verify footage against its checksum manifests (MHL). This needs only a disk, and no production.
  */
 #ifndef SAFELIGHT_MHL_H
 #define SAFELIGHT_MHL_H
 
-#include <safelight.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <safelight/context.h>
+#include <safelight/err.h>
+#include <safelight/key_location.h>
 
 struct sl_mhl_verify {
     const char *dir; /* the footage: a card, disk or folder; read-only unless `write` is set */
@@ -17,7 +22,7 @@ struct sl_mhl_verify {
     /* The roll that was restored to `dir` ("camera/A001"), or NULL. If it is set, the production
      * that `at` selects supplies the roll's expected history. */
     const char *roll;
-    struct sl_home_at at;
+    struct sl_key_location at;
 };
 struct sl_mhl_verified {
     bool agrees; /* everything was examined, and every listed file is present and unchanged */
@@ -36,14 +41,14 @@ struct sl_mhl_verified {
     uint64_t moved; /* missing under their listed name, but found identical elsewhere under `dir` */
 };
 struct sl_mhl_finding_line {
-    const char *what;  /* "altered", "missing", "new", "chain-gap", ... (stable identifiers) */
-    const char *words; /* the same for display, translated */
-    const char *path;  /* relative to `dir`; any bytes, not escaped */
+    const char *what; /* "altered", "missing", "new", "chain-gap", ... (stable identifiers) */
+    const char *description; /* the same for display, translated */
+    const char *path;        /* relative to `dir`; any bytes, not escaped */
     size_t path_bytes;
     /* which hash in which manifest differs, why something is unreadable, or ""; escaped */
     const char *detail;
 };
-typedef sl_rc sl_mhl_each_line(void *who, const struct sl_mhl_finding_line *line,
+typedef sl_rc sl_mhl_each_line(void *ctx, const struct sl_mhl_finding_line *line,
                                struct sl_err *err);
 /* Read everything under `dir` once, and compare it with every manifest there. Writes nothing unless
  * asked. SL_OK: everything matches; unlisted files are reported but are not an error. SL_E_BROKEN:
@@ -52,6 +57,6 @@ typedef sl_rc sl_mhl_each_line(void *who, const struct sl_mhl_finding_line *line
  * if everything matches but a requested generation could not be written, or there was no history to
  * add it to. *ret is filled as far as possible. */
 sl_rc sl_mhl_verify_tree(struct sl *sl, const struct sl_mhl_verify *job, sl_mhl_each_line *each,
-                         void *who, struct sl_mhl_verified *ret, struct sl_err *err);
+                         void *ctx, struct sl_mhl_verified *ret, struct sl_err *err);
 
 #endif

@@ -1,17 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: verifies parcels, and builds keepers' folders from them. Include this file in
- * addition to safelight.h.
+ * Verifies parcels, and builds keepers' folders from them.
  */
 #ifndef SAFELIGHT_PARCELS_RECEIVE_H
 #define SAFELIGHT_PARCELS_RECEIVE_H
 
-#include <safelight.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
 #include <safelight/abroad.h>
+#include <safelight/context.h>
+#include <safelight/err.h>
+#include <safelight/key_location.h>
 #include <safelight/unplug.h>
 
 struct sl_parcels_receive {
-    struct sl_home_at at; /* a key folder that reads the journal; it needs no locker */
+    struct sl_key_location at; /* a key folder that reads the journal; it needs no locker */
     const char *from; /* a folder with parcels, or one; never changed. NULL: only report on `to` */
     /* The same folder for every batch; it is created if necessary. NULL, with `from`: read every
      * roll at the keepers that answer, and report on those. */
@@ -21,7 +26,7 @@ struct sl_parcels_receive {
     bool from_may_be_gone; /* if `from` does not exist, warn, and report what is in `to` */
     /* Without `to`: guides the user through unplugging each disk before it is read. May be NULL. */
     sl_unplug_ask *unplug;
-    void *unplug_who;
+    void *unplug_ctx;
 };
 
 enum sl_arrival {
@@ -40,19 +45,20 @@ struct sl_received_roll {
     bool lacks_entries;
 };
 
-enum sl_opened_by {                       /* the best key that is known to decrypt a roll */
-                    SL_OPENED_BY_UNKNOWN, /* a dry run, which adopts no grants, cannot tell */
-                    SL_OPENED_BY_THIS_KEY,
-                    SL_OPENED_BY_TRUSTEES,
-                    SL_OPENED_BY_MEMBER, /* another member has a locker that the roll may be in */
-                    SL_OPENED_BY_NOBODY,
+enum sl_decrypted_by {                          /* the best key that is known to decrypt a roll */
+                       SL_DECRYPTED_BY_UNKNOWN, /* a dry run, which adopts no grants, cannot tell */
+                       SL_DECRYPTED_BY_THIS_KEY,
+                       SL_DECRYPTED_BY_TRUSTEES,
+                       /* another member has a locker that the roll may be in */
+                       SL_DECRYPTED_BY_MEMBER,
+                       SL_DECRYPTED_BY_NOBODY,
 };
 
 struct sl_arrival_report { /* all zeros for a roll that has no code */
     char code[12];         /* "48210-93758", which the sender's side verifies */
     bool is_new;           /* no earlier run has found the roll as it is now */
     bool in_message;       /* it is new, or the sender may not have had its code yet */
-    enum sl_opened_by opened_by;
+    enum sl_decrypted_by decrypted_by;
 };
 
 struct sl_parcel_range {
@@ -66,7 +72,7 @@ struct sl_received_series { /* the parcels of one sender */
     size_t again_count;
 };
 
-struct sl_awaited_originals {      /* of the cut that sl_restore_cut() last failed to restore */
+struct sl_awaited_originals {      /* of the cut that sl_restore_files() last failed to restore */
     uint64_t bytes, missing_bytes; /* in whole packs; both are 0 if no cut is awaited */
     bool has_unknown_clips;        /* restoring the cut again may find that it needs more */
     char *request;                 /* lines for the message to the sender; or NULL */

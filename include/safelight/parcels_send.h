@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: packs footage from the keepers into parcels, which people move abroad by any route.
- * Include this file in addition to safelight.h.
+ * Packs footage from the keepers into parcels, which people move abroad by any route.
  */
 #ifndef SAFELIGHT_PARCELS_SEND_H
 #define SAFELIGHT_PARCELS_SEND_H
 
-#include <safelight.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
 #include <safelight/abroad.h>
+#include <safelight/context.h>
 #include <safelight/cut.h>
+#include <safelight/err.h>
+#include <safelight/key_location.h>
 
 #define SL_PARCELS_BUDGET_DEFAULT UINT64_C(5000000000)
 
@@ -69,7 +74,7 @@ struct sl_parcels_sent {
 void sl_parcels_sent_clear(struct sl_parcels_sent *sent);
 
 struct sl_parcels_send {
-    struct sl_home_at at;
+    struct sl_key_location at;
     const char *folder;       /* created if its parent exists */
     const char *const *rolls; /* none: all that were not reported as arrived */
     size_t roll_count;
@@ -83,7 +88,7 @@ struct sl_parcels_send {
     void *ctx;
     bool disk_stays; /* only the folder leaves, so the rest of its disk may hold keys */
     /* A member's `rolls` may also name clips, and these cuts choose clips, as in a restore. If
-     * video of a cut is missing, the rest is packed, and the result is as of sl_restore_cut(). */
+     * video of a cut is missing, the rest is packed, and the result is as of sl_restore_files(). */
     const char *const *used_in;
     size_t used_in_count;
 };
@@ -100,8 +105,8 @@ sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct s
  * request is unusable, the codes are recorded, `has_result` is set, and the result is SL_E_MISSING.
  * A whole message also replaces what was known, and `abroad` then says whether the film is abroad.
  * *ret lists only the reported rolls, and the caller clears it. */
-sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const char *const *rolls,
-                              size_t count, bool dry_run, struct sl_parcels_sent *ret,
-                              struct sl_err *err);
+sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_key_location *at,
+                              const char *const *rolls, size_t count, bool dry_run,
+                              struct sl_parcels_sent *ret, struct sl_err *err);
 
 #endif

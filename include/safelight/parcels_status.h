@@ -1,13 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: how far each roll is on its way abroad in parcels, for the callback of
- * sl_status_show(). Only the parcels of this kit or key folder are known. No verdict depends on
- * them. Include this file in addition to safelight.h.
+ * How far each roll is on its way abroad in parcels, for the callback of sl_status_show(). Only the
+ * parcels of this kit or key folder are known. No verdict depends on them.
  */
 #ifndef SAFELIGHT_PARCELS_STATUS_H
 #define SAFELIGHT_PARCELS_STATUS_H
 
+#include <stdbool.h>
+#include <stddef.h>
+
+#include <safelight/abroad.h>
+#include <safelight/err.h>
 #include <safelight/parcels_send.h>
+#include <safelight/status.h>
 
 struct sl_status_parcels {
     char number[12]; /* "947-825-276" */

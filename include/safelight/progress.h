@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the progress and the speed of a long operation. safelight.h includes this file.
+ * The progress and the speed of a long operation.
  */
 #ifndef SAFELIGHT_PROGRESS_H
 #define SAFELIGHT_PROGRESS_H
@@ -12,8 +12,8 @@ struct sl_progress_keeper {         /* upload progress of one keeper */
     const char *alias;              /* not escaped */
     uint64_t done_bytes, all_bytes; /* bytes that it has accepted, and the total */
     uint64_t waiting_bytes; /* shards and stored entries in transit to it, or in the spool */
-    bool away;              /* unreachable: its data goes to the spool meanwhile */
-    bool unproved;          /* it accepts data, but this machine cannot verify its copy */
+    bool unreachable;       /* unreachable: its data goes to the spool meanwhile */
+    bool unverified;        /* it accepts data, but this machine cannot verify its copy */
 };
 struct sl_progress {
     const char *task; /* "offload", "restore", ... (stable identifiers) */

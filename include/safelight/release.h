@@ -1,13 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: make, verify and withdraw a release. A release is a folder with a finished film and a
- * list of its files, signed by the film-makers. Include <safelight.h>, not this file.
+ * Make, verify and withdraw a release. A release is a folder with a finished film and a list of its
+ * files, signed by the film-makers.
  */
 #ifndef SAFELIGHT_RELEASE_H
 #define SAFELIGHT_RELEASE_H
 
-#include <safelight.h>
-#include <safelight/said.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <safelight/codes.h>
+#include <safelight/context.h>
+#include <safelight/err.h>
+#include <safelight/key_location.h>
+#include <safelight/signing.h>
 
 #define SL_RELEASE_TEXT 201u /* bytes of a title or similar field, with NUL */
 
@@ -16,21 +23,21 @@
 struct sl_release_check {
     const char *folder; /* or its RELEASE.txt */
     /* a signers file (VOICE.txt) received earlier; NULL: the one in the release */
-    const char *voice;
+    const char *signers_file;
     /* Called for each file that has a problem, as it is found. May be NULL. `path` is not escaped.
      * `is` is a stable identifier: "altered", "missing" or "other" (not signed). */
-    void (*file)(void *who, const char *path, const char *is);
-    void *who;
+    void (*file)(void *ctx, const char *path, const char *is);
+    void *ctx;
     /* Called for each file that is missing at `path` but found identical at `there`. It counts as
      * intact. May be NULL. */
-    void (*renamed)(void *who, const char *path, const char *there);
+    void (*renamed)(void *ctx, const char *path, const char *there);
 };
 struct sl_release_checked {
     char sentence[1024]; /* the verdict, or "" */
     bool filed;          /* verified with a signers file that the caller named */
     bool undone;         /* email had changed the list's line endings */
     unsigned need, keys, signers;
-    char digits[SL_DIGITS_TEXT];   /* fingerprint of the signers file */
+    char fingerprint[SL_FILE_FINGERPRINT_TEXT]; /* fingerprint of the signers file */
     size_t files, altered, others; /* files that are listed; altered or missing; not listed */
     /* The list's contents. They stay empty unless enough keys of a signers file named by the caller
      * have signed it. */
@@ -42,8 +49,8 @@ struct sl_release_checked {
     bool asked_back, withdrawn;
     unsigned counted, objections, needed;
     size_t missing; /* the missing files among `altered` */
-    /* fingerprint of a successor signers file, as for a letter (voice.h) */
-    char next_digits[SL_DIGITS_TEXT];
+    /* fingerprint of a successor signers file, as for a letter (signers.h) */
+    char next_fingerprint[SL_FILE_FINGERPRINT_TEXT];
 };
 /* Whether `path` is a folder or a RELEASE.txt, and so is input for sl_check_release(). */
 bool sl_is_release(const struct sl *sl, const char *path);
@@ -58,7 +65,7 @@ sl_rc sl_check_release(struct sl *sl, const struct sl_release_check *job,
 /* ---- for the film-makers ---- */
 
 struct sl_release_make {
-    struct sl_home_at at;
+    struct sl_key_location at;
     const char *folder; /* the finished film, which is signed in place */
     /* may be NULL only if RELEASE.txt exists; otherwise NULL gives SL_E_USAGE with err->kind
      * "no-title" */
@@ -68,7 +75,7 @@ struct sl_release_make {
     size_t contact_count;
     /* Strings that identify this machine and must not appear in any file: the user's name and home
      * directory. */
-    const char *const *private_words;
+    const char *const *private_strings;
     size_t private_count;
     /* ask the trustees to sign only after this many days without a check-in by this person; 0: at
      * once */
@@ -77,7 +84,7 @@ struct sl_release_make {
     bool dry_run;
 };
 struct sl_release_made {
-    struct sl_said_letter list; /* RELEASE.txt and its signers */
+    struct sl_signed_text list; /* RELEASE.txt and its signers */
     bool written;               /* this run wrote it */
     size_t files;
     uint64_t bytes; /* read */
@@ -86,14 +93,14 @@ struct sl_release_made {
  * signatures. SL_OK: enough have signed, and every file still matches. SL_E_RETRY: signatures are
  * missing. SL_E_USAGE: the message names what cannot be released as it is. SL_E_REFUSED: the
  * message says whose name appears in a file, or what has changed. */
-sl_rc sl_make_release_with(struct sl *sl, const struct sl_release_make *job,
-                           const struct sl_sign_options *options, struct sl_release_made *ret,
-                           struct sl_err *err);
+sl_rc sl_make_release(struct sl *sl, const struct sl_release_make *job,
+                      const struct sl_sign_options *options, struct sl_release_made *ret,
+                      struct sl_err *err);
 
 /* ---- withdrawing a release ---- */
 
 struct sl_release_against {
-    struct sl_home_at at;
+    struct sl_key_location at;
     const char *folder; /* with its RELEASE.txt */
     /* reason for a withdrawal; may be NULL only if WITHDRAWAL.txt exists; otherwise NULL gives
      * SL_E_USAGE with err->kind "no-reason" */
@@ -104,12 +111,12 @@ struct sl_release_against {
  * SL_OK: the withdrawal is valid according to the files in the folder. SL_E_RETRY: signatures are
  * missing. In *ret, `need` is one higher for each objection, and `signers` excludes trustees who
  * objected. */
-sl_rc sl_withdraw_release_with(struct sl *sl, const struct sl_release_against *job,
-                               const struct sl_sign_options *options, struct sl_said_letter *ret,
-                               struct sl_err *err);
+sl_rc sl_withdraw_release(struct sl *sl, const struct sl_release_against *job,
+                          const struct sl_sign_options *options, struct sl_signed_text *ret,
+                          struct sl_err *err);
 /* Record one trustee's permanent objection to every withdrawal of this release: write OBJECTION.txt
  * and its signature into the folder. No keeper needs to be reachable. */
 sl_rc sl_object_release(struct sl *sl, const struct sl_release_against *job,
-                        struct sl_said_letter *ret, struct sl_err *err);
+                        struct sl_signed_text *ret, struct sl_err *err);
 
 #endif

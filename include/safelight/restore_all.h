@@ -1,15 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: restores every roll of a production, and reports on each. Include this file in
- * addition to safelight.h.
+ * Restores every roll of a production, and reports on each.
  */
 #ifndef SAFELIGHT_RESTORE_ALL_H
 #define SAFELIGHT_RESTORE_ALL_H
 
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <safelight/context.h>
+#include <safelight/err.h>
+#include <safelight/key_location.h>
 #include <safelight/parcels_receive.h>
+#include <safelight/restore.h>
 
 struct sl_restore_all {
-    struct sl_home_at at;
+    struct sl_key_location at;
     const char *dest; /* each roll gets a folder in it; a dry run needs none */
     bool dry_run;
     bool only_new;             /* skip the rolls that have `was_restored` */

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: what each disk of a shoot holds, what a raid here would take, and which disks to
- * carry tonight. An offload, `send` and `status` all report this, and no verdict depends on it.
- * Include this file in addition to safelight.h.
+ * What each disk of a shoot holds, what a raid here would take, and which disks to carry tonight.
+ * An offload, `send` and `status` all report this, and no verdict depends on it.
  */
 #ifndef SAFELIGHT_ROTATION_H
 #define SAFELIGHT_ROTATION_H
 
-#include <safelight.h>
+#include <stdbool.h>
+#include <stdint.h>
 
 #define SL_ROTATION_NUMBERS_MAX 12u
-#define SL_ROTATION_FEW_CARDS   3 /* warn if there is room for no more cards than this */
+#define SL_ROTATION_FEW_CARDS   3 /* warn if there is space for no more cards than this */
 
-enum sl_disk_place {
+enum sl_disk_location {
     SL_DISK_CONNECTED,
     SL_DISK_ELSEWHERE, /* not connected, which is normal during a shoot */
     SL_DISK_STORED,    /* not connected, and its set is full */
@@ -25,12 +25,12 @@ enum sl_disk_place {
 struct sl_rotation_disk {
     char name[65];
     unsigned set; /* 0: a server that is in every set */
-    enum sl_disk_place place;
-    unsigned verified, copied, lacks, unknown; /* copied: stored, but not yet verified */
-    int64_t seen_at, verified_at;              /* 0: unknown; a kit records no dates */
+    enum sl_disk_location location;
+    unsigned verified, copied, missing, unknown; /* copied: stored, but not yet verified */
+    int64_t seen_at, verified_at;                /* 0: unknown; a kit records no dates */
     /* The same counts without rolls of proxy clips. */
     struct sl_rotation_cards {
-        unsigned verified, copied, lacks, unknown;
+        unsigned verified, copied, missing, unknown;
         unsigned behind; /* cards that it lacks, or whose proxy clips it lacks */
     } cards;
 };
@@ -62,7 +62,7 @@ struct sl_rotation {
     uint32_t bring;        /* then bring these to the set */
     unsigned disks_short;  /* keepers that a backup lacks while the disks in `take` are away */
 
-    int64_t cards_left; /* room in the set in use; -1: unknown */
+    int64_t cards_left; /* space in the set in use; -1: unknown */
     unsigned next_set;  /* a set that is prepared for afterwards; 0: none */
 
     /* Like `rolls`, `at_risk` and `uncertain`, but without rolls of proxy clips, and counting the

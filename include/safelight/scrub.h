@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: make copies of pictures, video and sound without metadata. Include this file in
- * addition to safelight.h.
+ * Make copies of pictures, video and sound without metadata.
  */
 #ifndef SAFELIGHT_SCRUB_H
 #define SAFELIGHT_SCRUB_H
 
 #include <limits.h>
-#include <safelight.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <safelight/context.h>
+#include <safelight/err.h>
 
 #define SL_SCRUB_NO_TRACK UINT_MAX
 
@@ -37,7 +41,7 @@ struct sl_scrubbed_file {
 struct sl_scrubbed {
     size_t made, left_out;
 };
-typedef sl_rc sl_scrub_each(void *who, const struct sl_scrubbed_file *file, struct sl_err *err);
+typedef sl_rc sl_scrub_each(void *ctx, const struct sl_scrubbed_file *file, struct sl_err *err);
 
 /* Copy each file by decoding and re-encoding it, so that nothing else is carried over. The copies
  * have numbers as names, and all have the same date. A copy gets its final name only after it is
@@ -46,7 +50,7 @@ typedef sl_rc sl_scrub_each(void *who, const struct sl_scrubbed_file *file, stru
  *
  * If some files fail, the others are still copied, and the first failure's code is returned.
  * SL_E_USAGE: `out` is in use, or a file is of a kind that cannot be copied. */
-sl_rc sl_scrub_files(struct sl *sl, const struct sl_scrub *job, sl_scrub_each *each, void *who,
+sl_rc sl_scrub_files(struct sl *sl, const struct sl_scrub *job, sl_scrub_each *each, void *ctx,
                      struct sl_scrubbed *ret, struct sl_err *err);
 
 #endif

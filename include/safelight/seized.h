@@ -1,12 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the answer to a seized key folder or kit, and the kits that may still encrypt to a
- * replaced locker. Include this file in addition to safelight.h if you need it.
+ * The answer to a seized key folder or kit, and the kits that may still encrypt to a replaced
+ * locker.
  */
 #ifndef SAFELIGHT_SEIZED_H
 #define SAFELIGHT_SEIZED_H
 
-#include <safelight.h>
+#include <stdbool.h>
+#include <stddef.h>
+
+#include <safelight/context.h>
+#include <safelight/err.h>
+#include <safelight/key_location.h>
+#include <safelight/key_work.h>
+#include <safelight/status.h>
 
 /* ---- kits that are older than a replacement ---- */
 
@@ -22,7 +29,7 @@ struct sl_old_kit {
 struct sl_exposed_roll {
     size_t index;    /* for sl_status_roll_at() */
     char locker[65]; /* the replaced locker */
-    /* false: this home cannot read the roll, and knows only that an old kit wrote it */
+    /* false: this key folder cannot read the roll, and knows only that an old kit wrote it */
     bool certain;
 };
 
@@ -30,7 +37,7 @@ struct sl_old_key_use {
     size_t kit_count, roll_count;
     struct sl_old_kit *kits;
     struct sl_exposed_roll *rolls;
-    size_t kit_room, roll_room; /* allocated elements */
+    size_t kit_capacity, roll_capacity; /* allocated elements */
 };
 void sl_old_key_use_clear(struct sl_old_key_use *use);
 /* Call this from the callback of sl_status_show(). The caller clears *ret, even after a failure. */
@@ -45,7 +52,7 @@ struct sl_locker_exposure { /* a locker that still takes new footage */
     bool certain;    /* false: the key may have unlocked it with a request in a file */
 };
 struct sl_exposure {
-    size_t locker_count, locker_room;
+    size_t locker_count, locker_capacity;
     struct sl_locker_exposure *lockers;
     struct sl_old_key_use writers; /* the kits that may write to them; no rolls */
 };
@@ -57,7 +64,7 @@ sl_rc sl_status_exposure(const struct sl_status_rolls *rolls, struct sl_exposure
 /* ---- "seized" ---- */
 
 struct sl_seized {
-    struct sl_home_at at;
+    struct sl_key_location at;
     const char *name;           /* of a person or kit, or at least 8 hex digits of their key */
     const char *const *lockers; /* more lockers to replace, besides those in the journal */
     size_t locker_count;
@@ -73,8 +80,8 @@ enum sl_seized_role {
     SL_SEIZED_KIT,
     SL_SEIZED_TRUSTEE,
     SL_SEIZED_FORMER_TRUSTEE,
-    SL_SEIZED_MAKER,
-    SL_SEIZED_FORMER_MAKER, /* their key was revoked by sl_order_settle() */
+    SL_SEIZED_ADMIN,
+    SL_SEIZED_FORMER_ADMIN, /* their key was revoked by sl_settle_former_admins() */
 };
 
 enum sl_seized_state {
@@ -117,9 +124,9 @@ void sl_seized_done_clear(struct sl_seized_done *done);
  * far it came, and the caller clears it, even after a failure.
  *
  * SL_E_MISSING: there is no such name or locker. SL_E_USAGE: several keys have the name.
- * SL_E_REFUSED: this is not the administrator's home, or the key is a trustee's or an
- * administrator's, which only a motion replaces (order.h); any member gets that answer. Nothing is
- * written in these cases. SL_E_RETRY: too few keepers are reachable. */
+ * SL_E_REFUSED: this is not the administrator's key folder, or the key is a trustee's or an
+ * administrator's, which only a motion replaces (motions.h); any member gets that answer. Nothing
+ * is written in these cases. SL_E_RETRY: too few keepers are reachable. */
 sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_seized_done *ret,
                         struct sl_err *err);
 

@@ -1,19 +1,25 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: a film that outgrows its disks continues on a new set of disks. Include this file in
- * addition to safelight.h.
+ * A film that outgrows its disks continues on a new set of disks.
  */
 #ifndef SAFELIGHT_SETS_H
 #define SAFELIGHT_SETS_H
 
-#include <safelight.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <safelight/context.h>
+#include <safelight/err.h>
+#include <safelight/key_location.h>
+#include <safelight/kits.h>
 
 struct sl_set_add {
-    /* kit.at is the administrator's home. Without lockers, the kit writes to all. */
+    /* kit.at is the administrator's key folder. Without lockers, the kit writes to all. */
     struct sl_kit_make kit;
     /* If kit.out is NULL, a kit is made only if this folder has the one from a guided setup. */
     const char *kit_folder;
-    const char *const *disks; /* "NAME=PLACE[,labels]" */
+    const char *const *disks; /* "NAME=ADDRESS[,labels]" */
     size_t disk_count;
     /* The names of the set's disks that other calls add. In all, a set has at least k + 1. */
     const char *const *others;
@@ -36,7 +42,7 @@ struct sl_set_report {
     /* If they are not, connect `plug_in` and call sl_set_close(). Any disk of `instead` can replace
      * `replaceable`, which is one of them. */
     uint32_t plug_in, replaceable, instead;
-    uint32_t no_room; /* older disks that did not take the closing entry when last connected */
+    uint32_t no_space; /* older disks that did not take the closing entry when last connected */
 };
 
 /* Administrator only: add a set, copy the journal entries to it, make its kit, and close the older
@@ -46,7 +52,7 @@ sl_rc sl_set_add(struct sl *sl, const struct sl_set_add *job, struct sl_set_repo
                  struct sl_err *err);
 /* Administrator only: go on closing the sets before the newest one in use. Returns SL_E_RETRY until
  * they are closed. */
-sl_rc sl_set_close(struct sl *sl, const struct sl_home_at *at, struct sl_set_report *ret,
+sl_rc sl_set_close(struct sl *sl, const struct sl_key_location *at, struct sl_set_report *ret,
                    struct sl_err *err);
 
 #endif

@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the result of an offload that makes small proxies of all clips and sound files. No
- * verdict depends on it. Include this file in addition to safelight.h.
+ * The result of an offload that makes small proxies of all clips and sound files. No verdict
+ * depends on it.
  */
 #ifndef SAFELIGHT_SHRINK_H
 #define SAFELIGHT_SHRINK_H
 
-#include <safelight.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <safelight/context.h>
+#include <safelight/err.h>
 
 enum sl_shrink_flaw {
     SL_SHRINK_NO_PROXY,
@@ -29,7 +34,7 @@ struct sl_shrink { /* for one card; starts as zeros */
 
     bool card_in_use; /* set before the verdict is reported: the card is read again afterwards */
 
-    /* These members are set when sl_offload_queue() returns. */
+    /* These members are set when sl_offload_cards() returns. */
     bool tried;    /* false: the card's offload did not get that far */
     bool stopped;  /* the work is unfinished, and the same offload continues it */
     uint64_t made; /* small proxies that are stored, also by earlier runs of the same offload */
@@ -43,6 +48,7 @@ struct sl_shrink { /* for one card; starts as zeros */
 };
 void sl_shrink_clear(struct sl_shrink *shrink);
 
+struct sl_offload;
 struct sl_shrink_trial {
     bool tried; /* false: the card has no video clip */
     bool works; /* if not, `why` has the reason */

@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: restores a large clip in pieces, and verifies pieces that were saved earlier.
+ * Restores a large clip in pieces, and verifies pieces that were saved earlier.
  */
 #ifndef SAFELIGHT_SPLIT_H
 #define SAFELIGHT_SPLIT_H
 
-#include <safelight.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <safelight/context.h>
+#include <safelight/err.h>
+#include <safelight/key_location.h>
 
 struct sl_split {
-    struct sl_home_at at;
+    struct sl_key_location at;
     const char *what; /* a file's whole path: "camera/A001/CLIP/C0001.MP4" */
     /* for sl_split_piece() */
     uint64_t piece_bytes; /* of every piece but the last */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the steps of a guided offload, in which the user unplugs the cards and each disk, so
- * that what is read afterwards cannot come from a cache (docs/reference/guided-offload.md).
+ * The steps of a guided offload, in which the user unplugs the cards and each disk, so that what is
+ * read afterwards cannot come from a cache (docs/reference/guided-offload.md).
  */
 #ifndef SAFELIGHT_UNPLUG_H
 #define SAFELIGHT_UNPLUG_H
@@ -69,11 +69,11 @@ struct sl_unplug_answer {
     bool clips_not_needed; /* the user needs none of this card's empty or missing clips */
 };
 /* Shows one step to the user and waits for the answer. A failure counts as SL_UNPLUG_STOP. */
-typedef sl_rc sl_unplug_ask(void *who, const struct sl_unplug_request *request,
+typedef sl_rc sl_unplug_ask(void *ctx, const struct sl_unplug_request *request,
                             struct sl_unplug_answer *ret, struct sl_err *err);
 
 /* What a verdict takes from the user. Only `clips_not_needed` applies outside a guided offload. It
- * comes beside the verdict, whose `said_disks` is never 0 if `card` is set. */
+ * comes beside the verdict, whose `declared_disks` is never 0 if `card` is set. */
 struct sl_unplugged {
     bool card;      /* safe only if the user really pulled the card, and it is one drive */
     unsigned disks; /* ... and really pulled this many different disks */
@@ -92,7 +92,7 @@ enum sl_card_event {
 struct sl_queued;
 /* Reports on card number `which`, from 0, of a guided offload that takes further cards. `card` is
  * valid only during the call. */
-typedef void sl_card_notify(void *who, enum sl_card_event event, size_t which,
+typedef void sl_card_notify(void *ctx, enum sl_card_event event, size_t which,
                             const struct sl_queued *card);
 
 #endif

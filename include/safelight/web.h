@@ -1,18 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: `safelight web`, a browser window for people who do not use a terminal. Include this
- * file in addition to safelight.h.
+ * `safelight web`, a browser window for people who do not use a terminal.
  */
 #ifndef SAFELIGHT_WEB_H
 #define SAFELIGHT_WEB_H
 
-#include <safelight.h>
+#include <stdbool.h>
+
+#include <safelight/context.h>
+#include <safelight/err.h>
+#include <safelight/key_location.h>
 
 #define SL_WEB_ALONE_S 600u /* seconds without a click after which the session ends */
 
 struct sl_web {
     /* passed to each command, except `kit`, `no_passphrase` and a descriptor */
-    struct sl_home_at at;
+    struct sl_key_location at;
     const char *program; /* the program that the window runs; looked up in PATH */
     const char *given;   /* a kit or a card's folder that the user clicked on, or NULL */
     const char *runtime; /* $XDG_RUNTIME_DIR; NULL: a folder in /dev/shm */
@@ -22,8 +25,8 @@ struct sl_web {
     unsigned port;       /* 0: any free port */
     unsigned alone_s;    /* 0: SL_WEB_ALONE_S */
     /* If this is set, no window is opened, and it is called with a single-use address instead. */
-    sl_rc (*print)(void *who, const char *address, struct sl_err *err);
-    void *who;
+    sl_rc (*print)(void *ctx, const char *address, struct sl_err *err);
+    void *ctx;
     /* The window shows a throwaway production on simulated disks. With `print`, it is served until
      * sl_stop(). */
     bool practice;

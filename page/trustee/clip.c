@@ -4,7 +4,7 @@
  * is streamed: the script (clip.ts) reads the file and collects the plaintext, and shows none of it
  * until page_decrypt_clip_end() has confirmed that it is intact.
  */
-#include <safelight/page.h>
+#include <safelight.h>
 #include <string.h>
 
 #include "crypto/age_stream.h"

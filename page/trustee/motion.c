@@ -19,9 +19,9 @@
  * that person. */
 static void report_proposed_person(unsigned number, const char *alias, const char *code)
 {
-    char name[32], numbers[SL_WORDS_TEXT];
+    char name[32], numbers[SL_CODE_TEXT];
 
-    sl_words_numbers(code, numbers);
+    sl_code_as_numbers(code, numbers);
     (void)snprintf(name, sizeof name, "who-%u", number);
     page_pass_text_to_script(name, alias);
     (void)snprintf(name, sizeof name, "words-%u", number);

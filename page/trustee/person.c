@@ -38,9 +38,9 @@ bool trustee_require_ok(sl_rc rc, const char *code)
 
 void trustee_report_verification_code(const char *code)
 {
-    char numbers[SL_WORDS_TEXT];
+    char numbers[SL_CODE_TEXT];
 
-    sl_words_numbers(code, numbers);
+    sl_code_as_numbers(code, numbers);
     page_pass_text_to_script("words", code);
     page_pass_text_to_script("numbers", numbers);
 }

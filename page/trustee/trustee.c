@@ -213,7 +213,7 @@ static void report_unix_time(const char *name, int64_t seconds)
 static void report_statement_origin(const struct sl_locker_text *locker_text)
 {
     char id[SL_HEX_LEN(SL_ID_BYTES) + 1] = "", code[SL_VERIFICATION_CODE_BYTES],
-                                      numbers[SL_WORDS_TEXT];
+                                      numbers[SL_CODE_TEXT];
 
     sl_hex_encode((struct sl_view){ locker_text->key.locker.bytes, SL_ID_BYTES }, id);
     page_pass_text_to_script("statement", id);
@@ -222,7 +222,7 @@ static void report_statement_origin(const struct sl_locker_text *locker_text)
         return;
     sl_verification_code_compute(
         "key", (struct sl_view){ locker_text->author, sizeof locker_text->author }, code);
-    sl_words_numbers(code, numbers);
+    sl_code_as_numbers(code, numbers);
     page_pass_text_to_script("author-words", code);
     page_pass_text_to_script("author-numbers", numbers);
     page_pass_text_to_script("author", locker_text->name);

@@ -41,11 +41,11 @@ static sl_rc confirm_card_overwrite(struct sl *sl, const struct sl_offload *job,
                 _("card '%s' will not be overwritten with zeros: %s"),
                 sl_printable(card->card).text, sl_clear_refusal_message(ret->refusal));
     else if (job->dry_run)
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("card '%s' can be overwritten with zeros once it is safe to format"),
                sl_printable(card->card).text);
     else
-        SL_TRY(sl_clear_ask_user(&args, &ret->snapshot, false, job->clear_ask, job->clear_who,
+        SL_TRY(sl_clear_ask_user(&args, &ret->snapshot, false, job->clear_ask, job->clear_ctx,
                                  &confirmed, err));
     return confirmed ? SL_OK
                      : sl_fail(err, SL_E_CANCELLED,
@@ -116,8 +116,8 @@ static sl_rc overwrite_empty_card(const struct sl_clear_args *args,
 }
 
 /* Finishes an interrupted clearing: overwrites a card that has no files left. */
-sl_rc sl_clear_rest(struct sl *sl, const char *card, sl_clear_ask *ask, void *ctx,
-                    struct sl_cleared *ret, struct sl_err *err)
+sl_rc sl_clear_resume(struct sl *sl, const char *card, sl_clear_ask *ask, void *ctx,
+                      struct sl_cleared *ret, struct sl_err *err)
 {
     const struct sl_reporter reporter = sl_production_reporter(sl);
     const struct sl_clear_args args = make_clear_args(sl, &reporter, card, NULL);

@@ -3,7 +3,7 @@
  * Identifies what a file or a saved mail contains, so that the graphical interface can open the
  * right screen.
  */
-#include <safelight/identify.h>
+#include <safelight.h>
 
 #include "base/message.h"
 #include "context/files.h"

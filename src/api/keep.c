@@ -18,8 +18,8 @@
 
 void sl_keep_invited_clear(struct sl_keep_invited *invitation)
 {
-    sl_secret_free(invitation->words);
-    invitation->words = NULL;
+    sl_secret_free(invitation->tokens);
+    invitation->tokens = NULL;
 }
 
 static sl_rc validate_server_address(const char *address, struct sl_err *err)
@@ -55,8 +55,8 @@ static sl_rc create_server_invitation(struct sl *sl, const struct sl_keep_invite
     return rc;
 }
 
-sl_rc sl_keep_invite_one(struct sl *sl, const struct sl_keep_invite *job,
-                         struct sl_keep_invited *ret, struct sl_err *err)
+sl_rc sl_keep_invite(struct sl *sl, const struct sl_keep_invite *job, struct sl_keep_invited *ret,
+                     struct sl_err *err)
 {
     struct sl_keepd_invite_result created = { 0 };
     struct sl_keep_invited result = { 0 };
@@ -70,7 +70,7 @@ sl_rc sl_keep_invite_one(struct sl *sl, const struct sl_keep_invite *job,
     SL_TRY(create_server_invitation(sl, job, &result, &created, err));
     sl_hex_encode((struct sl_view){ created.fingerprint, sizeof created.fingerprint }, fingerprint);
     (void)snprintf(result.url, sizeof result.url, "keep://%s/%s", job->address, fingerprint);
-    result.words = SL_TAKE(created.credentials);
+    result.tokens = SL_TAKE(created.credentials);
     *ret = result;
     return SL_OK;
 }
@@ -80,7 +80,7 @@ sl_rc sl_keep_invite_one(struct sl *sl, const struct sl_keep_invite *job,
 void sl_keep_invited_line(const struct sl_keep_invited *invitation,
                           void (*callback)(void *ctx, const void *bytes, size_t count), void *ctx)
 {
-    struct sl_view credentials = sl_secret_expose(invitation->words);
+    struct sl_view credentials = sl_secret_expose(invitation->tokens);
 
     callback(ctx, invitation->url, strlen(invitation->url));
     if (invitation->url[0] != '\0')
@@ -118,8 +118,8 @@ static sl_rc fail_if_root_not_given(const char *root, struct sl_err *err)
                : sl_fail(err, SL_E_USAGE, _("give the server's storage folder: --root DIR"));
 }
 
-sl_rc sl_keep_list_all(struct sl *sl, const char *root, sl_keep_each_line *callback, void *ctx,
-                       struct sl_err *err)
+sl_rc sl_keep_list_invitations(struct sl *sl, const char *root, sl_keep_each_line *callback,
+                               void *ctx, struct sl_err *err)
 {
     struct list_context list = { .callback = callback, .ctx = ctx };
 
@@ -127,28 +127,29 @@ sl_rc sl_keep_list_all(struct sl *sl, const char *root, sl_keep_each_line *callb
     return sl_keepd_list_invitations(sl->os, root, pass_invitation_to_caller, &list, err);
 }
 
-_Static_assert(SL_KEEP_PAGE_ROOM == SL_KEEPD_PAGE_URL_TEXT, "the page's address fits");
+_Static_assert(SL_KEEP_PAGE_TEXT == SL_KEEPD_PAGE_URL_TEXT, "the page's address fits");
 
 /* Returns the secret address of the server's status page. */
-sl_rc sl_keep_page(struct sl *sl, const char *root, char ret[SL_KEEP_PAGE_ROOM], struct sl_err *err)
+sl_rc sl_keep_page(struct sl *sl, const char *root, char ret[SL_KEEP_PAGE_TEXT], struct sl_err *err)
 {
     SL_TRY(fail_if_root_not_given(root, err));
     return sl_keepd_get_status_page_url(sl->os, root, ret, err);
 }
 
-sl_rc sl_keep_revoke_one(struct sl *sl, const char *root, const char *name, struct sl_err *err)
+sl_rc sl_keep_revoke_invitation(struct sl *sl, const char *root, const char *name,
+                                struct sl_err *err)
 {
     SL_TRY(fail_if_root_not_given(root, err));
     return sl_keepd_revoke_invitation(sl->os, root, name, err);
 }
 
-sl_rc sl_keep_renew_one(struct sl *sl, const char *root, const char *name,
-                        struct sl_keep_invited *ret, struct sl_err *err)
+sl_rc sl_keep_renew_invitation(struct sl *sl, const char *root, const char *name,
+                               struct sl_keep_invited *ret, struct sl_err *err)
 {
     struct sl_keep_invited result = { 0 };
 
     SL_TRY(fail_if_root_not_given(root, err));
-    SL_TRY(sl_keepd_renew_invitation(sl->os, root, name, &result.words, err));
+    SL_TRY(sl_keepd_renew_invitation(sl->os, root, name, &result.tokens, err));
     (void)snprintf(result.name, sizeof result.name, "%.64s", name);
     *ret = result;
     return SL_OK;

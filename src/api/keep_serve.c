@@ -34,10 +34,10 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
                          "--listen ADDR:PORT"));
     SL_TRY(sl_keepd_start(sl->os, job->root, job->listen, job->quota, &server, err));
     sl_keepd_get_status(server, &state);
-    sl_warn_unlocked(sl);
+    sl_warn_if_memory_unlocked(sl);
     if (state.disk_errors > 0)
         warn_of_disk_errors(sl, server, state.disk_errors);
-    sl_log(sl, SL_SAY_INFO,
+    sl_log(sl, SL_LEVEL_INFO,
            N_("keeper server running at %s: %llu object so far; stop with Ctrl-C or SIGTERM",
               "keeper server running at %s: %llu objects so far; stop with Ctrl-C or SIGTERM",
               state.objects),
@@ -54,14 +54,14 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
      * case, print only the command that shows the address. */
     if (job->show_page) {
         SL_TRY(sl_keepd_get_status_page_url(sl->os, job->root, page_url, err));
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("this keeper's status page, for a browser on this machine (keep its address "
                  "secret):\n"
                  "  %s"),
                page_url);
         sl_wipe(page_url, sizeof page_url);
     } else {
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("to see the secret address of the keeper server's status page: safelight keep "
                  "page --root DIR"));
     }

@@ -5,7 +5,7 @@
  * This file adds what surrounds each card: its locker, its local report and its proxy clips. With
  * --update-disks, it updates the disks after the last verdict.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -174,7 +174,7 @@ static sl_rc take_settings_from_answer(struct run *r, const struct sl_unplug_ans
     struct sl_offload_args args = r->next.args;
 
     if (answer->shrink == SL_UNPLUG_SHRINK_YES && s->job->shrunk == NULL)
-        return sl_fail(err, SL_E_USAGE, _("sl_offload_queue(): `shrink` needs `shrunk`"));
+        return sl_fail(err, SL_E_USAGE, _("sl_offload_cards(): `shrink` needs `shrunk`"));
     if (answer->locker[0] != '\0' && strcmp(answer->locker, r->next.locker) != 0) {
         sl_journal_free(SL_TAKE(s->pending->prod.journal));
         SL_TRY(sl_offload_choose_locker(s->sl, &s->pending->prod, answer->locker, &args, err));

@@ -2,7 +2,7 @@
  *
  * `safelight passphrase suggest` and `test`: the advice that a terminal gives on a new passphrase.
  */
-#include <safelight/passphrase.h>
+#include <safelight.h>
 
 #include "base/message.h"
 #include "context/library_state.h"

@@ -54,7 +54,7 @@ static sl_rc clear_given_up_flag_of_whole_rolls(struct sl *sl, const struct sl_s
         SL_TRY(sl_missing_parts_stop_accepting_damage(j, &roll, err));
         if (sl_missing_parts_is_unfinished(&roll))
             continue;
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("roll %s was given up as lost, but is whole again and counts again in the "
                  "production's health"),
                roll.number);
@@ -141,7 +141,7 @@ static sl_rc update_returning_disks(struct sl *sl, const struct sl_repair *job,
 
     (void)sl_update_disks(&args, &updated, NULL);
     for (unsigned i = 0; i < updated.count; i++)
-        sl_log(sl, SL_SAY_INFO, _("updated disk '%s': rolls %u"),
+        sl_log(sl, SL_LEVEL_INFO, _("updated disk '%s': rolls %u"),
                sl_printable(updated.disks[i].name).text, updated.disks[i].rolls);
     return sl_check_cancelled(sl, err);
 }
@@ -156,7 +156,7 @@ static sl_rc save_why_repairs_failed(const struct sl_production *prod, const str
     SL_TRY(find_keepers_with_spooled_data(prod, j, &waiting, err));
     for (unsigned i = 0; i < result->keeper_count; i++) {
         struct sl_repaired_keeper *keeper = &result->keepers[i];
-        if (keeper->away || keeper->lost)
+        if (keeper->unreachable || keeper->lost)
             continue;
         if (keeper->obstacle == SL_OBSTACLE_NONE && (waiting >> i & 1) != 0 &&
             keeper->missing_shards > keeper->rebuilt_shards) {

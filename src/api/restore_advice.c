@@ -39,7 +39,7 @@ static bool format_keepers_to_connect(const struct sl_production *prod, const st
     uint32_t absent = 0;
 
     for (size_t i = 0; i < result->keeper_count; i++)
-        absent |= result->keepers[i].away ? 1u << i : 0;
+        absent |= result->keepers[i].unreachable ? 1u << i : 0;
     const struct sl_plug_in keepers = sl_plug_in_find(prod->home, j, roll, absent);
     ret[0] = '\0';
     for (size_t i = 0, used = 0; i < keepers.count; i++, used = strlen(ret))
@@ -76,11 +76,11 @@ static void explain_missing_shards(const struct sl_production *prod, const struc
     uint32_t complete = 0, incomplete = 0, unreachable = 0;
 
     for (unsigned i = 0; i < result->keeper_count; i++) {
-        const uint64_t missing = result->keepers[i].lacks_shards - missing_before[i];
+        const uint64_t missing = result->keepers[i].missing_shards - missing_before[i];
         if ((members >> i & 1) == 0)
             continue;
-        unreachable |= result->keepers[i].away && !result->keepers[i].lost ? 1u << i : 0;
-        if (result->keepers[i].away || result->keepers[i].lost ||
+        unreachable |= result->keepers[i].unreachable && !result->keepers[i].lost ? 1u << i : 0;
+        if (result->keepers[i].unreachable || result->keepers[i].lost ||
             result->keepers[i].lied_shards > 0)
             continue;
         shard_counts[i] = missing < roll->packs ? roll->packs - missing : 0;
@@ -117,10 +117,10 @@ static const struct sl_keeper_report *find_refusing_keeper(const struct sl_resto
 
     for (unsigned i = 0; i < result->keeper_count; i++) {
         const struct sl_keeper_report *k = &result->keepers[i];
-        if (k->lost || k->lied_shards + k->lacks_shards > 0)
+        if (k->lost || k->lied_shards + k->missing_shards > 0)
             continue;
         faultless++;
-        if (k->away && sl_meaning_is_refusal(&k->first_trouble_meaning))
+        if (k->unreachable && sl_meaning_is_refusal(&k->first_trouble_meaning))
             refusing = k;
     }
     return faultless >= need ? refusing : NULL;
@@ -209,8 +209,8 @@ void sl_restore_advice_explain_not_found(struct sl *sl, const struct sl_producti
 /* A cut names its clips, and reports those that it misses. */
 static bool may_mean_unlisted_rolls(const struct sl_restore *job, const struct sl_journal *j)
 {
-    const char *const *args = job->words;
-    const size_t count = job->word_count;
+    const char *const *args = job->paths;
+    const size_t count = job->path_count;
     bool is_open_ended = count == 0;
 
     for (size_t i = 0; i < count; i++) {
@@ -259,8 +259,8 @@ void sl_restore_advice_warn_of_unsent_original(struct sl *sl, const struct sl_re
 /* An argument that does not begin with a locker may mean any of them. */
 static bool may_mean_newer_parts(const struct sl_restore *job, const struct sl_journal *j)
 {
-    const char *const *args = job->words;
-    const size_t count = job->word_count;
+    const char *const *args = job->paths;
+    const size_t count = job->path_count;
 
     for (size_t i = 0; i < count; i++) {
         char first[SL_ALIAS_MAX + 2];
@@ -339,7 +339,8 @@ void sl_restore_advice_record_gaps(const struct sl_production *prod, const struc
 
     memcpy(seen.last_part, roll->last_part_hash, sizeof seen.last_part);
     for (unsigned i = 0; i < result->keeper_count; i++)
-        if (!result->keepers[i].away && result->keepers[i].lacks_shards > missing_before[i])
+        if (!result->keepers[i].unreachable &&
+            result->keepers[i].missing_shards > missing_before[i])
             seen.partial |= 1u << i;
     seen.partial &= ~sl_received_keepers_replaced_by_copy(prod->vault);
     if (seen.partial != 0)

@@ -8,8 +8,8 @@
 #include "select/selection.h"
 
 /* Adds the cause to *failure, the error of a roll that was not restored completely.
- * `missing_before` is each keeper's `lacks_shards` before this roll. If a server's refusal explains
- * the failure, its code becomes SL_E_RETRY. */
+ * `missing_before` is each keeper's `missing_shards` before this roll. If a server's refusal
+ * explains the failure, its code becomes SL_E_RETRY. */
 void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
                                            const struct sl_journal *j, const struct sl_roll *roll,
                                            const uint64_t missing_before[SL_KEEPERS_MAX],

@@ -3,7 +3,7 @@
  * `safelight restore --all`: reads the journal once, and restores each roll that restore_survey.c
  * has found worth trying. A film may need several runs, with other keepers or destinations.
  */
-#include <safelight/restore_all.h>
+#include <safelight.h>
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -191,7 +191,7 @@ static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_
     SL_TRY(require_same_destination(run, err));
     SL_TRY(prepare_roll(run, index, report, &item, err));
     for (size_t k = 0; k < SL_KEEPERS_MAX; k++)
-        missing_before[k] = total->keepers[k].lacks_shards;
+        missing_before[k] = total->keepers[k].missing_shards;
     sl_revoked_roll_warn(run->sl, run->selection->journal, &item.roll);
     sl_revoked_roll_warn_of_namesake(run->sl, run->selection->journal, &item.roll);
     run->totals.sums_up_awaited = is_daily_step(run) && report->outcome == SL_ROLL_PARTLY_ARRIVED;

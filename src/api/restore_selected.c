@@ -91,7 +91,7 @@ static sl_rc restore_and_explain(struct rolls_restore *run, size_t index, struct
     struct sl_selection_item item;
 
     for (size_t k = 0; k < SL_KEEPERS_MAX; k++)
-        missing_before[k] = result->keepers[k].lacks_shards;
+        missing_before[k] = result->keepers[k].missing_shards;
     SL_TRY(sl_selection_get_restore_args(run->sl, run->prod, run->selection, index, &item, err));
     const sl_rc rc = restore_roll(run, index, &item, err);
     if (!run->job->dry_run)
@@ -101,7 +101,7 @@ static sl_rc restore_and_explain(struct rolls_restore *run, size_t index, struct
     const uint64_t awaited = result->awaited_files - awaited_before;
     if (awaited > 0 || sl_missing_parts_is_damage_accepted(j, &item.roll))
         for (size_t k = 0; k < SL_KEEPERS_MAX; k++)
-            run->no_repair[k] += result->keepers[k].lacks_shards - missing_before[k];
+            run->no_repair[k] += result->keepers[k].missing_shards - missing_before[k];
     if (rc != SL_E_BROKEN)
         return rc;
     if (!sl_selection_roll_at(run->selection, index).named && run->totals.unwritten == 0 &&

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/cut.h>
+#include <safelight.h>
 
 #include "select/selection.h"
 

@@ -39,7 +39,7 @@ static uint32_t absent_keepers(const struct sl_restored *total)
     uint32_t absent = 0;
 
     for (unsigned i = 0; i < total->keeper_count; i++)
-        absent |= total->keepers[i].away ? 1u << i : 0;
+        absent |= total->keepers[i].unreachable ? 1u << i : 0;
     return absent;
 }
 
@@ -187,7 +187,7 @@ static void describe_keepers(const struct sl_journal *j, struct sl_restored_all 
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_keeper_report *keeper = &result->total.keepers[i];
         (void)snprintf(keeper->alias, sizeof keeper->alias, "%s", v->keepers[i].alias);
-        keeper->away = j->keepers[i].unreachable;
+        keeper->unreachable = j->keepers[i].unreachable;
         keeper->lost = (v->lost >> i & 1) != 0;
         SL_SET_FIRST_LINE(keeper->first_trouble, &j->keepers[i].first_error);
     }

@@ -3,7 +3,7 @@
  * `safelight send`: uploads the contents of the spool to the keepers, or copies them to a disk to
  * be carried there. It also updates the connected disks that are behind.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <stdio.h>
 #include <string.h>
@@ -69,12 +69,13 @@ static sl_rc warn_of_old_locker_key(struct sl *sl, const struct sl_production *p
 }
 
 /* Copies the keepers' addresses and credentials from a newer kit into the open vault. */
-static sl_rc use_keepers_of_new_kit(struct sl *sl, const struct sl_home_at *at, const char *new_kit,
-                                    const struct sl_production *prod, struct sl_err *err)
+static sl_rc use_keepers_of_new_kit(struct sl *sl, const struct sl_key_location *at,
+                                    const char *new_kit, const struct sl_production *prod,
+                                    struct sl_err *err)
 {
     struct sl_vault *v = prod->vault;
     SL_AUTO_CLEAR(production) other = { 0 };
-    struct sl_home_at kit_args = *at;
+    struct sl_key_location kit_args = *at;
     unsigned matched = 0;
 
     if (v->journal_identity != NULL)
@@ -83,7 +84,7 @@ static sl_rc use_keepers_of_new_kit(struct sl *sl, const struct sl_home_at *at, 
                          "from the journal"));
     kit_args.kit = new_kit;
     kit_args.production = NULL;
-    sl_log(sl, SL_SAY_INFO, _("reading the keepers' addresses from '%s'"),
+    sl_log(sl, SL_LEVEL_INFO, _("reading the keepers' addresses from '%s'"),
            sl_printable(new_kit).text);
     /* The new kit may ask for a passphrase of its own. */
     SL_TRY(sl_production_open(sl, &kit_args, &other, err));
@@ -281,7 +282,8 @@ static sl_rc update_and_upload(struct sl *sl, const struct sl_send *job, struct 
     return sl_fail_from(err, updated, &failure);
 }
 
-sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, struct sl_err *err)
+sl_rc sl_send_waiting_data(struct sl *sl, const struct sl_send *job, struct sl_sent *ret,
+                           struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -313,7 +315,7 @@ sl_rc sl_send_to_disk(struct sl *sl, const struct sl_send_disk *job, struct sl_d
     *ret = (struct sl_disk_loaded){ 0 };
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     SL_TRY(sl_production_find_keeper(prod.vault, job->keeper, &keeper_index, err));
-    SL_TRY(sl_private_path_check_new_keeper(sl, job->disk, job->at.home, err));
+    SL_TRY(sl_private_path_check_new_keeper(sl, job->disk, job->at.key_folder, err));
     SL_TRY(sl_spool_open(prod.home, prod.vault, &spool, err));
     const sl_rc rc = sl_spool_export_to_disk(
         spool, &prod.reporter, &prod.vault->keepers[keeper_index], job->disk, ret, err);

@@ -8,7 +8,7 @@
 #include "context/mail_copy.h"
 #include "context/quorum.h"
 
-sl_rc sl_share_verify(struct sl *sl, const struct sl_home_at *at, struct sl_accepted *ret,
+sl_rc sl_share_verify(struct sl *sl, const struct sl_key_location *at, struct sl_accepted *ret,
                       struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };

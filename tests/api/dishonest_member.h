@@ -33,7 +33,7 @@ static inline void inside_must(const struct inside *in, sl_rc rc, const char *wh
 
 static inline void inside_enter(struct inside *in, struct team *c, const char *who)
 {
-    struct sl_home_at at = world_at(&c->w, who);
+    struct sl_key_location at = world_at(&c->w, who);
 
     *in = (struct inside){ .c = c, .sl = world_start(&c->w, NULL) };
     world_must(in->sl != NULL, "start");

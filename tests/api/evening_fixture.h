@@ -106,7 +106,7 @@ static inline sl_rc evening_on_verdict(void *, const struct sl_queued *queued,
     if (!v->safe || desk.m.dead)
         return SL_OK;
     evening.safe |= 1u << card;
-    CHECK(desk.unplugged.card && v->said_disks > 0);                       /* PAGE-1 */
+    CHECK(desk.unplugged.card && v->declared_disks > 0);                   /* PAGE-1 */
     CHECK(evening.inserted == card && desk.read_back[CARD] >= CARD_BYTES); /* PAGE-7 */
     if (evening.after_verdict != NULL)
         evening.after_verdict();
@@ -131,7 +131,7 @@ static inline sl_rc evening_offload(uint32_t cards)
     struct sl *sl = world_start(&desk.w, &desk.m.os);
     if (sl == NULL)
         return desk.w.rc;
-    const sl_rc rc = sl_offload_queue(sl, &job, &first, 1, evening_on_verdict, NULL, &desk.w.err);
+    const sl_rc rc = sl_offload_cards(sl, &job, &first, 1, evening_on_verdict, NULL, &desk.w.err);
     sl_offload_done(sl);
     CHECK_EQ(evening.reported, evening.added);
     CHECK(rc != SL_OK || desk.m.dead || evening.safe == evening.added);

@@ -303,7 +303,7 @@ static inline sl_rc desk_offload(const char *roll)
     memset(desk.read_back, 0, sizeof desk.read_back);
     const struct sl_queued card = { desk.m.disks[CARD].path, roll };
     const sl_rc rc = world_offload_from(&desk.w, &desk.m.os, &job, card, &desk.v);
-    CHECK(!desk.v.safe || (desk.unplugged.card && desk.v.said_disks > 0)); /* PAGE-1 */
+    CHECK(!desk.v.safe || (desk.unplugged.card && desk.v.declared_disks > 0)); /* PAGE-1 */
     return rc;
 }
 
@@ -357,7 +357,7 @@ static inline void desk_found(void)
         (void)machine_disk(&desk.m, PATHS[i], PATHS[i]);
     desk.w = (struct world){ .keepers = KEEPERS, .need = NEED };
     CHECK_EQ(world_found_only_key(&desk.w, &desk.m.os), SL_OK);
-    CHECK_EQ(world_home(&desk.w, &desk.m.os, SL_HOME_ABROAD, "abroad/spare-key"), SL_OK);
+    CHECK_EQ(world_home(&desk.w, &desk.m.os, SL_KEY_FOLDER_ABROAD, "abroad/spare-key"), SL_OK);
     struct sl *sl = world_start(&desk.w, &desk.m.os);
     const struct sl_kit_make job = { .at = world_at(&desk.w, "abroad"),
                                      .lockers = lockers,
@@ -365,7 +365,7 @@ static inline void desk_found(void)
                                      .out = "/on-set/on-set.kit",
                                      .new_from.fd = -1,
                                      .new_no_passphrase = true };
-    CHECK_EQ(world_finish(&desk.w, sl, sl_kit_make_one(sl, &job, &made, &desk.w.err)), SL_OK);
+    CHECK_EQ(world_finish(&desk.w, sl, sl_kit_make(sl, &job, &made, &desk.w.err)), SL_OK);
     for (unsigned i = 0; i < KEEPERS; i++) { /* Each world would otherwise write 16 MiB a disk. */
         struct disk *d = &desk.m.disks[i];
         disk_file(d, d->nodes[0].names.at[0].text, "RESERVE", 0, 8);

@@ -17,19 +17,19 @@ struct heirs {
 
 /* ---- what people type ---- */
 
-static inline sl_rc order_them(struct heirs *h, const char *dealers, struct sl_order_shown *ret)
+static inline sl_rc order_them(struct heirs *h, const char *dealers, struct sl_motion_shown *ret)
 {
     struct sl *sl = world_start(&h->c.w, NULL);
     const char *cards[NEW_LAST - NEW_FIRST + 1];
 
     for (unsigned i = NEW_FIRST; i <= NEW_LAST; i++)
         cards[i - NEW_FIRST] = team_paper(&h->c, team_trustee(i), "card");
-    struct sl_order_trustees job = { .at = world_at(&h->c.w, TEAM_EDITOR),
-                                     .cards = cards,
-                                     .card_count = NEW_LAST - NEW_FIRST + 1,
-                                     .quorum = 2,
-                                     .dealers = dealers };
-    sl_rc rc = world_finish(&h->c.w, sl, sl_order_trustees(sl, &job, ret, &h->c.w.err));
+    struct sl_propose_trustees job = { .at = world_at(&h->c.w, TEAM_EDITOR),
+                                       .contacts = cards,
+                                       .contact_count = NEW_LAST - NEW_FIRST + 1,
+                                       .quorum = 2,
+                                       .dealers = dealers };
+    sl_rc rc = world_finish(&h->c.w, sl, sl_propose_trustees(sl, &job, ret, &h->c.w.err));
     (void)snprintf(h->id, sizeof h->id, "%s", ret->id);
     return rc;
 }
@@ -43,7 +43,7 @@ static inline sl_rc invite(struct heirs *h, const char *who)
 {
     struct sl *sl = world_start(&h->c.w, NULL);
     struct sl_invite job = { .at = world_at(&h->c.w, TEAM_EDITOR),
-                             .card = team_paper(&h->c, who, "card") };
+                             .contact = team_paper(&h->c, who, "card") };
     struct sl_invited got;
 
     return world_finish(&h->c.w, sl, sl_invite_person(sl, &job, &got, &h->c.w.err));
@@ -57,7 +57,7 @@ static inline sl_rc claim(struct heirs *h, const struct sl_os *os, const char *w
 
     return sl == NULL
                ? h->c.w.rc
-               : world_finish(&h->c.w, sl, sl_accept_by_mail(sl, &job, NULL, ret, &h->c.w.err));
+               : world_finish(&h->c.w, sl, sl_accept_invitation(sl, &job, NULL, ret, &h->c.w.err));
 }
 
 /* ---- how far it is ---- */
@@ -65,7 +65,7 @@ static inline sl_rc claim(struct heirs *h, const struct sl_os *os, const char *w
 /* Two of three have ordered them, and t1 and t2 are to deal. */
 static inline void ordered(struct heirs *h)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
 
     *h = (struct heirs){ 0 };
     team_whole(&h->c, 2, 3);
@@ -97,14 +97,14 @@ static inline void accepted(struct heirs *h)
     }
 }
 
-static inline sl_rc order_the_next(struct heirs *h, struct sl_order_shown *ret)
+static inline sl_rc order_the_next(struct heirs *h, struct sl_motion_shown *ret)
 {
     struct sl *sl = world_start(&h->c.w, NULL);
     const char *cards[] = { team_paper(&h->c, "t7", "card"), team_paper(&h->c, "t8", "card") };
-    struct sl_order_trustees job = {
-        .at = world_at(&h->c.w, "t6"), .cards = cards, .card_count = 2, .quorum = 2
+    struct sl_propose_trustees job = {
+        .at = world_at(&h->c.w, "t6"), .contacts = cards, .contact_count = 2, .quorum = 2
     };
-    sl_rc rc = world_finish(&h->c.w, sl, sl_order_trustees(sl, &job, ret, &h->c.w.err));
+    sl_rc rc = world_finish(&h->c.w, sl, sl_propose_trustees(sl, &job, ret, &h->c.w.err));
     (void)snprintf(h->id, sizeof h->id, "%s", ret->id);
     return rc;
 }
@@ -121,7 +121,7 @@ static inline void hand_over(struct heirs *h)
 /* After order_the_next(): t7 and t8 are. */
 static inline void hand_on_again(struct heirs *h)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
 
     CHECK_EQ(approve(h, NULL, "t4"), SL_OK);
     CHECK_EQ(approve(h, NULL, "t6"), SL_OK);

@@ -17,18 +17,18 @@ static uint32_t restored_seed;
 static size_t restored_keepers; /* how many the recovery record has */
 
 /* Leave a recovery record at the keepers. Returns the recovery phrase. */
-static inline struct sl_key_words restored_prepare(struct team *c, const char *who)
+static inline struct sl_phrase restored_prepare(struct team *c, const char *who)
 {
-    const struct sl_key_words words = words_of(c, who);
+    const struct sl_phrase words = words_of(c, who);
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_home_at at = world_at(&c->w, who);
-    struct sl_way_back_left left;
+    struct sl_key_location at = world_at(&c->w, who);
+    struct sl_recovery_record_stored left;
     struct sl_production o = { 0 };
 
     team_must(c, sl_production_open(sl, &at, &o, &c->w.err), who);
     restored_keepers = o.vault->keeper_count;
     sl_production_clear(&o);
-    team_must(c, world_finish(&c->w, sl, sl_way_back_leave(sl, &at, &left, &c->w.err)), who);
+    team_must(c, world_finish(&c->w, sl, sl_store_recovery_record(sl, &at, &left, &c->w.err)), who);
     restored_seed = (uint32_t)check_seed(1);
     return words;
 }
@@ -54,7 +54,7 @@ static inline void restored_shuffle(struct team *c, uint32_t seed)
     SL_AUTO_CLEAR(production) o = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_home_at at = world_at(&c->w, RESTORED);
+    const struct sl_key_location at = world_at(&c->w, RESTORED);
     glob_t stored_entries;
 
     world_must(glob(world_path(&c->w, "keepers/*/*/s/*/*"), 0, NULL, &stored_entries) == 0,
@@ -76,17 +76,17 @@ static inline void restored_shuffle(struct team *c, uint32_t seed)
 }
 
 /* Make the home RESTORED anew. `order` 0 reads the entries as the keepers list them. */
-static inline void restored_home(struct team *c, const struct sl_key_words *words, unsigned order)
+static inline void restored_home(struct team *c, const struct sl_phrase *words, unsigned order)
 {
     folder_remove(world_path(&c->w, RESTORED));
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_back job = { .at = world_at(&c->w, RESTORED),
-                           .words = { .fd = pipe_of(said(words, 0, "")) },
-                           .keeper = world_keeper(&c->w, 1) };
-    struct sl_back_come come;
+    struct sl_person_restore job = { .at = world_at(&c->w, RESTORED),
+                                     .phrase = { .fd = pipe_of(said(words, 0, "")) },
+                                     .keeper = world_keeper(&c->w, 1) };
+    struct sl_person_restored come;
 
-    team_must(c, world_finish(&c->w, sl, sl_person_back(sl, &job, &come, &c->w.err)), RESTORED);
-    (void)close(job.words.fd);
+    team_must(c, world_finish(&c->w, sl, sl_person_restore(sl, &job, &come, &c->w.err)), RESTORED);
+    (void)close(job.phrase.fd);
     if (order > 0)
         restored_shuffle(c, restored_seed + order - 1);
 }

@@ -4,29 +4,29 @@
  */
 #pragma once
 
-#include <safelight/words.h>
+#include <safelight.h>
 
 #include "api/dishonest_member.h"
 
-static inline struct sl_key_words words_of(struct team *c, const char *who)
+static inline struct sl_phrase words_of(struct team *c, const char *who)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_home_at at = world_at(&c->w, who);
-    struct sl_key_words words = { 0 };
+    struct sl_key_location at = world_at(&c->w, who);
+    struct sl_phrase words = { 0 };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_words_show(sl, &at, &words, &c->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_phrase_show(sl, &at, &words, &c->w.err)), SL_OK);
     return words;
 }
 
 #define SAID 600u
 
 /* As one writes them down; word `wrong` (from 1) is `instead`. */
-static inline const char *said(const struct sl_key_words *w, unsigned wrong, const char *instead)
+static inline const char *said(const struct sl_phrase *w, unsigned wrong, const char *instead)
 {
     static char text[SAID];
     size_t used = 0;
 
-    for (unsigned i = 0; i < SL_KEY_WORDS; i++)
+    for (unsigned i = 0; i < SL_PHRASE_LENGTH; i++)
         used += (size_t)snprintf(text + used, sizeof text - used, "%s%c",
                                  i + 1 == wrong ? instead : w->word[i], i % 6 == 5 ? '\n' : ' ');
     return text;
@@ -47,12 +47,12 @@ static inline int pipe_of(const char *text)
 static inline sl_rc come_back(struct team *c, const char *who, const char *text, const char *card)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_back job = { .at = world_at(&c->w, who),
-                           .words = { .fd = pipe_of(text), .card = card },
-                           .out = team_paper(c, who, "card") };
-    struct sl_back_come come;
-    sl_rc rc = world_finish(&c->w, sl, sl_person_back(sl, &job, &come, &c->w.err));
+    struct sl_person_restore job = { .at = world_at(&c->w, who),
+                                     .phrase = { .fd = pipe_of(text), .contact = card },
+                                     .out = team_paper(c, who, "card") };
+    struct sl_person_restored come;
+    sl_rc rc = world_finish(&c->w, sl, sl_person_restore(sl, &job, &come, &c->w.err));
 
-    (void)close(job.words.fd);
+    (void)close(job.phrase.fd);
     return rc;
 }

@@ -170,13 +170,14 @@ static inline void site_invite_caretaker(struct site *s)
 
     const struct sl_person_new person = { world_at(w, "caretaker"), "Caretaker",
                                           world_path(w, "caretaker.card") };
-    CHECK_EQ(sl_contact_make(sl, &person, &shown, &w->err), SL_OK);
+    CHECK_EQ(sl_contact_make_file(sl, &person, &shown, &w->err), SL_OK);
     const struct sl_invite invite = { .at = world_at(w, "abroad"),
-                                      .card = world_path(w, "caretaker.card") };
+                                      .contact = world_path(w, "caretaker.card") };
     CHECK_EQ(sl_invite_person(sl, &invite, &invited, &w->err), SL_OK);
     const struct sl_accept accept = { .at = world_at(w, "caretaker"),
                                       .invitation = world_path(w, "caretaker.invite") };
-    CHECK_EQ(world_finish(w, sl, sl_accept_by_mail(sl, &accept, NULL, &accepted, &w->err)), SL_OK);
+    CHECK_EQ(world_finish(w, sl, sl_accept_invitation(sl, &accept, NULL, &accepted, &w->err)),
+             SL_OK);
 }
 
 static inline sl_rc site_repair_as(struct site *s, const struct sl_os *os, const char *home,
@@ -196,12 +197,12 @@ static inline sl_rc site_repair(struct site *s)
 
 static inline void site_mark_lost(struct site *s, unsigned keeper)
 {
-    const struct sl_home_at at = world_at(&s->w, site_home(s));
+    const struct sl_key_location at = world_at(&s->w, site_home(s));
     struct sl *sl = world_start(&s->w, NULL);
     const struct sl_keeper_loss loss = { .at = at, .name = s->vault->keepers[keeper - 1].alias };
 
     CHECK_EQ(
         world_finish(&s->w, sl,
-                     sl_keeper_loss_record(sl, &loss, &(struct sl_keeper_doubt){ 0 }, &s->w.err)),
+                     sl_keeper_mark_lost(sl, &loss, &(struct sl_keeper_doubt){ 0 }, &s->w.err)),
         SL_OK);
 }

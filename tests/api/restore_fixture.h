@@ -66,8 +66,8 @@ static inline bool out_is_blamed(const struct sl_restored *r, unsigned number)
 {
     const struct sl_keeper_report *k = out_report(r, number);
 
-    return k->away || k->lied_shards > 0 || k->lied_slips > 0 || k->lacks_shards > 0 ||
-           k->lacks_slips > 0;
+    return k->unreachable || k->lied_shards > 0 || k->lied_entries > 0 || k->missing_shards > 0 ||
+           k->missing_entries > 0;
 }
 
 /* Exactly the keepers of `mask` (bit 0: keeper 1) are blamed for anything. */
@@ -79,9 +79,9 @@ static inline bool out_blames(const struct world *w, const struct sl_restored *r
         const struct sl_keeper_report *k = &r->keepers[i];
         if (out_is_blamed(r, i + 1) == ((mask >> i & 1) != 0))
             continue;
-        printf("# keeper %u: away %d, lied %ju %ju, lacks %ju %ju: %s\n", i + 1, k->away,
-               (uintmax_t)k->lied_shards, (uintmax_t)k->lied_slips, (uintmax_t)k->lacks_shards,
-               (uintmax_t)k->lacks_slips, k->first_trouble);
+        printf("# keeper %u: away %d, lied %ju %ju, lacks %ju %ju: %s\n", i + 1, k->unreachable,
+               (uintmax_t)k->lied_shards, (uintmax_t)k->lied_entries, (uintmax_t)k->missing_shards,
+               (uintmax_t)k->missing_entries, k->first_trouble);
         right = false;
     }
     return right;

@@ -59,7 +59,7 @@ static inline sl_rc hunt_kit(struct world *w, const struct sl_os *os)
                                      .new_no_passphrase = true };
     struct sl_kit_made made;
 
-    return sl == NULL ? w->rc : world_finish(w, sl, sl_kit_make_one(sl, &job, &made, &w->err));
+    return sl == NULL ? w->rc : world_finish(w, sl, sl_kit_make(sl, &job, &made, &w->err));
 }
 
 /* A production with trustees, who have accepted, and a kit for the set. */
@@ -92,7 +92,7 @@ static inline void hunt_found_with_trustees(struct world *w, const struct sl_os 
 static inline bool hunt_trustees_open(struct world *w, const struct sl_os *os)
 {
     struct team c = { .w = *w };
-    struct sl_opening ret = { 0 };
+    struct sl_unlock_result ret = { 0 };
 
     sl_rc rc = team_open(&c, os, "the home is lost", NULL);
     for (unsigned i = 1; rc == SL_OK && i <= HUNT_TRUSTEES; i++)

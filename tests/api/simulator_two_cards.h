@@ -66,7 +66,7 @@ static inline sl_rc hunt_offload_both(struct world *w, const struct sl_os *os, u
     const struct sl_queued cards[] = { { first, "A001" },
                                        { world_path(w, &HUNT_SECOND[1]), "B001" } };
     *ret = (struct sl_verdict){ 0 };
-    sl_rc rc = world_finish(w, sl, sl_offload_queue(sl, &job, cards, 2, hunt_hear, &q, &w->err));
+    sl_rc rc = world_finish(w, sl, sl_offload_cards(sl, &job, cards, 2, hunt_hear, &q, &w->err));
     CHECK_EQ(rc == SL_OK, q.safe == 2);
     return rc;
 }

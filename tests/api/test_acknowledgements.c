@@ -60,14 +60,16 @@ static void write_older_form(struct team *c, const char *who, bool has_three_tex
     inside_leave(&admin);
 }
 
-static struct sl_ack_taken import(struct team *c, const char *who, const char *extension)
+static struct sl_ack_imported import(struct team *c, const char *who, const char *extension)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_home_at at = world_at(&c->w, "maker");
+    const struct sl_key_location at = world_at(&c->w, "maker");
     const char *path = team_paper(c, who, extension);
-    struct sl_ack_taken taken = { 0 };
+    struct sl_ack_imported taken = { 0 };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_acks_take(sl, &at, &path, 1, &taken, &c->w.err)), SL_OK);
+    CHECK_EQ(
+        world_finish(&c->w, sl, sl_import_acknowledgements(sl, &at, &path, 1, &taken, &c->w.err)),
+        SL_OK);
     return taken;
 }
 
@@ -82,8 +84,8 @@ static void acks__imports_every_form(void)
         CHECK_EQ(team_accept_as(&c, NULL, TRUSTEES[i], "invite", "ack", NULL), SL_OK);
         if (i < 2)
             write_older_form(&c, TRUSTEES[i], i == 1);
-        const struct sl_ack_taken taken = import(&c, TRUSTEES[i], i < 2 ? "older" : "ack");
-        CHECK(taken.accepted && !taken.known && taken.voice == (i > 0));
+        const struct sl_ack_imported taken = import(&c, TRUSTEES[i], i < 2 ? "older" : "ack");
+        CHECK(taken.accepted && !taken.known && taken.signing_key == (i > 0));
     }
     CHECK_EQ(team_status(&c, &status), SL_OK);
     CHECK_EQ(status.accepted, 3);

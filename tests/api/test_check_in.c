@@ -51,14 +51,15 @@ static void ask(struct team *c, const char *who, uint16_t wait_days)
  * keepers held before it was asked for. */
 static void begin_by(struct team *c, const char *who)
 {
-    struct sl_voice_got got;
+    struct sl_signers_result got;
 
     today = 20000;
     team_whole(c, 2, 3);
     struct sl *sl = world_start(&c->w, world_with_calendar());
-    const struct sl_voice_get job = { .at = world_at(&c->w, "maker"),
-                                      .out = world_path(&c->w, "voice") };
-    team_must(c, world_finish(&c->w, sl, sl_voice_fetch(sl, &job, &got, &c->w.err)), "a voice");
+    const struct sl_signers_job job = { .at = world_at(&c->w, "maker"),
+                                        .out = world_path(&c->w, "voice") };
+    team_must(c, world_finish(&c->w, sl, sl_signers_export_or_import(sl, &job, &got, &c->w.err)),
+              "a voice");
     world_copy(world_path(&c->w, "keepers"), world_path(&c->w, "earlier"));
     ask(c, who, 30);
 }
@@ -92,13 +93,13 @@ static sl_rc keep_line(void *who, const struct sl_text_line *line, struct sl_err
 static struct sl_text_line look(struct team *c, const char *who)
 {
     struct sl *sl = world_start(&c->w, world_with_calendar());
-    struct sl_home_at at = world_at(&c->w, who);
+    struct sl_key_location at = world_at(&c->w, who);
     struct sl_text_line line = { 0 };
-    const struct sl_asked_job listing = {
-        .at = at, .subject = no_request, .text = keep_line, .who = &line
+    const struct sl_request_listing listing = {
+        .at = at, .subject = no_request, .text = keep_line, .ctx = &line
     };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_list_requests(sl, &listing, &c->w.err)), SL_OK);
     line.text = NULL; /* it is gone */
     return line;
 }
@@ -106,9 +107,9 @@ static struct sl_text_line look(struct team *c, const char *who)
 static void alive(struct team *c, const char *who)
 {
     struct sl *sl = world_start(&c->w, world_with_calendar());
-    struct sl_home_at at = world_at(&c->w, who);
+    struct sl_key_location at = world_at(&c->w, who);
 
-    team_must(c, world_finish(&c->w, sl, sl_say_alive(sl, &at, &c->w.err)), "a sign of life");
+    team_must(c, world_finish(&c->w, sl, sl_check_in(sl, &at, &c->w.err)), "a sign of life");
 }
 
 /* VIGIL-3, VIGIL-4 */
@@ -124,7 +125,8 @@ static void trustee__signs_on_the_day_and_not_before(void)
         today += 7;
         struct sl_text_line line = look(&c, "t1");
         CHECK(line.early && line.wait_days == 30 && line.silent_days == 7 * week);
-        CHECK(line.looks == week && line.heard == 0 && line.first_seen == 20000 * (int64_t)DAY);
+        CHECK(line.observations == week && line.heard == 0 &&
+              line.first_seen == 20000 * (int64_t)DAY);
     }
     today++;
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED); /* 29 */
@@ -154,7 +156,7 @@ static void silence__ends_with_a_sign_and_no_clock_brings_it(void)
     alive(&c, "maker");
     today += 6;
     struct sl_text_line line = look(&c, "t1");
-    CHECK(line.silent_days == 0 && line.heard == 1 && line.looks == 0);
+    CHECK(line.silent_days == 0 && line.heard == 1 && line.observations == 0);
     CHECK_EQ(line.first_seen, 20000 * (int64_t)DAY);
     today += 6;
     CHECK_EQ(look(&c, "t1").silent_days, 6);
@@ -231,12 +233,12 @@ static void look_and_die(void *who)
     disk->chosen = WRITES;
     disk->dies_at = dies_at;
     struct sl *sl = world_start(&here->w, os);
-    struct sl_home_at at = world_at(&here->w, "t1");
+    struct sl_key_location at = world_at(&here->w, "t1");
     struct sl_text_line line;
-    const struct sl_asked_job listing = {
-        .at = at, .subject = no_request, .text = keep_line, .who = &line
+    const struct sl_request_listing listing = {
+        .at = at, .subject = no_request, .text = keep_line, .ctx = &line
     };
-    CHECK_EQ(world_finish(&here->w, sl, sl_asked(sl, &listing, &here->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&here->w, sl, sl_list_requests(sl, &listing, &here->w.err)), SL_OK);
 }
 
 /* Wherever a look dies, what was counted before stays, and no day counts twice. */
@@ -404,8 +406,7 @@ static sl_rc make_on(struct team *c, const struct sl_os *os, const char *cut, un
     static struct sl_release_made made;
 
     return world_finish(
-        &c->w, sl,
-        sl_make_release_with(sl, &job, &(struct sl_sign_options){ 0 }, &made, &c->w.err));
+        &c->w, sl, sl_make_release(sl, &job, &(struct sl_sign_options){ 0 }, &made, &c->w.err));
 }
 
 static void make_and_die(void *who)
@@ -432,12 +433,12 @@ static sl_rc waits(void *who, const struct sl_text_line *line, struct sl_err *er
 static void look_at_all(struct team *c, unsigned *texts)
 {
     struct sl *sl = world_start(&c->w, world_with_calendar());
-    struct sl_home_at at = world_at(&c->w, "t1");
-    const struct sl_asked_job listing = {
-        .at = at, .subject = no_request, .text = waits, .who = texts
+    struct sl_key_location at = world_at(&c->w, "t1");
+    const struct sl_request_listing listing = {
+        .at = at, .subject = no_request, .text = waits, .ctx = texts
     };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_list_requests(sl, &listing, &c->w.err)), SL_OK);
 }
 
 /* Wherever asking dies: whoever goes on with the list that lies there asks nobody to sign now. */

@@ -22,7 +22,7 @@ static bool shut(struct team *c, const char *locker)
 static struct sl_closed_locker closed(struct team *c, const char *locker)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_home_at at = world_at(&c->w, TEAM_EDITOR);
+    struct sl_key_location at = world_at(&c->w, TEAM_EDITOR);
     struct sl_closed_locker ret;
 
     CHECK_EQ(world_finish(&c->w, sl, sl_close_locker(sl, &at, locker, &ret, &c->w.err)), SL_OK);
@@ -37,16 +37,16 @@ static void answer_both(struct team *c)
 
 static void closed__forgets_what_opens_the_answers(void)
 {
-    struct sl_opening o;
+    struct sl_unlock_result o;
     struct team c;
 
     team_whole(&c, 2, 3);
     CHECK_EQ(team_open(&c, NULL, "the cut", &o), SL_OK);
     answer_both(&c);
     CHECK_EQ(team_open(&c, NULL, NULL, &o), SL_OK);
-    CHECK(o.open && !shut(&c, "camera"));
+    CHECK(o.unlocked && !shut(&c, "camera"));
     struct sl_closed_locker got = closed(&c, "camera");
-    CHECK(got.was_open && got.requests == 1 && !got.unknown);
+    CHECK(got.was_unlocked && got.requests == 1 && !got.unknown);
     CHECK(!got.still_granted && !got.still_answered && !got.still_asked);
     CHECK(shut(&c, "camera"));
     CHECK_EQ(world_count(&c.w, "ana/productions/film/asked", NULL), 0);
@@ -56,15 +56,15 @@ static void closed__forgets_what_opens_the_answers(void)
     CHECK(o.asked && o.yes == 0);
     answer_both(&c);
     CHECK_EQ(team_open(&c, NULL, NULL, &o), SL_OK);
-    CHECK(o.open);
+    CHECK(o.unlocked);
     team_end(&c);
 }
 
 /* Answers to several requests add up, and closing a locker that is shut forgets them all. */
 static void closed__forgets_every_request_that_waits(void)
 {
-    struct sl_open again = { .reason = "the new cut", .expires_days = 1, .again = true };
-    struct sl_opening o;
+    struct sl_unlock again = { .reason = "the new cut", .expires_days = 1, .again = true };
+    struct sl_unlock_result o;
     struct team c;
 
     team_whole(&c, 2, 3);
@@ -75,10 +75,10 @@ static void closed__forgets_every_request_that_waits(void)
     team_freeze(&c);
     CHECK_EQ(team_answer(&c, NULL, "t2", true), SL_OK);
     CHECK_EQ(team_open(&c, NULL, NULL, &o), SL_OK);
-    CHECK(o.open && o.yes == 2);
+    CHECK(o.unlocked && o.yes == 2);
     team_thaw(&c);
     struct sl_closed_locker got = closed(&c, "camera");
-    CHECK(!got.was_open && got.requests == 2 && !got.still_asked);
+    CHECK(!got.was_unlocked && got.requests == 2 && !got.still_asked);
     CHECK_EQ(team_answer(&c, NULL, "t2", true), SL_OK);
     CHECK_EQ(team_open(&c, NULL, NULL, &o), SL_E_USAGE);
     CHECK(o.yes == 0 && shut(&c, "camera"));
@@ -118,7 +118,7 @@ static void ask_for_good(struct team *c)
 
 static void closed__says_that_answers_to_an_earlier_version_stay(void)
 {
-    struct sl_opening o;
+    struct sl_unlock_result o;
     struct team c;
 
     team_whole(&c, 2, 3);
@@ -128,31 +128,31 @@ static void closed__says_that_answers_to_an_earlier_version_stay(void)
     CHECK(got.still_asked && !got.still_answered);
     answer_both(&c);
     CHECK_EQ(team_open(&c, NULL, NULL, &o), SL_OK);
-    CHECK(o.open);
+    CHECK(o.unlocked);
     got = closed(&c, "camera");
-    CHECK(got.was_open && got.still_answered && !got.still_asked);
+    CHECK(got.was_unlocked && got.still_answered && !got.still_asked);
     CHECK(shut(&c, "camera"));
     CHECK_EQ(team_open(&c, NULL, NULL, &o), SL_OK);
-    CHECK(o.open);
+    CHECK(o.unlocked);
     team_end(&c);
 }
 
 /* `sound` is granted to the editor, in the journal and by the invitation. */
 static void closed__stays_closed_to_a_grant_until_it_is_opened(void)
 {
-    struct sl_opening o;
+    struct sl_unlock_result o;
     struct team c;
 
     team_whole(&c, 2, 3);
     CHECK(!shut(&c, "sound"));
     struct sl_closed_locker got = closed(&c, "sound");
-    CHECK(got.was_open && got.still_granted);
+    CHECK(got.was_unlocked && got.still_granted);
     CHECK(shut(&c, "sound"));
     CHECK_EQ(team_accept(&c, NULL, TEAM_EDITOR), SL_OK);
     CHECK(shut(&c, "sound"));
-    CHECK_EQ(team_open_as(&c, NULL, TEAM_EDITOR, &(struct sl_open){ .locker = "sound" }, &o),
+    CHECK_EQ(team_open_as(&c, NULL, TEAM_EDITOR, &(struct sl_unlock){ .locker = "sound" }, &o),
              SL_OK);
-    CHECK(o.open && !shut(&c, "sound"));
+    CHECK(o.unlocked && !shut(&c, "sound"));
     world_hide(&c.w, 1, true);
     world_hide(&c.w, 2, true);
     CHECK(closed(&c, "sound").unknown);

@@ -3,7 +3,7 @@
  * A key that writes testimony forges turns, ids and names. A restored home can still withdraw
  * consent, and never opens or exports another text than the one that was meant.
  */
-#include <safelight/seized.h>
+#include <safelight.h>
 
 #include "api/recovered_key_folder.h"
 #include "base/hex.h"
@@ -15,11 +15,11 @@
 
 struct scene {
     struct team c;
-    struct sl_key_words words; /* of the editor, who reads `sound` */
-    char id[SL_RECORD_ID_TEXT];
+    struct sl_phrase words; /* of the editor, who reads `sound` */
+    char id[SL_TESTIMONY_HEX_TEXT];
 };
 
-static sl_rc note_id(void *who, const struct sl_record_added *one, struct sl_err *err)
+static sl_rc note_id(void *who, const struct sl_testimony_added *one, struct sl_err *err)
 {
     (void)err;
     memcpy(who, one->id, sizeof one->id);
@@ -34,10 +34,10 @@ static void submit(struct scene *s)
     world_must(folder_write(files[0], TRUE_TEXT, strlen(TRUE_TEXT)) == 0, "a text");
     world_file(w, "me.jpg", 5, 5000);
     struct sl *sl = world_start(w, NULL);
-    const struct sl_record_add job = {
+    const struct sl_testimony_submit job = {
         .at = world_at(w, TEAM_EDITOR), .locker = "sound", .files = files, .file_count = 2
     };
-    CHECK_EQ(world_finish(w, sl, sl_record_tell(sl, &job, note_id, s->id, &w->err)), SL_OK);
+    CHECK_EQ(world_finish(w, sl, sl_testimony_submit(sl, &job, note_id, s->id, &w->err)), SL_OK);
 }
 
 static void begin(struct scene *s)
@@ -47,7 +47,7 @@ static void begin(struct scene *s)
     submit(s);
 }
 
-static sl_rc set_may(void *who, const struct sl_record_line *line, struct sl_record_sorted *as,
+static sl_rc set_may(void *who, const struct sl_testimony_line *line, struct sl_review *as,
                      struct sl_err *err)
 {
     (void)line;
@@ -61,26 +61,26 @@ static sl_rc allow(struct scene *s, const char *home, const char *name, const ch
 {
     struct world *w = &s->c.w;
     struct sl *sl = world_start(w, NULL);
-    const struct sl_home_at at = world_at(w, home);
+    const struct sl_key_location at = world_at(w, home);
     char copy[32];
 
     (void)snprintf(copy, sizeof copy, "%s", may);
-    const struct sl_record_sorting review = { .at = at, .id = name, .ask = set_may, .who = copy };
-    return world_finish(w, sl, sl_consent_review(sl, &review, &(bool){ false }, &w->err));
+    const struct sl_review_job review = { .at = at, .id = name, .ask = set_may, .ctx = copy };
+    return world_finish(w, sl, sl_review_testimony(sl, &review, &(bool){ false }, &w->err));
 }
 
 /* How many texts an export for a court has. If any, the first must be the true one. */
 static unsigned exported(struct scene *s, const char *home)
 {
     struct world *w = &s->c.w;
-    struct sl_record_exported got = { 0 };
+    struct sl_testimony_exported got = { 0 };
 
     folder_remove(world_path(w, "out"));
     struct sl *sl = world_start(w, NULL);
-    const struct sl_record_export job = { .at = world_at(w, home),
-                                          .court = true,
-                                          .out = world_path(w, "out") };
-    sl_rc rc = world_finish(w, sl, sl_consent_export(sl, &job, NULL, NULL, &got, &w->err));
+    const struct sl_testimony_export job = { .at = world_at(w, home),
+                                             .court = true,
+                                             .out = world_path(w, "out") };
+    sl_rc rc = world_finish(w, sl, sl_testimony_export(sl, &job, NULL, NULL, &got, &w->err));
     CHECK(rc == SL_OK || (rc == SL_E_REFUSED && world_said(w, "nothing can be exported")));
     if (rc == SL_OK)
         CHECK(world_same_bytes(world_path(w, "me.jpg"), world_path(w, "out/1/1.jpg")));
@@ -111,7 +111,7 @@ static void plant(struct scene *s, const char *who, const struct sl_testimony_fi
 /* A sorting that has only a turn, as earlier releases write them. */
 static void plant_sorting(struct scene *s, const char *who, const char *turn, const char *may)
 {
-    char id[SL_RECORD_ID_TEXT] = "";
+    char id[SL_TESTIMONY_HEX_TEXT] = "";
     struct sl_id drawn;
 
     sl_id_generate(&drawn);
@@ -215,7 +215,7 @@ static void withdrawal__is_written_after_any_words(void)
 
 /* ---- ids ---- */
 
-static sl_rc keep_text(void *who, const struct sl_record_line *line, struct sl_err *err)
+static sl_rc keep_text(void *who, const struct sl_testimony_line *line, struct sl_err *err)
 {
     (void)err;
     (void)snprintf(who, 64, "%s", line->text);
@@ -226,15 +226,15 @@ static sl_rc show(struct scene *s, const char *name, char text[64])
 {
     struct world *w = &s->c.w;
     struct sl *sl = world_start(w, NULL);
-    const struct sl_home_at at = world_at(w, RESTORED);
+    const struct sl_key_location at = world_at(w, RESTORED);
 
-    return world_finish(w, sl, sl_record_show(sl, &at, name, NULL, keep_text, text, &w->err));
+    return world_finish(w, sl, sl_testimony_show(sl, &at, name, NULL, keep_text, text, &w->err));
 }
 
 /* TELL-10, TELL-11 */
 static void same_id__hides_no_text_and_stops_no_withdrawal(void)
 {
-    char name[2 * SL_RECORD_ID_TEXT] = "", text[64] = "";
+    char name[2 * SL_TESTIMONY_HEX_TEXT] = "", text[64] = "";
     struct scene s;
 
     begin(&s);
@@ -258,7 +258,7 @@ static void same_id__hides_no_text_and_stops_no_withdrawal(void)
 static void close_key(struct world *w, const char *entry)
 {
     struct sl *sl = world_start(w, NULL);
-    const struct sl_home_at at = world_at(w, "maker");
+    const struct sl_key_location at = world_at(w, "maker");
 
     CHECK_EQ(world_finish(w, sl, world_decide(sl, &at, entry, SL_DECISION_REJECT_KEY, &w->err)),
              SL_OK);
@@ -290,16 +290,16 @@ static void note_held(void *who, const struct sl_consent_held *one)
 static struct held held_back(struct scene *s)
 {
     struct world *w = &s->c.w;
-    struct sl_record_exported got;
+    struct sl_testimony_exported got;
     struct held held = { 0 };
 
     folder_remove(world_path(w, "out"));
     struct sl *sl = world_start(w, NULL);
-    const struct sl_record_export job = { .at = world_at(w, TEAM_EDITOR),
-                                          .court = true,
-                                          .out = world_path(w, "out") };
+    const struct sl_testimony_export job = { .at = world_at(w, TEAM_EDITOR),
+                                             .court = true,
+                                             .out = world_path(w, "out") };
     const sl_rc rc =
-        world_finish(w, sl, sl_consent_export(sl, &job, note_held, &held, &got, &w->err));
+        world_finish(w, sl, sl_testimony_export(sl, &job, note_held, &held, &got, &w->err));
     CHECK_EQ(rc, held.count > 0 ? SL_E_REFUSED : SL_OK);
     return held;
 }
@@ -315,7 +315,7 @@ static void begin_with_revoked_member(struct scene *s)
     team_must(&s->c, team_person(&s->c, NULL, "bob"), "a member");
     struct sl *sl = world_start(w, NULL);
     const struct sl_invite invite = { .at = world_at(w, "maker"),
-                                      .card = team_paper(&s->c, "bob", "card") };
+                                      .contact = team_paper(&s->c, "bob", "card") };
     CHECK_EQ(world_finish(w, sl, sl_invite_person(sl, &invite, &invited, &w->err)), SL_OK);
     CHECK_EQ(team_accept(&s->c, NULL, "bob"), SL_OK);
     CHECK_EQ(allow(s, TEAM_EDITOR, s->id, "court"), SL_OK);
@@ -331,7 +331,7 @@ static void begin_with_revoked_member(struct scene *s)
 /* ARREST-4. The second export skips the entries that the first has dropped. */
 static void flood__stops_the_export_until_the_key_is_closed(void)
 {
-    struct sl_record_exported got;
+    struct sl_testimony_exported got;
     struct scene s;
     struct world *w = &s.c.w;
 
@@ -340,10 +340,10 @@ static void flood__stops_the_export_until_the_key_is_closed(void)
         plant_sorting(&s, "bob", "2", "court");
     for (unsigned run = 0; run < 2; run++) {
         struct sl *sl = world_start(w, NULL);
-        const struct sl_record_export job = { .at = world_at(w, TEAM_EDITOR),
-                                              .court = true,
-                                              .out = world_path(w, "out") };
-        CHECK_EQ(world_finish(w, sl, sl_consent_export(sl, &job, NULL, NULL, &got, &w->err)),
+        const struct sl_testimony_export job = { .at = world_at(w, TEAM_EDITOR),
+                                                 .court = true,
+                                                 .out = world_path(w, "out") };
+        CHECK_EQ(world_finish(w, sl, sl_testimony_export(sl, &job, NULL, NULL, &got, &w->err)),
                  SL_E_RETRY);
     }
     reject_advised_key(w);
@@ -532,8 +532,8 @@ static sl_rc keep_locker(void *who, const struct sl_request_line *line,
 /* TELL-12: the two seeds give ids that begin with the same eight digits. */
 static void short_name__of_two_statements_opens_neither(void)
 {
-    struct sl_open open = { .locker = "text-2e032df9", .reason = "she is on television" };
-    struct sl_opening opening;
+    struct sl_unlock open = { .locker = "text-2e032df9", .reason = "she is on television" };
+    struct sl_unlock_result opening;
     char shown[64] = "";
     struct scene s;
     struct world *w = &s.c.w;
@@ -549,13 +549,13 @@ static void short_name__of_two_statements_opens_neither(void)
     open.locker = "text-2e032df9d9a6bd5b633936b645e2b255";
     CHECK_EQ(team_open_as(&s.c, NULL, RESTORED, &open, NULL), SL_OK);
     struct sl *sl = world_start(w, NULL);
-    const struct sl_home_at at = world_at(w, "t1");
-    const struct sl_asked_job listing = { .at = at, .subject = keep_locker, .who = shown };
-    CHECK_EQ(world_finish(w, sl, sl_asked(sl, &listing, &w->err)), SL_OK);
+    const struct sl_key_location at = world_at(w, "t1");
+    const struct sl_request_listing listing = { .at = at, .subject = keep_locker, .ctx = shown };
+    CHECK_EQ(world_finish(w, sl, sl_list_requests(sl, &listing, &w->err)), SL_OK);
     CHECK(strcmp(shown, open.locker) == 0);
     CHECK(team_answer(&s.c, NULL, "t1", true) == SL_OK &&
           team_answer(&s.c, NULL, "t2", true) == SL_OK);
-    CHECK(team_open_as(&s.c, NULL, RESTORED, &open, &opening) == SL_OK && opening.open);
+    CHECK(team_open_as(&s.c, NULL, RESTORED, &open, &opening) == SL_OK && opening.unlocked);
     team_end(&s.c);
 }
 

@@ -61,12 +61,12 @@ static sl_rc repair(void)
 
 static sl_rc fill(void)
 {
-    const struct sl_home_at at = world_at(&desk.w, "abroad");
+    const struct sl_key_location at = world_at(&desk.w, "abroad");
     struct sl *sl = world_start(&desk.w, &desk.m.os);
     struct sl_filled filled;
     const struct sl_keeper_fill fill_job = { .at = at, .alias = "k3" };
 
-    return world_finish(&desk.w, sl, sl_keeper_fill_one(sl, &fill_job, &filled, &desk.w.err));
+    return world_finish(&desk.w, sl, sl_keeper_fill(sl, &fill_job, &filled, &desk.w.err));
 }
 
 static sl_rc update(void)
@@ -84,7 +84,7 @@ static void disk_that_overwrites_this_roll__never_counts_and_gets_no_more_footag
     CHECK_EQ(desk_check("A001", false, true), SL_E_UNSAFE);
     desk_system(false);
     desk.user.stays_out = 0;
-    CHECK(offload("A001", 3) == SL_OK && desk.v.proved == 3);
+    CHECK(offload("A001", 3) == SL_OK && desk.v.verified == 3);
     CHECK_EQ(desk_shards(0), 3);
 }
 
@@ -133,7 +133,7 @@ static void old_damage_and_rolls_that_a_disk_never_had__bar_no_honest_disk(void)
     disk_bytes_own(&shard->medium, SL_SHARD_BYTES);
     memset(shard->medium->at, 0, SL_SHARD_BYTES);
     desk.user.stays_out = 0;
-    CHECK(offload("B001", 1) == SL_OK && desk.v.proved == KEEPERS);
+    CHECK(offload("B001", 1) == SL_OK && desk.v.verified == KEEPERS);
     CHECK_EQ(repair(), SL_OK);
 }
 

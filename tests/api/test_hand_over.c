@@ -3,7 +3,7 @@
  * One clip to a person: it opens with their key, byte for byte; nothing of it is ever written as it
  * is, and no file has its name before it is whole, whatever lies or fails.
  */
-#include <safelight/page.h>
+#include <safelight.h>
 
 #include "api/hostile_author.h"
 #include "sample.h"
@@ -21,7 +21,7 @@ static struct world scene(void)
                                  .name = "Reza",
                                  .out = world_path(&w, "reza.card") };
     struct sl *sl = world_start(&w, NULL);
-    CHECK_EQ(world_finish(&w, sl, sl_contact_make(sl, &job, &card, &w.err)), SL_OK);
+    CHECK_EQ(world_finish(&w, sl, sl_contact_make_file(sl, &job, &card, &w.err)), SL_OK);
     return w;
 }
 
@@ -35,10 +35,10 @@ static sl_rc hand_over_as(struct world *w, const struct sl_os *os, const struct 
     job.to = world_path(w, "reza.card");
     job.out = world_path(w, "out.age");
     job.one_thread = !w->threads;
-    return sl == NULL
-               ? w->rc
-               : world_finish(
-                     w, sl, sl_hand_over_cut(sl, &job, ret, &(struct sl_cut_report){ 0 }, &w->err));
+    return sl == NULL ? w->rc
+                      : world_finish(w, sl,
+                                     sl_hand_over_files(sl, &job, ret, &(struct sl_cut_report){ 0 },
+                                                        &w->err));
 }
 
 static sl_rc hand_over(struct world *w, const struct sl_os *os, const char *what)
@@ -52,15 +52,15 @@ static sl_rc hand_over(struct world *w, const struct sl_os *os, const char *what
 static bool opens(struct world *w, const char *name)
 {
     const char *const keys[] = { world_path(w, "reza/identity.txt") };
-    struct sl_unseal job = { .identity_files = keys,
-                             .identity_file_count = 1,
-                             .from.fd = -1,
-                             .in = world_path(w, "out.age"),
-                             .out = world_path(w, "opened") };
+    struct sl_decrypt job = { .identity_files = keys,
+                              .identity_file_count = 1,
+                              .from.fd = -1,
+                              .in = world_path(w, "out.age"),
+                              .out = world_path(w, "opened") };
     struct sl *sl = world_start(w, NULL);
     char card[300];
 
-    CHECK_EQ(world_finish(w, sl, sl_unseal_file(sl, &job, &w->err)), SL_OK);
+    CHECK_EQ(world_finish(w, sl, sl_decrypt_file(sl, &job, &w->err)), SL_OK);
     (void)snprintf(card, sizeof card, "card/%s", name);
     bool same = world_same_bytes(world_path(w, card), world_path(w, "opened"));
     (void)unlink(world_path(w, "opened"));
@@ -358,14 +358,14 @@ static void unpack(struct world *w, unsigned tars)
     out_run(into);
     for (unsigned i = 0; i < tars; i++) {
         char name[300];
-        sl_handed_name(world_path(w, "out.age"), i, name, sizeof name);
-        struct sl_unseal job = { .identity_files = keys,
-                                 .identity_file_count = 1,
-                                 .from.fd = -1,
-                                 .in = name,
-                                 .out = world_path(w, "opened") };
+        sl_hand_over_file_name(world_path(w, "out.age"), i, name, sizeof name);
+        struct sl_decrypt job = { .identity_files = keys,
+                                  .identity_file_count = 1,
+                                  .from.fd = -1,
+                                  .in = name,
+                                  .out = world_path(w, "opened") };
         struct sl *sl = world_start(w, NULL);
-        CHECK_EQ(world_finish(w, sl, sl_unseal_file(sl, &job, &w->err)), SL_OK);
+        CHECK_EQ(world_finish(w, sl, sl_decrypt_file(sl, &job, &w->err)), SL_OK);
         out_run(tar);
         CHECK_EQ(unlink(world_path(w, "opened")), 0);
         CHECK_EQ(unlink(name), 0);
@@ -390,10 +390,10 @@ static void hand_over__cuts_a_roll_between_its_files(void)
     CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_OK);
     CHECK_EQ(ret.tars, 1);
     CHECK(left_nothing(&w));
-    job.most = largest; /* and its header */
+    job.max_bytes = largest; /* and its header */
     CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_E_USAGE);
     CHECK(world_said(&w, "the browser page can decrypt at most"));
-    job.most = largest + 4096;
+    job.max_bytes = largest + 4096;
     job.dry_run = false;
     for (unsigned threads = 0; threads < 2; threads++) {
         w.threads = threads == 1;
@@ -410,7 +410,7 @@ static void hand_over__cuts_a_roll_between_its_files(void)
     }
     /* Two rolls, so that a tar ends inside a roll and a roll ends inside a tar. */
     CHECK_EQ(world_offload(&w, NULL, "A002", NULL), SL_OK);
-    job.words = (const char *const[]){ "camera/A00?" };
+    job.paths = (const char *const[]){ "camera/A00?" };
     CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_OK);
     unpack(&w, ret.tars);
     for (size_t i = 0; i < 2 * (sizeof names / sizeof *names); i++) {
@@ -432,7 +432,7 @@ static void hand_over__leaves_all_of_a_roll_or_nothing(void)
 
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
     CHECK_EQ(stat(world_path(&w, "card/" BIG), &st), 0);
-    job.most = (uint64_t)st.st_size + 4096;
+    job.max_bytes = (uint64_t)st.st_size + 4096;
     world_file(&w, "out-2.age", 1, 5);
     CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_E_USAGE);
     CHECK(world_said(&w, "will not be overwritten"));
@@ -468,10 +468,10 @@ static void hand_over__says_what_is_too_large_for_a_page(void)
                      sizeof begins);
         hostile_part(&h, more == 0 ? "A001" : "B001", 0, false, false);
         hostile_end(&h);
-        job.words = more == 0 ? job.words : other;
+        job.paths = more == 0 ? job.paths : other;
         CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_E_BROKEN); /* its end is nowhere */
         CHECK_EQ(ret.bytes, size);
-        CHECK_EQ(ret.page_opens, more == 0);
+        CHECK_EQ(ret.page_decrypts, more == 0);
         CHECK(left_nothing(&w));
         job.dry_run = false;
         CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_E_BROKEN);

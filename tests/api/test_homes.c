@@ -3,7 +3,7 @@
  * Homes made from the founding one: whenever making one dies or fails, a home that is there is one
  * that the journal believes; what lies in a folder already is left alone.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include "fake/world.h"
 #include "sample.h"
@@ -22,7 +22,7 @@ static void dying(void *who)
     (void)who;
     (void)world_os_start(&os);
     os.dies_at = dies_at;
-    CHECK_EQ(world_home(here, &os.fault.os, SL_HOME_ON_SET, "on-set"), SL_OK);
+    CHECK_EQ(world_home(here, &os.fault.os, SL_KEY_FOLDER_ON_SET, "on-set"), SL_OK);
 }
 
 /* A home that is there and is not believed would offload footage that nobody sees. */
@@ -44,7 +44,7 @@ static void home__that_is_there_is_believed_whenever_its_making_died(void)
         ended = world_apart(dying, NULL);
         bool made = world_is_there(&w, "on-set/productions/film/vault.txt");
         if (!made) /* it can be made now, at the same place */
-            CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
+            CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ON_SET, "on-set"), SL_OK);
         there += made;
         CHECK_EQ(world_send(&w, NULL, &(struct sl_sent){ 0 }), SL_OK);
         w.home = "abroad";
@@ -66,15 +66,15 @@ static sl_rc copy_to(struct world *w, const struct sl_os *os, const char *disk,
                      char ret[SL_KIT_PATH_BYTES])
 {
     struct sl *sl = world_start(w, os);
-    const struct sl_home_at at = world_at(w, "abroad");
-    struct sl_home_held *held = NULL;
+    const struct sl_key_location at = world_at(w, "abroad");
+    struct sl_key_folder_held *held = NULL;
 
     if (sl == NULL)
         return w->rc;
-    sl_rc rc = sl_home_hold(sl, &at, &held, &w->err);
+    sl_rc rc = sl_key_folder_hold(sl, &at, &held, &w->err);
     if (rc == SL_OK)
-        rc = sl_home_held_copy(held, world_path(w, disk), ret, &w->err);
-    sl_home_held_free(held);
+        rc = sl_key_folder_held_copy(held, world_path(w, disk), ret, &w->err);
+    sl_key_folder_held_free(held);
     return world_finish(w, sl, rc);
 }
 
@@ -92,7 +92,7 @@ static void copying(void *who)
 static enum sl_only_key key_of(struct world *w, const char *home)
 {
     struct sl *sl = world_start(w, NULL);
-    const struct sl_home_at at = world_at(w, home);
+    const struct sl_key_location at = world_at(w, home);
     struct sl_status s = { 0 };
 
     CHECK_EQ(world_finish(w, sl, world_get_status(sl, &at, SL_STATUS_SPOT_CHECK, &s, &w->err)),
@@ -160,15 +160,15 @@ static void home__is_made_only_in_a_folder_of_its_own(void)
 
     world_new(&w, 2, 1);
     world_file(&w, "taken/letter.txt", 1, 10);
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "taken"), SL_E_USAGE);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ON_SET, "taken"), SL_E_USAGE);
     CHECK(world_said(&w, "is not empty"));
     CHECK(!world_is_there(&w, "taken/productions"));
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_E_USAGE); /* there is one */
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ON_SET, "on-set"), SL_E_USAGE); /* there is one */
     CHECK(world_said(&w, "is already a key folder of production"));
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "abroad"), SL_E_USAGE);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ABROAD, "abroad"), SL_E_USAGE);
     world_folder(&w, "empty");
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "empty"), SL_OK);
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "new"), SL_OK);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ABROAD, "empty"), SL_OK);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ON_SET, "new"), SL_OK);
     world_end(&w);
 }
 
@@ -181,14 +181,14 @@ static void home__on_set_has_each_locker_once(void)
     world_new(&w, 2, 1);
     for (size_t first = 0; first < 3; first++) {
         struct sl *sl = world_start(&w, NULL);
-        const struct sl_home_make job = { .at = world_at(&w, "abroad"),
-                                          .kind = SL_HOME_ON_SET,
-                                          .out = world_path(&w, "one"),
-                                          .lockers = lockers + first,
-                                          .locker_count = first < 2 ? 2 : 1,
-                                          .new_from.fd = -1,
-                                          .new_no_passphrase = true };
-        CHECK_EQ(world_finish(&w, sl, sl_home_make_one(sl, &job, &w.err)),
+        const struct sl_key_folder_make job = { .at = world_at(&w, "abroad"),
+                                                .kind = SL_KEY_FOLDER_ON_SET,
+                                                .out = world_path(&w, "one"),
+                                                .lockers = lockers + first,
+                                                .locker_count = first < 2 ? 2 : 1,
+                                                .new_from.fd = -1,
+                                                .new_no_passphrase = true };
+        CHECK_EQ(world_finish(&w, sl, sl_key_folder_make(sl, &job, &w.err)),
                  first == 0 ? SL_E_USAGE : SL_E_MISSING);
         CHECK(world_said(&w, first == 0 ? "'camera' is named twice" : "no locker 'light'"));
         CHECK(!world_is_there(&w, "one"));

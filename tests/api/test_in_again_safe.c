@@ -47,7 +47,7 @@ static void offload__sends_anew_what_too_few_keepers_have(void)
             world_hide(&w, gone, false);
         again_offload(&w, "A001", &v); /* the newest is asked, not the damaged one */
         CHECK_EQ(v.referred_files, 2);
-        CHECK_EQ(v.proved, 4);
+        CHECK_EQ(v.verified, 4);
         world_end(&w);
     }
 }
@@ -63,7 +63,7 @@ static void offload__does_not_count_who_lacks_an_old_pack(void)
     spoil_first(&w, 1, AGAIN_ALTERS);
     again_offload(&w, "A001", &v);
     CHECK_EQ(v.referred_files, 2);
-    CHECK_EQ(v.proved, 3);
+    CHECK_EQ(v.verified, 3);
     CHECK_EQ(v.may_be_lost, 1);
     CHECK(world_said(&w, "in earlier rolls, and that part is not verified at keeper 'k1'"));
     world_hide(&w, 2, true);
@@ -105,7 +105,7 @@ static void offload__does_not_count_who_is_left_out(void)
     job.without_count = 1;
     CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_OK);
     CHECK_EQ(v.referred_files, 0);
-    CHECK_EQ(v.proved, 3);
+    CHECK_EQ(v.verified, 3);
     world_end(&w);
 }
 
@@ -201,11 +201,11 @@ static void check__proves_what_a_roll_refers_to(void)
     CHECK_EQ(again_check(&w, "A001~2", false, &c), SL_OK);
     CHECK(c.verdict.safe);
     CHECK_EQ(c.packs, 1 + 3);
-    CHECK_EQ(c.keepers[0].proved_shards, c.packs);
+    CHECK_EQ(c.keepers[0].verified_shards, c.packs);
     CHECK_EQ(again_check(&w, "A001~2", true, &c), SL_OK); /* as status ROLL says it */
     again_spoil(&w, 1, AGAIN_LOSES);
     CHECK_EQ(again_check(&w, "A001~2", false, &c), SL_E_UNSAFE);
-    CHECK_EQ(c.keepers[0].lacks_shards, 3);
+    CHECK_EQ(c.keepers[0].missing_shards, 3);
     CHECK_EQ(c.unbuilt, 0);
     CHECK_EQ(again_check(&w, "A001~2", true, &c), SL_E_UNSAFE);
     again_spoil(&w, 2, AGAIN_ALTERS);
@@ -361,12 +361,12 @@ static void fill__gives_a_new_keeper_what_a_roll_refers_to(void)
     (void)snprintf(spec, sizeof spec, "k4=%s/keepers/4,device=d4", w.dir);
     struct sl_keeper_add job = { .at = world_at(&w, "abroad"), .keeper = spec };
     struct sl *sl = world_start(&w, NULL);
-    CHECK_EQ(world_finish(&w, sl,
-                          sl_set_add_keeper(sl, &job, &f, &(struct sl_absent_disks){ 0 }, &w.err)),
-             SL_OK);
+    CHECK_EQ(
+        world_finish(&w, sl, sl_keeper_add(sl, &job, &f, &(struct sl_absent_disks){ 0 }, &w.err)),
+        SL_OK);
     CHECK_EQ(f.shards, 3 + 1); /* each pack once, whoever refers to it */
     CHECK_EQ(again_check(&w, "A001~2", false, &c), SL_OK);
-    CHECK_EQ(c.keepers[3].proved_shards, c.packs);
+    CHECK_EQ(c.keepers[3].verified_shards, c.packs);
     CHECK_EQ(c.verdict.may_be_lost, 2);
     world_end(&w);
 }
@@ -479,10 +479,10 @@ static void offload__asks_again_for_what_it_refers_to(void)
     (void)world_os_start(&os);
     again_astray(&os);
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(v.referred_files == 2 && v.proved == 3);
+    CHECK(v.referred_files == 2 && v.verified == 3);
     spoil_first(&w, 1, AGAIN_LOSES);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
-    CHECK_EQ(v.proved, 2);
+    CHECK_EQ(v.verified, 2);
     CHECK(world_said(&w, "in earlier rolls, and that part is not verified at keeper 'k1'"));
     world_end(&w);
 }
@@ -608,8 +608,8 @@ static void status__does_not_count_a_keeper_on_the_cards_disk(void)
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_OK);
     CHECK_EQ(v.may_be_lost, 1);
     (void)again_check(&w, "A001", true, &c); /* nobody knows their disks here */
-    CHECK(c.keepers[0].proved && c.keepers[1].proved && !c.keepers[2].proved);
-    CHECK_EQ(c.verdict.proved, 2);
+    CHECK(c.keepers[0].verified && c.keepers[1].verified && !c.keepers[2].verified);
+    CHECK_EQ(c.verdict.verified, 2);
     world_end(&w);
 }
 

@@ -281,7 +281,7 @@ static void offload__saves_the_rest_without_a_bad_file(void)
     CHECK_EQ(world_offload_as(&w, &f.os.fault.os, &job, "A002", &v), SL_E_MISSING);
     job.leave_out = bad;
     CHECK_EQ(world_offload_as(&w, &f.os.fault.os, &job, "A002", &v), SL_E_UNSAFE);
-    CHECK_EQ(v.proved, 3);
+    CHECK_EQ(v.verified, 3);
     CHECK(has_reason(&v, "left-out", "'BAD' was left out: you excluded this file or folder"));
     CHECK_EQ(world_restore(&w, NULL, "camera/A002", "back", NULL), SL_OK);
     CHECK(world_same(&w, "card/CLIP", "back/CLIP"));
@@ -489,7 +489,7 @@ static sl_rc offload_until(struct world *w, uint64_t at_bytes, struct sl_verdict
 {
     static struct world_os os;
     struct stopping s = { .at_bytes = at_bytes, .w = w };
-    struct sl_talk talk = { .who = &s, .progress = stop_there };
+    struct sl_callbacks talk = { .ctx = &s, .progress = stop_there };
     struct sl_offload job = world_offload_job(w);
 
     (void)world_os_start(&os);

@@ -116,7 +116,7 @@ static void offload__asks_keepers_whether_they_are_what_they_were(void)
     again_mark(&w, 2);
     world_hide(&w, 3, true);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
-    CHECK_EQ(v.proved, 2);
+    CHECK_EQ(v.verified, 2);
     for (unsigned i = 1; i <= 2; i++) {
         char name[32];
         folder_remove(world_keeper(&w, i));
@@ -257,7 +257,7 @@ static void send__goes_on_behind_what_a_keeper_spoilt(void)
     CHECK(world_said(&w, "differs from the data that was sent; run: safelight keeper fill k3"));
     world_file(&w, "card/DCIM/100CANON/MVI_0002.MP4", 2, 300000);
     CHECK_EQ(world_offload(&w, NULL, "A002", &v), SL_OK);
-    CHECK_EQ(v.proved, 3);
+    CHECK_EQ(v.verified, 3);
     world_end(&w);
 }
 
@@ -382,7 +382,7 @@ static void check__goes_by_forgotten_offloads_no_more(void)
     CHECK_EQ(again_check(&w, "A001", false, &c), SL_E_UNSAFE);
     CHECK(reason_is(&c.verdict, 0, "offered-again", "--forget"));
     struct sl *sl = world_start(&w, NULL);
-    struct sl_home_at at = world_at(&w, "abroad");
+    struct sl_key_location at = world_at(&w, "abroad");
     const struct sl_offload_forget forget = { .at = at, .roll = "A001" };
     CHECK_EQ(world_finish(&w, sl, sl_offload_forget(sl, &forget, &dropped, &w.err)), SL_OK);
     CHECK_EQ(dropped, 1);
@@ -486,7 +486,7 @@ static void status__does_not_count_shards_that_were_cut(void)
     out_collect(world_keeper(&w, 2), false, "f", &o);
     CHECK(o.count > 0 && truncate(o.path[0], 0) == 0);
     CHECK_EQ(again_check(&w, "A001", true, &c), SL_E_UNSAFE);
-    CHECK_EQ(c.verdict.proved, 2);
+    CHECK_EQ(c.verdict.verified, 2);
     world_end(&w);
 }
 

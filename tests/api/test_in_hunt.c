@@ -372,8 +372,8 @@ static bool has_proved(const struct hunt *h, unsigned keeper)
     if (!h->asked && h->v.keepers < h->shape->keepers &&
         (h->rotation.disk_count == 0 || h->rotation.incomplete
              ? h->m.disks[keeper].away
-             : h->rotation.disks[keeper].place == SL_DISK_ELSEWHERE &&
-                   h->rotation.disks[keeper].lacks > 0))
+             : h->rotation.disks[keeper].location == SL_DISK_ELSEWHERE &&
+                   h->rotation.disks[keeper].missing > 0))
         return false;
     (void)snprintf(name, sizeof name, "'k%u'", keeper + 1);
     for (unsigned i = 0; i < h->v.remark_count; i++)
@@ -407,7 +407,7 @@ static void lose_what_may_be_lost(struct hunt *h)
 
     for (unsigned i = 0; i < h->shape->keepers; i++)
         proved += has_proved(h, i) ? 1 : 0;
-    CHECK_EQ(h->v.proved, proved);
+    CHECK_EQ(h->v.verified, proved);
     CHECK(h->v.may_be_lost > 0);
     for (unsigned i = 0; i < h->shape->keepers; i++)
         CHECK((h->on_card >> i & 1) == 0 || !has_proved(h, i));
@@ -592,8 +592,8 @@ static void found(struct hunt *h, struct shape *s)
     if (h->w.rc != SL_OK)
         printf("# %s\n", h->w.err.text);
     if (!s->trustees) {
-        CHECK_EQ(world_home(&h->w, &h->m.os, SL_HOME_ABROAD, "copy"), SL_OK);
-        CHECK_EQ(world_home(&h->w, &h->m.os, SL_HOME_ON_SET, "on-set"), SL_OK);
+        CHECK_EQ(world_home(&h->w, &h->m.os, SL_KEY_FOLDER_ABROAD, "copy"), SL_OK);
+        CHECK_EQ(world_home(&h->w, &h->m.os, SL_KEY_FOLDER_ON_SET, "on-set"), SL_OK);
     }
     for (unsigned i = 0; i < DISKS; i++) {
         disk_sync_all(&h->m.disks[i]);

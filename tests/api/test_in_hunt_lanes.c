@@ -148,7 +148,7 @@ static void found(struct hunt *h)
                    "a keeper on the card");
     }
     world_must(world_found(&h->w, NULL) == SL_OK, "a production");
-    world_must(world_home(&h->w, NULL, SL_HOME_ON_SET, "on-set") == SL_OK, "a home on set");
+    world_must(world_home(&h->w, NULL, SL_KEY_FOLDER_ON_SET, "on-set") == SL_OK, "a home on set");
     h->w.threads = true;
     h->w.card = "card/DCIM";
     world_file(&h->w, "card/DCIM/CLIP/a.bin", 1, 1000000 + draw(h, sample_size(40000000, 9000000)));

@@ -45,12 +45,12 @@ static void journal_accuses_nobody(struct world *w, const char *number)
     unsigned called = 0;
 
     CHECK_EQ(world_status(w, NULL, &s), SL_OK);
-    CHECK_EQ(s.foreign_slips, 0);
+    CHECK_EQ(s.foreign_entries, 0);
     CHECK_EQ(s.unknown_entries, 0);
     CHECK_EQ(s.waiting_objects, 0);
     for (unsigned i = 0; i < s.keeper_count; i++) {
-        CHECK_EQ(s.keepers[i].lied_slips, 0);
-        CHECK_EQ(s.keepers[i].lacks_slips, 0);
+        CHECK_EQ(s.keepers[i].lied_entries, 0);
+        CHECK_EQ(s.keepers[i].missing_entries, 0);
         CHECK(s.keepers[i].first_trouble[0] == '\0');
     }
     for (size_t i = 0; i < s.roll_count; i++)
@@ -72,7 +72,7 @@ static void goes_on(struct world *w)
     CHECK_EQ(world_restore(w, NULL, "camera/A001", "back", &r), SL_OK);
     CHECK(world_same(w, "card", "back"));
     for (unsigned i = 0; i < r.keeper_count; i++)
-        CHECK_EQ(r.keepers[i].lied_shards + r.keepers[i].lacks_shards, 0);
+        CHECK_EQ(r.keepers[i].lied_shards + r.keepers[i].missing_shards, 0);
     CHECK(world_tidy(w));
     CHECK_EQ(world_count(w, "on-set", "spool"), 0);
     CHECK_EQ(world_count(w, "on-set", "state"), 0);

@@ -90,8 +90,8 @@ static void same_again(struct world *w)
     CHECK_EQ(world_restore(w, NULL, "camera/A001", "back", &r), SL_OK);
     CHECK(world_same(w, "card", "back"));
     for (unsigned i = 0; i < r.keeper_count; i++) {
-        CHECK_EQ(r.keepers[i].lacks_shards, 0);
-        CHECK_EQ(r.keepers[i].lacks_slips, 0);
+        CHECK_EQ(r.keepers[i].missing_shards, 0);
+        CHECK_EQ(r.keepers[i].missing_entries, 0);
     }
 }
 
@@ -121,7 +121,7 @@ static void offload__of_fast_keepers_leaves_the_spool_alone(void)
     atomic_store(&spool_seen, false);
     CHECK_EQ(world_offload(&w, os, "A001", &v), SL_OK);
     CHECK(!atomic_load(&spool_seen));
-    CHECK_EQ(v.proved, 5);
+    CHECK_EQ(v.verified, 5);
     CHECK_EQ(v.may_be_lost, 3);
     CHECK_EQ(world_count(&w, "on-set", "spool"), 0);
     same_again(&w);
@@ -174,7 +174,9 @@ static sl_rc offload_until_pushing(struct world *w, struct slow *s, struct watch
                                    struct sl_verdict *v)
 {
     struct sl_offload job = world_offload_job(w);
-    struct sl_talk talk = { .who = watch, .say = watch_hear, .progress = stop_when_pushing };
+    struct sl_callbacks talk = { .ctx = watch,
+                                 .message = watch_hear,
+                                 .progress = stop_when_pushing };
 
     *watch = (struct watch){ .w = w, .slow = s, .shoots = watch->shoots };
     atomic_store(&s->hold, true); /* however fast this machine is */
@@ -184,7 +186,7 @@ static sl_rc offload_until_pushing(struct world *w, struct slow *s, struct watch
     w->rc = world_offload_card(watch->sl, &job, world_card(w, "A001"), v, &w->err);
     sl_end(watch->sl);
     for (unsigned i = 0; i < v->remark_count; i++)
-        world_hear(w, SL_SAY_INFO, v->remarks[i]);
+        world_hear(w, SL_LEVEL_INFO, v->remarks[i]);
     return w->rc;
 }
 
@@ -206,7 +208,7 @@ static void offload__is_not_held_back_by_a_slow_keeper(void)
     CHECK_EQ(watch.shards, v.packs); /* everybody else had everything by then */
     CHECK(atomic_load(&s.writes) < sample_size(24, 6));
     CHECK(v.safe);
-    CHECK_EQ(v.proved, 4);
+    CHECK_EQ(v.verified, 4);
     CHECK_EQ(v.may_be_lost, 2);
     CHECK(world_said(&w, "at keeper 'k3' are verified"));
     CHECK(world_said(&w, "to send it, run 'safelight send'"));
@@ -232,10 +234,10 @@ static void offload__stopped_while_it_pushes_speaks_its_verdict(void)
     (void)slow_start(&s, "keepers/3", 1500);
     CHECK_EQ(offload_until_pushing(&w, &s, &watch, &v), SL_E_CANCELLED);
     CHECK(watch.seen && !v.safe);
-    CHECK_EQ(v.proved, 2);
+    CHECK_EQ(v.verified, 2);
     CHECK(world_said(&w, "verified at 2 of 3 keepers, not yet safe"));
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
-    CHECK_EQ(v.proved, 3);
+    CHECK_EQ(v.verified, 3);
     same_again(&w);
     world_end(&w);
 }
@@ -269,7 +271,7 @@ static void offload__brings_a_slow_keeper_up_at_the_end(void)
     w.threads = true;
     card_of(&w, 12);
     CHECK_EQ(world_offload(&w, slow_start(&s, "keepers/1", 400), "A001", &v), SL_OK);
-    CHECK_EQ(v.proved, 4);
+    CHECK_EQ(v.verified, 4);
     CHECK_EQ(world_count(&w, "on-set", "spool"), 0);
     CHECK_EQ(world_count(&w, "keepers/1", "f"), world_count(&w, "keepers/2", "f"));
     same_again(&w);
@@ -320,7 +322,9 @@ static void hear_nothing(void *who, enum sl_level level, const char *text)
 static void offload__takes_a_keeper_back_that_was_stuck(void)
 {
     static struct slow s;
-    struct sl_talk talk = { .who = &s, .say = hear_nothing, .progress = let_go_when_pushing };
+    struct sl_callbacks talk = { .ctx = &s,
+                                 .message = hear_nothing,
+                                 .progress = let_go_when_pushing };
     struct sl_verdict v = { 0 };
     struct sl *sl = NULL;
     struct world w;
@@ -336,7 +340,7 @@ static void offload__takes_a_keeper_back_that_was_stuck(void)
     CHECK_EQ(world_offload_card(sl, &job, world_card(&w, "A001"), &v, &w.err), SL_OK);
     sl_end(sl);
     CHECK(!atomic_load(&s.hold));
-    CHECK_EQ(v.proved, 4);
+    CHECK_EQ(v.verified, 4);
     CHECK_EQ(world_count(&w, "on-set", "spool"), 0);
     same_again(&w);
     world_end(&w);
@@ -382,7 +386,7 @@ static void offload__asks_a_late_keeper_for_its_disk(void)
         world_bare(&w, 2, 1);
         w.labels[0] = w.labels[1] = "";
         CHECK_EQ(world_found(&w, NULL), SL_OK);
-        CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
+        CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ON_SET, "on-set"), SL_OK);
         w.threads = true;
         card_of(&w, 14);
         world_hide(&w, 2, true);
@@ -395,7 +399,7 @@ static void offload__asks_a_late_keeper_for_its_disk(void)
         late_world = &w;
         CHECK_EQ(world_offload(&w, &s.os.fault.os, "A001", &v), same ? SL_E_UNSAFE : SL_OK);
         late_world = NULL;
-        CHECK_EQ(v.proved, 2);
+        CHECK_EQ(v.verified, 2);
         CHECK_EQ(v.may_be_lost, same ? 0 : 1);
         CHECK(same == 0 || has_reason(&v, "too-few", "only 1 disk"));
         world_end(&w);
@@ -424,7 +428,7 @@ static void look_when_done(void *who, const struct sl_progress *p)
 static sl_rc restore_slowly(struct world *w, const struct sl_os *os, struct came *c,
                             unsigned connections)
 {
-    struct sl_talk talk = { .who = c, .say = hear_nothing, .progress = look_when_done };
+    struct sl_callbacks talk = { .ctx = c, .message = hear_nothing, .progress = look_when_done };
     struct sl_restore job = { .at = world_at(w, "abroad"),
                               WORLD_ONE_PATH("camera/A001"),
                               .dest = world_path(w, "back") };
@@ -514,7 +518,7 @@ static void offload__in_lanes_outlives_a_kill(void)
         int before = check_failures, how = world_apart(journey, &r);
         CHECK(how == WORLD_KILLED || how == 0);
         CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
-        CHECK_EQ(v.proved, 3);
+        CHECK_EQ(v.verified, 3);
         CHECK_EQ(world_count(&w, "on-set", "spool"), 0);
         CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
         CHECK(world_same(&w, "card", "back"));
@@ -539,7 +543,7 @@ static void offload__with_a_full_spool_still_ends_right(void)
     const struct sl_os *os = slow_start(&s, "keepers/2", 300);
     s.os.full[0] = "/spool/";
     CHECK_EQ(world_offload(&w, os, "A001", &v), SL_OK);
-    CHECK_EQ(v.proved, 3);
+    CHECK_EQ(v.verified, 3);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(world_same(&w, "card", "back"));
     world_end(&w);
@@ -569,7 +573,9 @@ static void same_from_the_last_two(struct world *w)
 static void lean_offload__is_not_held_back_by_a_stuck_keeper(void)
 {
     static struct slow s;
-    struct sl_talk talk = { .who = &s, .say = hear_nothing, .progress = let_go_when_pushing };
+    struct sl_callbacks talk = { .ctx = &s,
+                                 .message = hear_nothing,
+                                 .progress = let_go_when_pushing };
     struct sl_verdict v = { 0 };
     struct sl *sl = NULL;
     struct world w;
@@ -581,7 +587,7 @@ static void lean_offload__is_not_held_back_by_a_stuck_keeper(void)
     CHECK_EQ(sl_library_start_with_os(os, &talk, &sl, &w.err), SL_OK);
     CHECK_EQ(world_offload_card(sl, &job, world_card(&w, "A001"), &v, &w.err), SL_OK);
     sl_end(sl);
-    CHECK_EQ(v.proved, 8);
+    CHECK_EQ(v.verified, 8);
     CHECK_EQ(world_count(&w, "on-set", "spool"), 0);
     same_from_the_last_two(&w);
     world_end(&w);
@@ -597,7 +603,7 @@ static void lean_offload__lets_send_update_a_disk_that_was_away(void)
         w.threads = threads == 1;
         world_hide(&w, 8, true);
         CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
-        CHECK_EQ(v.proved, 7);
+        CHECK_EQ(v.verified, 7);
         world_hide(&w, 8, false);
         CHECK_EQ(world_send(&w, NULL, &sent), SL_OK);
         same_from_the_last_two(&w);
@@ -615,7 +621,7 @@ static void lean_offload__with_a_full_spool_still_ends_right(void)
     const struct sl_os *os = slow_start(&s, "keepers/7", 300);
     s.os.full[0] = "/spool/";
     CHECK_EQ(world_offload(&w, os, "A001", &v), SL_OK);
-    CHECK_EQ(v.proved, 8);
+    CHECK_EQ(v.verified, 8);
     same_from_the_last_two(&w);
     world_end(&w);
 }

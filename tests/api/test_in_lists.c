@@ -403,11 +403,11 @@ static void offload__writes_c4_where_it_is_asked_to(void)
     world_new(&w, 2, 1);
     small_card(&w, "card");
     struct sl_offload job = world_offload_job(&w);
-    job.mhl = (struct sl_mhl_wish){ .c4 = true,
-                                    .author = "Ana R.",
-                                    .location = "Stage 5",
-                                    .hostname = "cart-2",
-                                    .comment = "second <unit>" };
+    job.mhl = (struct sl_mhl_options){ .c4 = true,
+                                       .author = "Ana R.",
+                                       .location = "Stage 5",
+                                       .hostname = "cart-2",
+                                       .comment = "second <unit>" };
     CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", NULL), SL_OK);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     char all[4096];

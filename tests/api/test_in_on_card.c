@@ -22,7 +22,7 @@ static void keeper_on_card(const struct world *w, unsigned number)
 static void found(struct world *w)
 {
     CHECK_EQ(world_found(w, NULL), SL_OK);
-    CHECK_EQ(world_home(w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
+    CHECK_EQ(world_home(w, NULL, SL_KEY_FOLDER_ON_SET, "on-set"), SL_OK);
 }
 
 /* ---- in the card's folder ---- */
@@ -53,10 +53,10 @@ static void nobody__counts_a_keeper_in_the_cards_folder(void)
         w.home = rows[i].home;
         CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
         CHECK(world_said(&w, "'k1' does not count: it is on the same disk as the card"));
-        CHECK_EQ(v.proved, 1);
+        CHECK_EQ(v.verified, 1);
         for (unsigned recall = 0; recall < 2; recall++) {
             CHECK_EQ(again_check(&w, "A001", recall != 0, &told), SL_E_UNSAFE);
-            CHECK_EQ(told.verdict.proved, 1);
+            CHECK_EQ(told.verdict.verified, 1);
             CHECK(told.keepers[0].on_card && told.keepers[1].on_card && !told.keepers[2].on_card);
         }
         world_must(chmod(world_path(&w, "card"), 0311) == 0, "card"); /* cannot be listed */
@@ -85,7 +85,7 @@ static void offload__counts_no_keeper_in_the_folder_that_was_read(void)
     job.leave_out = out;
     job.leave_out_count = 2;
     CHECK_EQ(world_offload_as(&w, NULL, &job, "A001", &v), SL_E_UNSAFE);
-    CHECK_EQ(v.proved, 1);
+    CHECK_EQ(v.verified, 1);
     world_end(&w);
 }
 
@@ -132,10 +132,10 @@ static void offload__believes_labels_on_a_disk_that_stays_and_says_so(void)
         CHECK(world_said(&w, unplugs ? "'k2' does not count: it is on the same disk as the card"
                                      : "this machine detects 2 keepers on the card's own disk"));
         CHECK(unplugs || world_said(&w, "detects that 2 of these keepers share a disk"));
-        CHECK_EQ(v.proved, unplugs ? 1 : 3);
+        CHECK_EQ(v.verified, unplugs ? 1 : 3);
         CHECK_EQ(again_check(&w, "A001", false, &told), unplugs ? SL_E_UNSAFE : SL_OK);
         CHECK_EQ(again_check(&w, "A001", true, &told), unplugs ? SL_E_UNSAFE : SL_OK);
-        CHECK_EQ(told.verdict.proved, unplugs ? 1 : 3);
+        CHECK_EQ(told.verdict.verified, unplugs ? 1 : 3);
         world_end(&w);
     }
 }
@@ -174,7 +174,7 @@ static void offload__believes_zfs_only_on_the_persons_word(void)
         os.fault.os.space = zfs_space;
         os.fault.os.drop_cache = zfs_forget;
         CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), word != 0 ? SL_OK : SL_E_UNSAFE);
-        CHECK_EQ(v.proved, word != 0 ? 2 : 0);
+        CHECK_EQ(v.verified, word != 0 ? 2 : 0);
         CHECK(word != 0 ? world_said(&w, "ZFS really does not cache the files of 2 keepers")
                         : has_reason(&v, "keeper-memory", "'zfs set primarycache=metadata'"));
         world_end(&w);

@@ -72,12 +72,12 @@ static bool is_with_more(struct sl_view plain, struct sl_view more)
     return more.len > plain.len && before + after == plain.len;
 }
 
-static sl_rc fetch(struct world *w, const char *roll, const char *dir, struct sl_report_got *got)
+static sl_rc fetch(struct world *w, const char *roll, const char *dir, struct sl_report_files *got)
 {
     struct sl *sl = world_start(w, NULL);
-    struct sl_report_get job = { .at = world_at(w, "abroad"),
-                                 .out = world_path(w, dir),
-                                 .one_thread = true };
+    struct sl_report_output job = { .at = world_at(w, "abroad"),
+                                    .out = world_path(w, dir),
+                                    .one_thread = true };
 
     world_must(sl != NULL, "start");
     return world_finish(w, sl, world_fetch_report(sl, &job, roll, got, &w->err));
@@ -87,7 +87,7 @@ static sl_rc offload(struct world *w, const char *roll, const char *dir)
 {
     struct sl_offload job = world_offload_job(w);
 
-    job.report = (struct sl_report_wish){ .dir = world_path(w, dir), .from = "=second unit" };
+    job.report = (struct sl_report_options){ .dir = world_path(w, dir), .from = "=second unit" };
     return world_offload_as(w, NULL, &job, roll, NULL);
 }
 
@@ -124,7 +124,7 @@ static void workbook_agrees(const struct world *w, const char *name)
 
 static void report__is_the_same_at_hand_and_in_the_vault_but_for_the_verdict(void)
 {
-    struct sl_report_got got;
+    struct sl_report_files got;
     struct sl_restored r;
     struct world w;
 
@@ -238,7 +238,7 @@ static void report__is_stored_in_the_language_of_the_source(void)
 /* Whoever formats a card by its report goes by the worst of the card's rolls. */
 static void report__judges_every_roll_of_the_name(void)
 {
-    struct sl_report_got got;
+    struct sl_report_files got;
     struct world w;
 
     world_new(&w, 3, 1);

@@ -54,7 +54,7 @@ static void offload__does_not_end_for_one_keeper_that_is_full(void)
     (void)world_os_start(&os);
     os.fault.os.space = little_space;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_OK);
-    CHECK_EQ(v.proved, 3);
+    CHECK_EQ(v.verified, 3);
     CHECK(world_said(&w, "its data will wait in the spool"));
     CHECK_EQ(world_count(&w, "keepers/2", NULL), before);
     CHECK_EQ(world_send(&w, NULL, &sent), SL_OK);

@@ -272,7 +272,7 @@ static void age_state(struct world *w)
     SL_AUTO_CLEAR(production) o = { 0 };
     SL_AUTO_FREE(card) *card = NULL;
     struct sl_state_slot *place = NULL;
-    struct sl_home_at at = world_at(w, "on-set");
+    struct sl_key_location at = world_at(w, "on-set");
     struct sl *sl = world_start(w, NULL);
     struct sl_state_pending_entry slips[SL_KEEPERS_MAX];
     struct sl_card_identity id;

@@ -60,7 +60,7 @@ static void nothing_is_left(struct world *w, uint64_t rolls)
     CHECK_EQ(world_count(w, "on-set", "state"), 0);
     CHECK_EQ(world_status(w, NULL, &s), SL_OK);
     CHECK_EQ(s.roll_count, rolls);
-    CHECK_EQ(s.foreign_slips + s.unknown_entries, 0);
+    CHECK_EQ(s.foreign_entries + s.unknown_entries, 0);
     for (size_t i = 0; i < s.roll_count; i++)
         CHECK(world_shown.rolls[i].whole && world_shown.rolls[i].keepers_full == w->keepers);
 }

@@ -155,10 +155,10 @@ static void offload__says_safe_only_when_each_condition_holds(void)
         CHECK(rows[i].make != clock_in_1980 || world_said(&w, "clock shows a date before 2024"));
         CHECK((world_count(&w, "on-set", "spool") > 0) >= waits);
         CHECK(rows[i].reason != NULL || v.may_be_lost == rows[i].proved - 2);
-        CHECK_EQ(v.proved, rows[i].proved);
+        CHECK_EQ(v.verified, rows[i].proved);
         CHECK_EQ(v.need, 2);
         CHECK_EQ(v.keepers, 4);
-        CHECK_EQ(v.far, 0);
+        CHECK_EQ(v.remote, 0);
         CHECK(strstr(v.sentence,
                      rows[i].reason != NULL ? "do not format"
                      : rows[i].remark != NULL
@@ -230,13 +230,13 @@ static void offload__counts_two_keepers_of_one_device_once(void)
     world_bare(&w, 3, 2);
     w.labels[1] = ",device=d1"; /* as the first */
     CHECK_EQ(world_found(&w, NULL), SL_OK);
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ON_SET, "on-set"), SL_OK);
     small_card(&w);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
     CHECK(has_reason(&v, "too-few", "only 2 different disks"));
     CHECK(world_said(&w, "shares a disk"));
     CHECK(world_said(&w, "if they are separate, declare device= for each"));
-    CHECK_EQ(v.proved, 3);
+    CHECK_EQ(v.verified, 3);
     CHECK_EQ(v.may_be_lost, 0);
     world_end(&w);
 }
@@ -286,13 +286,13 @@ static void offload__does_not_count_a_keeper_on_the_cards_disk(void)
     for (unsigned i = 0; i < 3; i++)
         w.labels[i] = "";
     CHECK_EQ(world_found(&w, NULL), SL_OK);
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ON_SET, "on-set"), SL_OK);
     small_card(&w);
     (void)world_os_start(&os);
     os.fault.os.disk_names = by_path;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_OK);
     CHECK(world_said(&w, "'k3' does not count: it is on the same disk as the card"));
-    CHECK_EQ(v.proved, 2);
+    CHECK_EQ(v.verified, 2);
     CHECK_EQ(v.may_be_lost, 1);
     world_hide(&w, 2, true);
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_UNSAFE);
@@ -311,7 +311,7 @@ static void offload__counts_unlabelled_keepers_by_their_disk(void)
     for (unsigned i = 0; i < 3; i++)
         w.labels[i] = "";
     CHECK_EQ(world_found(&w, NULL), SL_OK);
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ON_SET, "on-set"), SL_OK);
     small_card(&w);
     (void)world_os_start(&os);
     os.fault.os.disk_names = one_disk;
@@ -373,7 +373,7 @@ static void offload__outdoes_a_keeper_that_altered(const char *kind, bool thread
         run++;
     CHECK(atomic_load(&a.done));
     CHECK_EQ(w.rc, SL_OK);
-    CHECK_EQ(v.proved, 3);
+    CHECK_EQ(v.verified, 3);
     world_hide(&w, 1, true);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(world_same(&w, "card", "back"));
@@ -474,7 +474,7 @@ static void offload__makes_good_what_the_spool_lost(const char *how, unsigned ru
         CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
     CHECK(world_said(&w, "starts again from the beginning"));
-    CHECK_EQ(v.proved, 3);
+    CHECK_EQ(v.verified, 3);
     CHECK_EQ(world_count(&w, "on-set", "sent"), 0);
     world_hide(&w, 1, true);
     CHECK(world_restore(&w, NULL, "camera/A001", "back", NULL) == SL_OK ||
@@ -553,13 +553,13 @@ static void offload__stops_where_nothing_has_room_and_goes_on(size_t most_bytes)
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK); /* by the two others */
     CHECK(strstr(w.heard, "starts again") == NULL);
     CHECK(world_said(&w, "at keeper 'k3' are verified"));
-    CHECK_EQ(v.proved, 2);
+    CHECK_EQ(v.verified, 2);
     bring_keeper_back(&w, 3);
     CHECK_EQ(world_send(&w, NULL, &sent), SL_OK);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(world_same(&w, "card", "back"));
     CHECK_EQ(world_status(&w, NULL, &s), SL_OK);
-    CHECK_EQ(s.keepers[2].lacks_slips, 0);
+    CHECK_EQ(s.keepers[2].missing_entries, 0);
     CHECK_EQ(s.unfinished, 0);
     world_end(&w);
 }
@@ -592,7 +592,7 @@ static void offload__does_not_mix_with_and_without(void)
     world_hide(&w, 1, false);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK); /* k3 as well, this time */
     CHECK(world_said(&w, "starts again from the beginning"));
-    CHECK_EQ(v.proved, 4);
+    CHECK_EQ(v.verified, 4);
     world_end(&w);
 }
 

@@ -34,16 +34,16 @@ static const struct sl_os *os_of_today(void)
 }
 
 static sl_rc make_voice(struct team *c, const char *who, const char *without,
-                        struct sl_voice_got *ret)
+                        struct sl_signers_result *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_voice_get job = { .at = world_at(&c->w, who),
-                                      .out = world_path(&c->w, "voice"),
-                                      .without = &without,
-                                      .without_count = without != NULL ? 1 : 0 };
+    const struct sl_signers_job job = { .at = world_at(&c->w, who),
+                                        .out = world_path(&c->w, "voice"),
+                                        .without = &without,
+                                        .without_count = without != NULL ? 1 : 0 };
 
     folder_remove(job.out);
-    return world_finish(&c->w, sl, sl_voice_fetch(sl, &job, ret, &c->w.err));
+    return world_finish(&c->w, sl, sl_signers_export_or_import(sl, &job, ret, &c->w.err));
 }
 
 static void ask(struct inside *in, struct sl_journal *j, uint16_t wait_days)
@@ -59,7 +59,7 @@ static void ask(struct inside *in, struct sl_journal *j, uint16_t wait_days)
 static void begin(struct team *c, const char *who, uint16_t wait_days)
 {
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_voice_got got;
+    struct sl_signers_result got;
     struct inside in;
 
     team_whole(c, 2, 3);
@@ -114,7 +114,7 @@ static void signature__counts_under_any_flood_of_its_own_key(void)
     struct team c;
 
     begin(&c, "maker", 0);
-    const struct sl_key_words words = restored_prepare(&c, TEAM_EDITOR);
+    const struct sl_phrase words = restored_prepare(&c, TEAM_EDITOR);
     CHECK_EQ(team_answer_as(&c, NULL, "t1", &yes), SL_OK);
     CHECK_EQ(team_answer_as(&c, NULL, "t2", &yes), SL_OK);
     flood_signatures(&c);
@@ -131,12 +131,12 @@ static void second_signing_key__is_never_chosen_silently(void)
     SL_AUTO_CLEAR(buf) care = sl_buf_upto(4096);
     struct sl_signing_key_body fields = { .number = 1 };
     struct sl_sign_key key = { 0 };
-    struct sl_voice_got got = { 0 };
+    struct sl_signers_result got = { 0 };
     struct inside in;
     struct team c;
 
     team_whole(&c, 2, 3);
-    const struct sl_key_words words = restored_prepare(&c, "maker");
+    const struct sl_phrase words = restored_prepare(&c, "maker");
     inside_enter(&in, &c, "t2");
     CHECK_EQ(sl_signers_get_own_private_key(in.o.vault, &key, NULL), SL_OK);
     sl_sign_get_public_key(&key, fields.key);
@@ -215,13 +215,13 @@ static sl_rc keep_text(void *who, const struct sl_text_line *line, struct sl_err
 static struct listed list_asked(struct team *c)
 {
     struct sl *sl = world_start(&c->w, os_of_today());
-    struct sl_home_at at = world_at(&c->w, RESTORED);
+    struct sl_key_location at = world_at(&c->w, RESTORED);
     struct listed ret = { 0 };
-    const struct sl_asked_job listing = {
-        .at = at, .subject = count_request, .text = keep_text, .who = &ret
+    const struct sl_request_listing listing = {
+        .at = at, .subject = count_request, .text = keep_text, .ctx = &ret
     };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_list_requests(sl, &listing, &c->w.err)), SL_OK);
     return ret;
 }
 
@@ -231,7 +231,7 @@ static void living_author__is_heard_among_any_number_of_silent_ones(void)
     struct team c;
 
     begin(&c, TEAM_EDITOR, 30);
-    const struct sl_key_words words = restored_prepare(&c, "t1");
+    const struct sl_phrase words = restored_prepare(&c, "t1");
     flood_waits(&c);
     for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
         restored_home(&c, &words, order);
@@ -239,8 +239,8 @@ static void living_author__is_heard_among_any_number_of_silent_ones(void)
         today += 7;
         CHECK_EQ(list_asked(&c).text.silent_days, 7);
         struct sl *sl = world_start(&c.w, NULL);
-        struct sl_home_at at = world_at(&c.w, TEAM_EDITOR);
-        CHECK_EQ(world_finish(&c.w, sl, sl_say_alive(sl, &at, &c.w.err)), SL_OK);
+        struct sl_key_location at = world_at(&c.w, TEAM_EDITOR);
+        CHECK_EQ(world_finish(&c.w, sl, sl_check_in(sl, &at, &c.w.err)), SL_OK);
         today += 7;
         CHECK_EQ(list_asked(&c).text.silent_days, 0);
     }
@@ -260,7 +260,7 @@ static void request__is_listed_whoever_claims_its_hash(void)
     struct team c;
 
     team_whole(&c, 2, 3);
-    const struct sl_key_words words = restored_prepare(&c, "t1");
+    const struct sl_phrase words = restored_prepare(&c, "t1");
     inside_enter(&in, &c, TEAM_EDITOR);
     in.sl->os = os_of_today();
     inside_sealed(&in, "camera", &locker);

@@ -26,7 +26,7 @@ static sl_rc add_keeper(struct team *c, const char *who, const char *name)
     struct sl *sl = world_start(&c->w, NULL);
     const struct sl_keeper_add job = { .at = world_at(&c->w, who), .keeper = spec };
     return world_finish(
-        &c->w, sl, sl_set_add_keeper(sl, &job, &filled, &(struct sl_absent_disks){ 0 }, &c->w.err));
+        &c->w, sl, sl_keeper_add(sl, &job, &filled, &(struct sl_absent_disks){ 0 }, &c->w.err));
 }
 
 /* A command that reads the journal, as trustees do if `people`. */
@@ -121,7 +121,7 @@ static void true_keepers__are_found_among_forged_ones(void)
     struct team c;
 
     team_whole(&c, 2, 3);
-    const struct sl_key_words words = restored_prepare(&c, TEAM_EDITOR);
+    const struct sl_phrase words = restored_prepare(&c, TEAM_EDITOR);
     CHECK_EQ(add_keeper(&c, "maker", "attic"), SL_OK);
     offload(&c);
     CHECK_EQ(add_keeper(&c, "maker", "cellar"), SL_OK);
@@ -151,7 +151,7 @@ static void forged_address__gives_way_once_the_folder_is_there(void)
     struct team c;
 
     team_whole(&c, 2, 3);
-    const struct sl_key_words words = restored_prepare(&c, TEAM_EDITOR);
+    const struct sl_phrase words = restored_prepare(&c, TEAM_EDITOR);
     CHECK_EQ(add_keeper(&c, "maker", "attic"), SL_OK);
     const struct sl_keeper_info attic = keeper_in(&c, "maker", "attic", NULL);
     CHECK_EQ(rename(attic.url, world_path(&c.w, "unplugged")), 0);
@@ -168,14 +168,14 @@ static void forged_address__gives_way_once_the_folder_is_there(void)
 /* The trustees order the heir, who cancels so many sessions of the thief's. */
 static void replace_administrator(struct team *c, unsigned undone)
 {
-    struct sl_order_settled settled;
-    struct sl_order_shown line;
+    struct sl_settled settled;
+    struct sl_motion_shown line;
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_order_maker order = { .at = world_at(&c->w, "t1"),
-                                          .card = team_paper(c, HEIR, "card") };
+    const struct sl_propose_admin order = { .at = world_at(&c->w, "t1"),
+                                            .contact = team_paper(c, HEIR, "card") };
     const struct sl_answer_job yes = { .id = line.id, .yes = true };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_order_maker(sl, &order, &line, &c->w.err)), SL_E_RETRY);
+    CHECK_EQ(world_finish(&c->w, sl, sl_propose_admin(sl, &order, &line, &c->w.err)), SL_E_RETRY);
     CHECK_EQ(team_answer_as(c, NULL, "t1", &yes), SL_OK);
     CHECK_EQ(team_answer_as(c, NULL, "t2", &yes), SL_OK);
     forge(c, "maker", NULL, FLOOD); /* nobody has seen it: `settle` lists it first */
@@ -184,8 +184,10 @@ static void replace_administrator(struct team *c, unsigned undone)
     read_journal(c, "t3", true);
     sl = world_start(&c->w, NULL);
     const struct sl_work_question question = { team_cancel_changes, &undone };
-    const struct sl_order_settle settle = { .at = world_at(&c->w, HEIR), .question = &question };
-    CHECK_EQ(world_finish(&c->w, sl, sl_order_settle(sl, &settle, &settled, &c->w.err)), SL_OK);
+    const struct sl_settle_former_admins settle = { .at = world_at(&c->w, HEIR),
+                                                    .question = &question };
+    CHECK_EQ(world_finish(&c->w, sl, sl_settle_former_admins(sl, &settle, &settled, &c->w.err)),
+             SL_OK);
 }
 
 /* Sessions that name every shard number. */
@@ -243,13 +245,13 @@ static void ended_key_blocks_nothing(unsigned undone)
     struct team c;
 
     team_whole(&c, 2, 3);
-    const struct sl_key_words words = restored_prepare(&c, TEAM_EDITOR);
+    const struct sl_phrase words = restored_prepare(&c, TEAM_EDITOR);
     CHECK_EQ(add_keeper(&c, "maker", "attic"), SL_OK);
     offload(&c);
     team_must(&c, team_person(&c, NULL, HEIR), HEIR);
     struct sl *sl = world_start(&c.w, NULL);
     const struct sl_invite invite = { .at = world_at(&c.w, "maker"),
-                                      .card = team_paper(&c, HEIR, "card") };
+                                      .contact = team_paper(&c, HEIR, "card") };
     CHECK_EQ(world_finish(&c.w, sl, sl_invite_person(sl, &invite, &invited, &c.w.err)), SL_OK);
     CHECK_EQ(team_accept(&c, NULL, HEIR), SL_OK);
     replace_administrator(&c, undone);

@@ -12,9 +12,9 @@
 #include "keepers/raids.h"
 #include "rotation/rotation.h"
 
-static struct sl_home_at at(const struct world *w, const char *home)
+static struct sl_key_location at(const struct world *w, const char *home)
 {
-    return (struct sl_home_at){ .home = world_path(w, home), .from = { .fd = -1 } };
+    return (struct sl_key_location){ .key_folder = world_path(w, home), .from = { .fd = -1 } };
 }
 
 static void say(const struct world *w, struct sl *sl, uint32_t kind, const struct sl_buf *body)
@@ -22,7 +22,7 @@ static void say(const struct world *w, struct sl *sl, uint32_t kind, const struc
     SL_AUTO_CLEAR(production) open = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_entry_content says = { .kind = kind, .journal_body = sl_buf_view(body) };
-    struct sl_home_at home = at(w, "abroad");
+    struct sl_key_location home = at(w, "abroad");
     struct sl_err err = { 0 };
 
     CHECK_EQ(sl_production_open(sl, &home, &open, &err), SL_OK);
@@ -61,12 +61,12 @@ static void say_keeper(const struct world *w, struct sl *sl, const char *alias, 
 static void keeper__that_was_added_is_taken_up_and_kept(void)
 {
     struct world w;
-    struct sl_home_at abroad;
+    struct sl_key_location abroad;
     struct sl_err err = { 0 };
 
     world_new(&w, 2, 1);
     struct sl *sl = world_start(&w, NULL);
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "reader"), SL_OK);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ABROAD, "reader"), SL_OK);
     abroad = at(&w, "reader"); /* who says it knows it already */
     say_keeper(&w, sl, "barn", 200, "read=R\n");
     say_keeper(&w, sl, "loft", 201, "write=W\n"); /* words of another part */
@@ -117,12 +117,12 @@ static void say_right(const struct world *w, struct sl *sl, const struct sl_id *
 static void right__is_taken_up_for_a_keeper_that_has_one(void) /* DEED-19 */
 {
     struct world w;
-    struct sl_home_at reader;
+    struct sl_key_location reader;
     struct sl_id nobody;
 
     world_new(&w, 2, 1);
     struct sl *sl = world_start(&w, NULL);
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "reader"), SL_OK);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ABROAD, "reader"), SL_OK);
     reader = at(&w, "reader");
     struct sl_id box = say_keeper_at(&w, sl, "box", "keep://127.0.0.1:1/" TOKEN_TEXT, 200,
                                      "read=" TOKEN_TEXT "\n");
@@ -169,7 +169,7 @@ static bool lies_at(const struct world *w, struct sl *sl, const char *home, cons
 {
     SL_AUTO_CLEAR(production) open = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_home_at where = at(w, home);
+    struct sl_key_location where = at(w, home);
 
     CHECK_EQ(sl_production_open(sl, &where, &open, NULL), SL_OK);
     CHECK_EQ(sl_production_sync_journal(sl, &open, false, &j, NULL), SL_OK);
@@ -184,15 +184,15 @@ static void keeper__that_moved_is_shown_and_taken_up(void)
 
     world_new(&w, 3, 2);
     struct sl *sl = world_start(&w, NULL);
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "reader"), SL_OK);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ABROAD, "reader"), SL_OK);
     const char *before = world_keeper(&w, 1), *after = world_path(&w, "elsewhere");
-    const struct sl_keeper_move job = { .at = at(&w, "abroad"), .alias = "k1", .place = after };
-    CHECK(sl_keeper_move_one(sl, &job, &err) != SL_OK); /* it does not lie there yet */
+    const struct sl_keeper_move job = { .at = at(&w, "abroad"), .alias = "k1", .address = after };
+    CHECK(sl_keeper_move(sl, &job, &err) != SL_OK); /* it does not lie there yet */
     CHECK(lies_at(&w, sl, "abroad", before));
     world_must(rename(before, after) == 0, after);
-    CHECK_EQ(sl_keeper_move_one(sl, &job, &err), SL_OK);
+    CHECK_EQ(sl_keeper_move(sl, &job, &err), SL_OK);
     CHECK(lies_at(&w, sl, "abroad", after));
-    CHECK_EQ(sl_keeper_move_one(sl, &job, &err), SL_OK); /* the same words again */
+    CHECK_EQ(sl_keeper_move(sl, &job, &err), SL_OK); /* the same words again */
     CHECK(lies_at(&w, sl, "reader", after));
     CHECK(strstr(w.heard, "keeper 'k1' answers at its new address") != NULL);
     w.heard[0] = '\0';
@@ -213,7 +213,7 @@ static sl_rc make_kit(struct world *w)
     struct sl_kit_made made;
     struct sl *sl = world_start(w, NULL);
 
-    return world_finish(w, sl, sl_kit_make_one(sl, &job, &made, &w->err));
+    return world_finish(w, sl, sl_kit_make(sl, &job, &made, &w->err));
 }
 
 /* DEED-26 */
@@ -224,12 +224,12 @@ static void new_server__is_shown_before_a_kit_or_a_copy_gets_it(void)
 
     world_new(&w, 2, 1);
     struct sl *sl = world_start(&w, NULL);
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "reader"), SL_OK);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ABROAD, "reader"), SL_OK);
     const struct sl_id attic = say_keeper_at(&w, sl, "attic", "/nowhere/attic", 200, "");
     say_keeper(&w, sl, "barn", 201, "");
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "copy"), SL_E_RETRY);
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "copy"), SL_OK);
-    const struct sl_home_at copy = at(&w, "copy");
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ABROAD, "copy"), SL_E_RETRY);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ABROAD, "copy"), SL_OK);
+    const struct sl_key_location copy = at(&w, "copy");
     CHECK_EQ(sl_production_open(sl, &copy, &open, NULL), SL_OK);
     CHECK_EQ(open.vault->keeper_count, 4);
     CHECK_EQ(make_kit(&w), SL_E_RETRY);
@@ -267,8 +267,8 @@ static void keeper__moves_to_no_place_of_another(void)
     };
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
         job.alias = wrong[i].alias;
-        job.place = wrong[i].place;
-        CHECK_EQ(sl_keeper_move_one(sl, &job, &err), wrong[i].rc);
+        job.address = wrong[i].place;
+        CHECK_EQ(sl_keeper_move(sl, &job, &err), wrong[i].rc);
         CHECK(strstr(err.text, wrong[i].says) != NULL);
     }
     CHECK(lies_at(&w, sl, "abroad", world_keeper(&w, 1)));
@@ -286,8 +286,8 @@ static void keeper__keeps_its_address_until_the_new_one_has_answered(void)
 
     world_new(&w, 3, 2);
     struct sl *sl = world_start(&w, NULL);
-    struct sl_home_at maker = at(&w, "abroad");
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "reader"), SL_OK);
+    struct sl_key_location maker = at(&w, "abroad");
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ABROAD, "reader"), SL_OK);
     CHECK_EQ(sl_production_open(sl, &maker, &open, NULL), SL_OK);
     const struct sl_keeper_info keeper = open.vault->keepers[0];
     sl_id_text(&keeper.id, id);
@@ -323,7 +323,7 @@ static void raids__take_a_server_by_all_its_names(void)
     v->keeper_count = 4;
     v->need = 1;
     for (size_t i = 0; i < 4; i++) {
-        lines[i].far = i != 2;
+        lines[i].remote = i != 2;
         (void)snprintf(lines[i].kind, sizeof lines[i].kind, "sftp");
         (void)snprintf(lines[i].disk, sizeof lines[i].disk, "%s", disks[i]);
         (void)snprintf(where[i].disk, sizeof where[i].disk, "%s", disks[i]);
@@ -362,8 +362,8 @@ static void left__is_who_has_everything_now(void)
         s = (struct sl_status){ .need = 2, .keeper_count = 4, .raid_count = 1, .roll_count = 2 };
         s.raids[0].keepers = 3;
         for (unsigned k = 0; k < 4; k++) {
-            s.keepers[k].away = (rows[i].away >> k & 1) != 0;
-            s.keepers[k].lied_slips = rows[i].lies >> k & 1;
+            s.keepers[k].unreachable = (rows[i].away >> k & 1) != 0;
+            s.keepers[k].lied_entries = rows[i].lies >> k & 1;
         }
         s.here = sl_keepers_find_usable(&s);
         sl_keepers_count_raid_survivors(&s, &disks);

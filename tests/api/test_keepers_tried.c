@@ -49,14 +49,14 @@ static sl_rc add(struct world *w, const struct sl_os *os, unsigned n)
     (void)snprintf(spec, sizeof spec, "k%u=%s/keepers/%u,device=d%u", n, w->dir, n, n);
     struct sl_keeper_add job = { .at = world_at(w, "abroad"), .keeper = spec };
     struct sl *sl = world_start(w, os);
-    return world_finish(
-        w, sl, sl_set_add_keeper(sl, &job, &filled, &(struct sl_absent_disks){ 0 }, &w->err));
+    return world_finish(w, sl,
+                        sl_keeper_add(sl, &job, &filled, &(struct sl_absent_disks){ 0 }, &w->err));
 }
 
 static size_t known(struct world *w)
 {
     SL_AUTO_CLEAR(production) open = { 0 };
-    struct sl_home_at at = world_at(w, "abroad");
+    struct sl_key_location at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
 
     CHECK_EQ(sl_production_open(sl, &at, &open, NULL), SL_OK);
@@ -94,7 +94,7 @@ static void add__draws_a_number_and_warns_if_half_are_away(void)
         CHECK_EQ(add(&w, NULL, n), SL_OK);
         CHECK_EQ(strstr(w.heard, "unreachable keepers: 1 of ") != NULL, n == 3);
     }
-    const struct sl_home_at at = world_at(&w, "abroad");
+    const struct sl_key_location at = world_at(&w, "abroad");
     struct sl *sl = world_start(&w, NULL);
     CHECK_EQ(sl_production_open(sl, &at, &open, NULL), SL_OK);
     for (const struct sl_keeper_info *k = open.vault->keepers + 2; k < open.vault->keepers + 6;

@@ -3,7 +3,7 @@
  * The successor answers for a stolen administrator's key, while the thief floods the journal or
  * writes sessions that no command would, the process is killed, or the disk is full.
  */
-#include <safelight/key_work.h>
+#include <safelight.h>
 
 #include "api/dishonest_member.h"
 #include "journal/decisions.h"
@@ -19,19 +19,20 @@ struct scene {
     struct inside old; /* the stolen key folder */
     struct writer thief;
     struct sl_work_list list;
-    struct sl_order_settled settled;
+    struct sl_settled settled;
 };
 
 static void scene_begin(struct scene *s)
 {
-    struct sl_order_shown motion;
+    struct sl_motion_shown motion;
 
     *s = (struct scene){ 0 };
     team_whole(&s->c, 1, 1);
     struct sl *sl = world_start(&s->c.w, NULL);
-    const struct sl_order_maker job = { .at = world_at(&s->c.w, "t1"),
-                                        .card = team_paper(&s->c, HEIR, "card") };
-    CHECK_EQ(world_finish(&s->c.w, sl, sl_order_maker(sl, &job, &motion, &s->c.w.err)), SL_E_RETRY);
+    const struct sl_propose_admin job = { .at = world_at(&s->c.w, "t1"),
+                                          .contact = team_paper(&s->c, HEIR, "card") };
+    CHECK_EQ(world_finish(&s->c.w, sl, sl_propose_admin(sl, &job, &motion, &s->c.w.err)),
+             SL_E_RETRY);
     CHECK_EQ(
         team_answer_as(&s->c, NULL, "t1", &(struct sl_answer_job){ .id = motion.id, .yes = true }),
         SL_OK);
@@ -94,17 +95,18 @@ static sl_rc settle(struct scene *s, const struct sl_os *os)
 {
     static const struct sl_work_question question = { answer_by_name, NULL };
     struct sl *sl = world_start(&s->c.w, os);
-    const struct sl_order_settle job = { .at = world_at(&s->c.w, HEIR), .question = &question };
+    const struct sl_settle_former_admins job = { .at = world_at(&s->c.w, HEIR),
+                                                 .question = &question };
 
-    return sl == NULL
-               ? s->c.w.rc
-               : world_finish(&s->c.w, sl, sl_order_settle(sl, &job, &s->settled, &s->c.w.err));
+    return sl == NULL ? s->c.w.rc
+                      : world_finish(&s->c.w, sl,
+                                     sl_settle_former_admins(sl, &job, &s->settled, &s->c.w.err));
 }
 
 static size_t list_undecided(struct scene *s)
 {
     struct sl *sl = world_start(&s->c.w, NULL);
-    const struct sl_home_at at = world_at(&s->c.w, HEIR);
+    const struct sl_key_location at = world_at(&s->c.w, HEIR);
 
     sl_work_list_clear(&s->list);
     CHECK_EQ(
@@ -199,9 +201,11 @@ static void forged_session__gets_no_access_without_a_yes(void)
         forge(&s.thief, w, SL_ENTRY_REVOKED, sl_buf_view(&body), 1);
         invite(&s, w, "spy");
         struct sl *sl = world_start(&s.c.w, NULL);
-        const struct sl_order_settle job = { .at = world_at(&s.c.w, HEIR), .question = &question };
-        CHECK_EQ(world_finish(&s.c.w, sl, sl_order_settle(sl, &job, &s.settled, &s.c.w.err)),
-                 SL_OK);
+        const struct sl_settle_former_admins job = { .at = world_at(&s.c.w, HEIR),
+                                                     .question = &question };
+        CHECK_EQ(
+            world_finish(&s.c.w, sl, sl_settle_former_admins(sl, &job, &s.settled, &s.c.w.err)),
+            SL_OK);
         CHECK_EQ(is_member(&s, "spy"), replies[i] == SL_WORK_YES);
         CHECK(replies[i] == SL_WORK_YES || !is_member(&s, "mole"));
         scene_end(&s);

@@ -30,7 +30,7 @@ static sl_rc new_locker(struct world *w, const struct sl_os *os, const char *who
 
 static void enter(struct inside *in, struct team *c, const char *who)
 {
-    const struct sl_home_at at = world_at(&c->w, who);
+    const struct sl_key_location at = world_at(&c->w, who);
 
     *in = (struct inside){ .c = c, .sl = world_start(&c->w, NULL) };
     inside_must(in, sl_production_open(in->sl, &at, &in->o, &in->err), who);
@@ -96,7 +96,7 @@ static void one_locker_with_its_key(struct team *c, const char *who)
     struct inside in;
 
     CHECK_EQ(new_locker(&c->w, NULL, who, NULL, &made), SL_OK);
-    CHECK(made.ready && made.proved == 2 && strcmp(made.name, "camera-2") == 0);
+    CHECK(made.ready && made.verified == 2 && strcmp(made.name, "camera-2") == 0);
     enter(&in, c, who);
     inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     CHECK_EQ(j->later_lockers.count, 1);
@@ -231,16 +231,17 @@ static void opens_genuine(struct team *c, const struct sl_locker_name *genuine, 
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_age_recipient opened;
     struct sl_closed_locker closed;
-    struct sl_opening got = { 0 };
+    struct sl_unlock_result got = { 0 };
     char name[SL_ALIAS_MAX + 1];
     struct inside in;
 
     sl_later_locker_name_with_id(genuine, 16, name);
-    const struct sl_open ask = { .locker = name, .reason = "cut", .again = true };
+    const struct sl_unlock ask = { .locker = name, .reason = "cut", .again = true };
     CHECK_EQ(team_open_as(c, NULL, TEAM_EDITOR, &ask, &got), SL_OK);
-    CHECK(got.asked && !got.open);
+    CHECK(got.asked && !got.unlocked);
     CHECK_EQ(team_answer(c, NULL, "t1", true), SL_OK);
-    CHECK_EQ(team_open_as(c, NULL, TEAM_EDITOR, &(struct sl_open){ .locker = name }, &got), SL_OK);
+    CHECK_EQ(team_open_as(c, NULL, TEAM_EDITOR, &(struct sl_unlock){ .locker = name }, &got),
+             SL_OK);
     enter(&in, c, TEAM_EDITOR);
     inside_must(&in, sl_production_sync_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     CHECK_EQ(j->later_lockers.count, FALSE_LOCKERS); /* two more, and two less with a genuine id */
@@ -249,7 +250,7 @@ static void opens_genuine(struct team *c, const struct sl_locker_name *genuine, 
     world_must(locker >= 0 && in.o.vault->locker_identities[locker] != NULL, "it is unlocked");
     sl_age_identity_to_recipient(in.o.vault->locker_identities[locker], &opened);
     CHECK(memcmp(&opened, &genuine->recipient, sizeof opened) == 0);
-    const struct sl_home_at at = world_at(&c->w, TEAM_EDITOR);
+    const struct sl_key_location at = world_at(&c->w, TEAM_EDITOR);
     CHECK_EQ(sl_close_locker(in.sl, &at, in.o.vault->lockers[locker].alias, &closed, NULL), SL_OK);
     sl_journal_free(SL_TAKE(j));
     inside_leave(&in);
@@ -283,20 +284,21 @@ static void writes_only_to_setup_lockers(struct team *c)
 
 static void editor_takes_over(struct team *c)
 {
-    struct sl_order_settled settled;
-    struct sl_order_shown line;
+    struct sl_settled settled;
+    struct sl_motion_shown line;
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_order_maker order = { .at = world_at(&c->w, "t1"),
-                                          .card = team_paper(c, TEAM_EDITOR, "card") };
+    const struct sl_propose_admin order = { .at = world_at(&c->w, "t1"),
+                                            .contact = team_paper(c, TEAM_EDITOR, "card") };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_order_maker(sl, &order, &line, &c->w.err)), SL_E_RETRY);
+    CHECK_EQ(world_finish(&c->w, sl, sl_propose_admin(sl, &order, &line, &c->w.err)), SL_E_RETRY);
     CHECK_EQ(team_answer_as(c, NULL, "t1", &(struct sl_answer_job){ .id = line.id, .yes = true }),
              SL_OK);
     sl = world_start(&c->w, NULL);
     const struct sl_work_question cancel_all = { team_cancel_changes, &(unsigned){ UINT32_MAX } };
-    const struct sl_order_settle settle = { .at = world_at(&c->w, TEAM_EDITOR),
-                                            .question = &cancel_all };
-    CHECK_EQ(world_finish(&c->w, sl, sl_order_settle(sl, &settle, &settled, &c->w.err)), SL_OK);
+    const struct sl_settle_former_admins settle = { .at = world_at(&c->w, TEAM_EDITOR),
+                                                    .question = &cancel_all };
+    CHECK_EQ(world_finish(&c->w, sl, sl_settle_former_admins(sl, &settle, &settled, &c->w.err)),
+             SL_OK);
     CHECK_EQ(settled.undone, 3);
 }
 
@@ -386,15 +388,15 @@ static void locker_name__refuses_every_other_length_and_bad_fields(void)
 static bool is_mounted(struct world *w, const char *locker, const char *roll)
 {
     struct sl *sl = world_start(w, NULL);
-    const struct sl_look_job job = { .at = world_at(w, "abroad") };
-    struct sl_look_thing thing;
-    struct sl_look *look = NULL;
+    const struct sl_tree_job job = { .at = world_at(w, "abroad") };
+    struct sl_tree_item thing;
+    struct sl_tree *look = NULL;
 
-    world_must(sl_look_open(sl, &job, &look, &w->err) == SL_OK, "look");
-    const bool found = sl_look_find(look, SL_LOOK_TOP, locker, &thing, NULL) == SL_OK &&
-                       sl_look_find(look, thing.id, roll, &thing, NULL) == SL_OK &&
-                       sl_look_find(look, thing.id, "clip", &thing, NULL) == SL_OK;
-    sl_look_close(look);
+    world_must(sl_tree_open(sl, &job, &look, &w->err) == SL_OK, "look");
+    const bool found = sl_tree_find_item(look, SL_TREE_ROOT, locker, &thing, NULL) == SL_OK &&
+                       sl_tree_find_item(look, thing.id, roll, &thing, NULL) == SL_OK &&
+                       sl_tree_find_item(look, thing.id, "clip", &thing, NULL) == SL_OK;
+    sl_tree_close(look);
     sl_end(sl);
     return found;
 }

@@ -3,7 +3,7 @@
  * Mail files that Safelight would not write: a member's key signs a selection of the journal, or a
  * reply with entries that do not belong there. tests/story/81-journal-file.sh has the ordinary use.
  */
-#include <safelight/mail.h>
+#include <safelight.h>
 
 #include "api/dishonest_member.h"
 #include "check.h"
@@ -23,12 +23,12 @@ static const char *new_file(void)
     return world_path(&team.w, name);
 }
 
-static sl_rc write_as(sl_rc (*call)(struct sl *, const struct sl_home_at *, const char *,
+static sl_rc write_as(sl_rc (*call)(struct sl *, const struct sl_key_location *, const char *,
                                     struct sl_mail_report *, struct sl_err *),
                       const char *who, const char *path, struct sl_mail_report *ret)
 {
     struct sl *sl = world_start(&team.w, NULL);
-    const struct sl_home_at at = world_at(&team.w, who);
+    const struct sl_key_location at = world_at(&team.w, who);
 
     return world_finish(&team.w, sl, call(sl, &at, path, ret, &team.w.err));
 }
@@ -99,10 +99,10 @@ static void prepare(void)
     team_must(&team, world_offload_as(&team.w, NULL, &job, "A001", &verdict), "offload");
     team_must(&team, team_open(&team, NULL, "the cut", NULL), "request");
     struct sl *sl = world_start(&team.w, NULL);
-    const struct sl_home_at at = world_at(&team.w, "maker");
+    const struct sl_key_location at = world_at(&team.w, "maker");
     const struct sl_key_revoke revocation = { .at = at, .name = TEAM_EDITOR };
     team_must(&team,
-              world_finish(&team.w, sl, sl_key_revoke_one(sl, &revocation, &revoked, &team.w.err)),
+              world_finish(&team.w, sl, sl_key_revoke(sl, &revocation, &revoked, &team.w.err)),
               "revoke");
     team_must(&team, write_as(sl_mail_make, "t3", world_path(&team.w, "journal"), &made), "make");
 }

@@ -3,8 +3,7 @@
  * Rolls of which some parts are missing, or are of a later version. What the other parts list comes
  * back, and no restore that leaves something out succeeds.
  */
-#include <safelight/repair.h>
-#include <safelight/restore_all.h>
+#include <safelight.h>
 
 #include "api/hostile_author.h"
 #include "api/restore_fixture.h"
@@ -107,7 +106,7 @@ static sl_rc note_line(void *ctx, const struct sl_list_line *line, struct sl_err
 
 static struct listed list_roll(struct world *w, const char *path)
 {
-    const struct sl_home_at at = world_at(w, "abroad");
+    const struct sl_key_location at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
     struct listed seen = { 0 };
 
@@ -201,7 +200,7 @@ static sl_rc note_health(void *ctx, const struct sl_status *, const struct sl_st
 
 static struct sl_health health_of(struct world *w)
 {
-    const struct sl_home_at at = world_at(w, "abroad");
+    const struct sl_key_location at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
     struct sl_health health = { 0 };
 
@@ -267,12 +266,12 @@ static sl_rc restore_all(struct world *w)
 
 static sl_rc fill_keeper(struct world *w, const char *alias)
 {
-    const struct sl_home_at at = world_at(w, "abroad");
+    const struct sl_key_location at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
     struct sl_filled filled;
     const struct sl_keeper_fill fill_job = { .at = at, .alias = alias };
 
-    return world_finish(w, sl, sl_keeper_fill_one(sl, &fill_job, &filled, &w->err));
+    return world_finish(w, sl, sl_keeper_fill(sl, &fill_job, &filled, &w->err));
 }
 
 static void go_on_as_kit(struct world *w, struct hostile *h)

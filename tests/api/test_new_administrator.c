@@ -17,27 +17,28 @@ static void let_in(struct team *c, const char *who)
     team_must(c, team_person(c, NULL, who), "a person");
     struct sl *sl = world_start(&c->w, NULL);
     const struct sl_invite job = { .at = world_at(&c->w, "maker"),
-                                   .card = team_paper(c, who, "card") };
+                                   .contact = team_paper(c, who, "card") };
     CHECK_EQ(world_finish(&c->w, sl, sl_invite_person(sl, &job, &got, &c->w.err)), SL_OK);
     CHECK_EQ(team_accept(c, NULL, who), SL_OK);
 }
 
 static void becomes_maker(struct team *c, const char *who)
 {
-    struct sl_order_settled settled;
-    struct sl_order_shown line;
+    struct sl_settled settled;
+    struct sl_motion_shown line;
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_order_maker order = { .at = world_at(&c->w, "t1"),
-                                          .card = team_paper(c, who, "card") };
+    const struct sl_propose_admin order = { .at = world_at(&c->w, "t1"),
+                                            .contact = team_paper(c, who, "card") };
     const struct sl_answer_job yes = { .id = line.id, .yes = true };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_order_maker(sl, &order, &line, &c->w.err)), SL_E_RETRY);
+    CHECK_EQ(world_finish(&c->w, sl, sl_propose_admin(sl, &order, &line, &c->w.err)), SL_E_RETRY);
     CHECK_EQ(team_answer_as(c, NULL, "t1", &yes), SL_OK);
     CHECK_EQ(team_answer_as(c, NULL, "t2", &yes), SL_OK);
     sl = world_start(&c->w, NULL);
-    const struct sl_order_settle settle = { .at = world_at(&c->w, who) };
-    CHECK_EQ(world_finish(&c->w, sl, sl_order_settle(sl, &settle, &settled, &c->w.err)), SL_OK);
-    CHECK_EQ(settled.makers, 1);
+    const struct sl_settle_former_admins settle = { .at = world_at(&c->w, who) };
+    CHECK_EQ(world_finish(&c->w, sl, sl_settle_former_admins(sl, &settle, &settled, &c->w.err)),
+             SL_OK);
+    CHECK_EQ(settled.admins, 1);
 }
 
 /* The slips of an entry go out of every keeper's sight, or come back. */

@@ -35,8 +35,8 @@ static void no_share_goes_while_few_keepers_answer(struct heirs *h)
 
 static void heirs__open_what_was_sealed_to_those_before_them(void)
 {
-    struct sl_order_shown line;
-    struct sl_opening o = { 0 };
+    struct sl_motion_shown line;
+    struct sl_unlock_result o = { 0 };
     struct heirs h;
 
     accepted(&h);
@@ -60,7 +60,7 @@ static void heirs__open_what_was_sealed_to_those_before_them(void)
     CHECK_EQ(team_open(&h.c, NULL, NULL, &o), SL_E_RETRY);
     CHECK_EQ(team_answer(&h.c, NULL, "t6", true), SL_OK);
     CHECK_EQ(team_open(&h.c, NULL, NULL, &o), SL_OK);
-    CHECK(o.open);
+    CHECK(o.unlocked);
     team_end(&h.c);
 }
 
@@ -91,13 +91,13 @@ static void old_trustees__do_one_thing_after_the_other(void)
 /* The editor asks for t7 as maker, and `who` says yes. */
 static void want_maker(struct heirs *h, const char *who)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
 
     team_must(&h->c, team_person(&h->c, NULL, "t7"), "who is to be maker");
     struct sl *sl = world_start(&h->c.w, NULL);
-    const struct sl_order_maker job = { .at = world_at(&h->c.w, TEAM_EDITOR),
-                                        .card = team_paper(&h->c, "t7", "card") };
-    CHECK_EQ(world_finish(&h->c.w, sl, sl_order_maker(sl, &job, &line, &h->c.w.err)), SL_E_RETRY);
+    const struct sl_propose_admin job = { .at = world_at(&h->c.w, TEAM_EDITOR),
+                                          .contact = team_paper(&h->c, "t7", "card") };
+    CHECK_EQ(world_finish(&h->c.w, sl, sl_propose_admin(sl, &job, &line, &h->c.w.err)), SL_E_RETRY);
     CHECK_EQ(
         team_answer_as(&h->c, NULL, who, &(struct sl_answer_job){ .id = line.id, .yes = true }),
         SL_OK);
@@ -108,7 +108,7 @@ static void trustee__who_wants_another_maker_is_told_before_both_yeses(void)
 {
     static const char told[] =
         "you voted for 't7' as administrator, but this motion leaves them out";
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct heirs h = { 0 };
 
     team_whole(&h.c, 2, 3);
@@ -153,7 +153,7 @@ static bool is_on_card(const struct inside *in, const char *who)
 
 static void heirs__hand_on_in_their_turn_and_keep_no_key(void)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct inside t4;
     struct heirs h;
 
@@ -219,7 +219,7 @@ static void deal_falsely(struct heirs *h)
 
 static void dealer__who_cheats_one_is_named_and_nothing_is_accepted(void)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct sl_accepted got = { 0 };
     struct heirs h;
 
@@ -276,7 +276,7 @@ static void hand_over_as_well(struct heirs *h)
 /* DEAL-7 */
 static void status__names_who_handed_over_to_two(void)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct sl_status s;
     struct heirs h;
     char first[65];
@@ -296,7 +296,7 @@ static void status__names_who_handed_over_to_two(void)
     CHECK_EQ(team_answer_as(&h.c, NULL, "t1", &(struct sl_answer_job){ .id = first, .yes = true }),
              SL_OK);
     CHECK_EQ(team_status(&h.c, &s), SL_OK);
-    CHECK(s.torn_count == 0 && !s.heirs);
+    CHECK(s.torn_count == 0 && !s.successors);
     hand_over_as_well(&h);
     CHECK_EQ(team_status(&h.c, &s), SL_OK);
     CHECK(s.torn_count == 1 && strcmp(s.torn[0], "t1") == 0);
@@ -348,7 +348,7 @@ static sl_rc accept_one(struct heirs *h, const struct sl_os *os, const char *who
 /* DEAL-2: each run deals, accepts and hands over the same as the one before that died. */
 static void runs__that_die_between_two_entries_are_run_again(void)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct sl_accepted got = { 0 };
     struct heirs h;
 

@@ -18,15 +18,16 @@ static const char *given(const struct heirs *h, const char *to, const char *name
     return world_path(&h->c.w, path);
 }
 
-static sl_rc voice(struct heirs *h, const char *who, const char *to, struct sl_voice_got *ret)
+static sl_rc voice(struct heirs *h, const char *who, const char *to, struct sl_signers_result *ret)
 {
     struct sl *sl = world_start(&h->c.w, NULL);
     char out[FOLDER_TEXT + 64];
 
     (void)snprintf(out, sizeof out, "%s/voice-%s", h->c.w.dir, to);
-    struct sl_voice_get job = { .at = world_at(&h->c.w, who), .out = out };
-    return sl == NULL ? h->c.w.rc
-                      : world_finish(&h->c.w, sl, sl_voice_fetch(sl, &job, ret, &h->c.w.err));
+    struct sl_signers_job job = { .at = world_at(&h->c.w, who), .out = out };
+    return sl == NULL
+               ? h->c.w.rc
+               : world_finish(&h->c.w, sl, sl_signers_export_or_import(sl, &job, ret, &h->c.w.err));
 }
 
 static sl_rc sign(struct heirs *h, const char *who, const char *id)
@@ -37,26 +38,25 @@ static sl_rc sign(struct heirs *h, const char *who, const char *id)
 static sl_rc check(struct heirs *h, const char *text, const char *by, struct sl_letter_checked *ret)
 {
     struct sl *sl = world_start(&h->c.w, NULL);
-    const struct sl_letter_check job = { .text = text, .voice = by };
+    const struct sl_letter_check job = { .text = text, .signers_file = by };
 
     return world_finish(&h->c.w, sl, sl_check_letter(sl, &job, ret, &h->c.w.err));
 }
 
-static sl_rc say(struct heirs *h, struct sl_said_letter *ret)
+static sl_rc say(struct heirs *h, struct sl_signed_text *ret)
 {
     struct sl *sl = world_start(&h->c.w, NULL);
-    const struct sl_say job = { .at = world_at(&h->c.w, TEAM_EDITOR),
-                                .text = given(h, "new", "letter.txt") };
+    const struct sl_sign_letter job = { .at = world_at(&h->c.w, TEAM_EDITOR),
+                                        .text = given(h, "new", "letter.txt") };
 
-    return world_finish(
-        &h->c.w, sl,
-        sl_say_letter_with(sl, &job, &(struct sl_sign_options){ 0 }, ret, &h->c.w.err));
+    return world_finish(&h->c.w, sl,
+                        sl_sign_letter(sl, &job, &(struct sl_sign_options){ 0 }, ret, &h->c.w.err));
 }
 
 /* The first trustees had a voice, which festivals filed; t4, t5 and t6 are in force. */
-static void succeeded(struct heirs *h, struct sl_voice_got *first)
+static void succeeded(struct heirs *h, struct sl_signers_result *first)
 {
-    *first = (struct sl_voice_got){ 0 };
+    *first = (struct sl_signers_result){ 0 };
     accepted(h);
     team_must(&h->c, voice(h, "maker", "old", first), "the first voice");
     CHECK_EQ(first->need, 2);
@@ -64,7 +64,7 @@ static void succeeded(struct heirs *h, struct sl_voice_got *first)
 }
 
 /* VOICE-14: the maker, who is asked for it here, speaks for none of them. */
-static void heirs_speak(struct heirs *h, struct sl_voice_got *ret)
+static void heirs_speak(struct heirs *h, struct sl_signers_result *ret)
 {
     CHECK_EQ(voice(h, "maker", "new", ret), SL_E_RETRY);
     CHECK_EQ(sign(h, "t1", ret->sha256), SL_E_REFUSED); /* VOICE-16 */
@@ -75,7 +75,8 @@ static void heirs_speak(struct heirs *h, struct sl_voice_got *ret)
     CHECK_EQ(sign(h, "t6", ret->sha256), SL_OK);
 }
 
-static void handed_word_on(struct heirs *h, struct sl_voice_got *first, struct sl_voice_got *ret)
+static void handed_word_on(struct heirs *h, struct sl_signers_result *first,
+                           struct sl_signers_result *ret)
 {
     succeeded(h, first);
     heirs_speak(h, ret);
@@ -86,7 +87,7 @@ static void handed_word_on(struct heirs *h, struct sl_voice_got *first, struct s
 
 static void heirs__have_a_voice_that_the_one_before_leads_to(void)
 {
-    struct sl_voice_got first, got;
+    struct sl_signers_result first, got;
     struct sl_letter_checked is;
     struct heirs h;
 
@@ -112,7 +113,8 @@ static void heirs__have_a_voice_that_the_one_before_leads_to(void)
     /* VOICE-15 */
     CHECK_EQ(check(&h, given(&h, "new", "VOICE.txt"), given(&h, "old", "VOICE.txt"), &is),
              SL_E_UNSAFE);
-    CHECK(strcmp(is.next_digits, got.digits) == 0 && strstr(is.sentence, got.digits) != NULL);
+    CHECK(strcmp(is.next_fingerprint, got.fingerprint) == 0 &&
+          strstr(is.sentence, got.fingerprint) != NULL);
     CHECK(strstr(is.sentence, "Call somebody whom you already know") != NULL);
     CHECK_EQ(check(&h, given(&h, "new", "VOICE.txt"), NULL, &is), SL_E_USAGE);
 
@@ -125,7 +127,7 @@ static void heirs__have_a_voice_that_the_one_before_leads_to(void)
 /* VOICE-14: there is nobody whom it could lead away from the voice before. */
 static void heirs__speak_at_once_where_nobody_spoke_before(void)
 {
-    struct sl_voice_got got;
+    struct sl_signers_result got;
     struct heirs h;
 
     accepted(&h);
@@ -140,9 +142,9 @@ static void heirs__speak_at_once_where_nobody_spoke_before(void)
 /* VOICE-14, VOICE-15 */
 static void letter__is_signed_by_new_trustees_and_judged_once_their_voice_is_filed(void)
 {
-    struct sl_voice_got first, got;
+    struct sl_signers_result first, got;
     struct sl_letter_checked is;
-    struct sl_said_letter said;
+    struct sl_signed_text said;
     struct heirs h;
 
     handed_word_on(&h, &first, &got);
@@ -162,11 +164,11 @@ static void letter__is_signed_by_new_trustees_and_judged_once_their_voice_is_fil
 
     const char *letter = given(&h, "new", "letter.txt");
     CHECK_EQ(check(&h, letter, given(&h, "old", "VOICE.txt"), &is), SL_E_UNSAFE);
-    CHECK(strcmp(is.next_digits, got.digits) == 0);
+    CHECK(strcmp(is.next_fingerprint, got.fingerprint) == 0);
     CHECK_EQ(check(&h, letter, given(&h, "again", "VOICE.txt"), &is), SL_E_MISSING);
     CHECK_EQ(voice(&h, TEAM_EDITOR, "again", &got), SL_OK);
     CHECK_EQ(check(&h, letter, given(&h, "again", "VOICE.txt"), &is), SL_OK);
-    CHECK(is.next_digits[0] == '\0');
+    CHECK(is.next_fingerprint[0] == '\0');
     team_end(&h.c);
 }
 
@@ -181,8 +183,7 @@ static sl_rc release(struct heirs *h, struct sl_release_made *ret)
                                          .cut = "final" };
 
     return world_finish(
-        &h->c.w, sl,
-        sl_make_release_with(sl, &job, &(struct sl_sign_options){ 0 }, ret, &h->c.w.err));
+        &h->c.w, sl, sl_make_release(sl, &job, &(struct sl_sign_options){ 0 }, ret, &h->c.w.err));
 }
 
 static void film_lies(const struct heirs *h)
@@ -207,7 +208,7 @@ static sl_rc check_film(struct heirs *h, const char *by, struct sl_release_check
 {
     struct sl *sl = world_start(&h->c.w, NULL);
     const struct sl_release_check job = { .folder = world_path(&h->c.w, "night"),
-                                          .voice = given(h, by, "VOICE.txt") };
+                                          .signers_file = given(h, by, "VOICE.txt") };
 
     return world_finish(&h->c.w, sl, sl_check_release(sl, &job, ret, &h->c.w.err));
 }
@@ -216,7 +217,7 @@ static sl_rc check_film(struct heirs *h, const char *by, struct sl_release_check
 static void film__of_new_trustees_leads_to_their_voice(void)
 {
     struct sl_release_made made = { 0 };
-    struct sl_voice_got first, got;
+    struct sl_signers_result first, got;
     struct sl_release_checked is = { 0 };
     struct heirs h;
 
@@ -236,23 +237,24 @@ static void film__of_new_trustees_leads_to_their_voice(void)
     CHECK(world_is_there(&h.c.w, "night/VOICE.1.sig"));
     CHECK(!world_is_there(&h.c.w, "night/VOICE.2.sig"));
     CHECK_EQ(check_film(&h, "old", &is), SL_E_UNSAFE);
-    CHECK(strcmp(is.next_digits, got.digits) == 0 && strstr(is.sentence, got.digits) != NULL);
+    CHECK(strcmp(is.next_fingerprint, got.fingerprint) == 0 &&
+          strstr(is.sentence, got.fingerprint) != NULL);
     CHECK_EQ(voice(&h, "maker", "new", &got), SL_OK);
     CHECK_EQ(check_film(&h, "new", &is), SL_OK);
-    CHECK_EQ(is.next_digits[0], '\0');
+    CHECK_EQ(is.next_fingerprint[0], '\0');
     team_end(&h.c);
 }
 
 static sl_rc withdraw(struct sl *sl, const struct sl_release_against *job,
-                      struct sl_said_letter *ret, struct sl_err *err)
+                      struct sl_signed_text *ret, struct sl_err *err)
 {
-    return sl_withdraw_release_with(sl, job, &(struct sl_sign_options){ 0 }, ret, err);
+    return sl_withdraw_release(sl, job, &(struct sl_sign_options){ 0 }, ret, err);
 }
 
 static sl_rc against(struct heirs *h, const char *who,
                      sl_rc (*way)(struct sl *sl, const struct sl_release_against *job,
-                                  struct sl_said_letter *ret, struct sl_err *err),
-                     struct sl_said_letter *ret)
+                                  struct sl_signed_text *ret, struct sl_err *err),
+                     struct sl_signed_text *ret)
 {
     struct sl *sl = world_start(&h->c.w, NULL);
     const struct sl_release_against job = { .at = world_at(&h->c.w, who),
@@ -267,8 +269,8 @@ static void film__is_taken_back_by_those_who_released_it(void) /* WITHDRAW-2 */
 {
     struct sl_release_checked is = { 0 };
     struct sl_release_made made = { 0 };
-    struct sl_said_letter back = { 0 };
-    struct sl_voice_got first, got;
+    struct sl_signed_text back = { 0 };
+    struct sl_signers_result first, got;
     struct heirs h;
 
     accepted(&h);
@@ -295,7 +297,7 @@ static void film__is_taken_back_by_those_who_released_it(void) /* WITHDRAW-2 */
 static void past_trustee__signs_no_second_voice(void)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
-    struct sl_voice_got first, got;
+    struct sl_signers_result first, got;
     struct inside t1;
     struct heirs h;
 
@@ -316,7 +318,7 @@ static void past_trustee__signs_no_second_voice(void)
 static void take_back_by_hand(struct heirs *h, const char *one, const char *other)
 {
     const char *const who[] = { one, other };
-    struct sl_said_letter back = { 0 };
+    struct sl_signed_text back = { 0 };
 
     CHECK_EQ(against(h, TEAM_EDITOR, withdraw, &back), SL_E_RETRY);
     CHECK_EQ(strcmp(back.by[0].alias, one), 0);
@@ -335,9 +337,9 @@ static void take_back_by_hand(struct heirs *h, const char *one, const char *othe
 /* DEAL-8, VOICE-16, WITHDRAW-2: their cards are wiped, and the keys of their voices are not. */
 static void heirs__hand_their_word_on_in_their_turn(void)
 {
-    struct sl_voice_got first, second, third;
+    struct sl_signers_result first, second, third;
     struct sl_letter_checked is;
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct heirs h;
 
     handed_word_on(&h, &first, &second);
@@ -385,8 +387,8 @@ static void t4_looks(void *who)
 /* DEAL-8, VOICE-16 */
 static void past_trustee__killed_while_their_card_is_wiped_loses_no_voice(void)
 {
-    struct sl_voice_got first, second, third;
-    struct sl_order_shown line;
+    struct sl_signers_result first, second, third;
+    struct sl_motion_shown line;
     int ended = WORLD_KILLED;
     struct inside t4;
     struct heirs h;

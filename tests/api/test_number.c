@@ -32,7 +32,7 @@ static sl_rc see_checked(void *who, const struct sl_checked *r, struct sl_err *e
     s->count++;
     memcpy(s->number, r->verdict.number, sizeof s->number);
     memcpy(s->roll, r->roll, sizeof s->roll);
-    s->namesakes = r->namesakes;
+    s->namesakes = r->shares_name;
     return SL_OK;
 }
 
@@ -56,7 +56,7 @@ static void number__is_the_same_for_everybody(void)
     world_new(&w, 3, 1);
     world_file(&w, "card/a", 1, 70000);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
-    const struct sl_home_at at = world_at(&w, "abroad");
+    const struct sl_key_location at = world_at(&w, "abroad");
     struct sl *sl = world_start(&w, NULL);
     CHECK_EQ(world_finish(&w, sl, world_list(sl, &at, NULL, false, see_line, &seen, &w.err)),
              SL_OK);
@@ -65,7 +65,7 @@ static void number__is_the_same_for_everybody(void)
     CHECK_EQ(s.roll_count, 1);
     CHECK(strcmp(world_shown.rolls[0].number, v.number) == 0);
     CHECK(world_shown.rolls[0].safe_by_lists && world_shown.rolls[0].bytes == 70000 &&
-          world_shown.rolls[0].at_most == 0);
+          world_shown.rolls[0].max_bytes == 0);
     world_file(&w, "card/b", 2, 5);
     CHECK_EQ(world_offload(&w, NULL, "B001", &other), SL_OK);
     CHECK(strcmp(other.number, v.number) != 0);

@@ -3,7 +3,7 @@
  * Guided offloads while a disk is elsewhere (SHOOT-1, SHOOT-2, SHOOT-4), on the simulated desk of
  * guided_offload_fixture.h: four disks, of which any two restore.
  */
-#include <safelight/rotation.h>
+#include <safelight.h>
 
 #include "api/evening_fixture.h"
 #include "sample.h"
@@ -47,7 +47,7 @@ static void disk_that_is_elsewhere__is_not_asked_for_and_restores_after_its_upda
         connect_all_but(1u << disk);
         CHECK(offload("A001") == SL_OK && desk.asked_for[SL_UNPLUG_CONNECT] == 0);
         CHECK(strstr(desk.w.heard, "keeper '") == NULL && desk_shards(HOME) == 0);
-        CHECK(rotation.disks[disk].lacks == 1 && rotation.disks[1].verified == 1);
+        CHECK(rotation.disks[disk].missing == 1 && rotation.disks[1].verified == 1);
         update_with_all_but(1u << 1);
         connect_all_but(~(1u << disk | 1u << 1));
         CHECK(desk_restores("camera/A001"));
@@ -66,9 +66,9 @@ static void next_unplugging__verifies_an_update_and_keeps_its_own_verdict(void)
             desk_flip(desk_object(3, SL_SHARD_BYTES), 70000);
         desk_plug(3);
         desk_card(2, 70000);
-        CHECK(offload("A002") == SL_OK && desk.v.proved == 3);
+        CHECK(offload("A002") == SL_OK && desk.v.verified == 3);
         CHECK_EQ(rotation.disks[3].verified, 2 - damaged);
-        CHECK_EQ(rotation.disks[3].lacks, damaged);
+        CHECK_EQ(rotation.disks[3].missing, damaged);
     }
 }
 
@@ -81,7 +81,7 @@ static void complete_roll__is_finished_with_other_disks(void)
     CHECK(rotation.disks[0].copied == 1 && rotation.disks[0].verified == 0);
     desk.user.refuses = 0;
     connect_all_but(1u << 0);
-    CHECK(offload("A001") == SL_OK && desk.v.proved == 3 && rotation.cards == 1);
+    CHECK(offload("A001") == SL_OK && desk.v.verified == 3 && rotation.cards == 1);
     update_with_all_but(1u << 0); /* Nothing waits in the spool for that disk. */
     connect_all_but(1u << 1 | 1u << 2);
     CHECK(desk_restores("camera/A001") && !desk_restores("camera/A001~2"));
@@ -107,7 +107,7 @@ static void disk_that_fails_midway__gets_the_rest_by_an_update(void)
     desk.m.jump_ns = 0;
     connect_all_but(1u << 3);
     CHECK(offload("A001") == SL_OK && desk.v.resumed_bytes > 0);
-    CHECK_EQ(rotation.disks[3].lacks, 1);
+    CHECK_EQ(rotation.disks[3].missing, 1);
     update_with_all_but(1u << 0);
     connect_all_but(1u << 1 | 1u << 2);
     CHECK(desk_restores("camera/A001"));
@@ -129,7 +129,8 @@ static void k_disks__get_a_copy_that_is_not_safe(void)
         connect_all_but(away);
         CHECK(offload("A001") == SL_E_UNSAFE && is_only_copied() && desk_shards(HOME) == 0);
         for (unsigned i = 0; i < KEEPERS; i++)
-            CHECK_EQ((away >> i & 1) != 0 ? rotation.disks[i].lacks : rotation.disks[i].copied, 1);
+            CHECK_EQ((away >> i & 1) != 0 ? rotation.disks[i].missing : rotation.disks[i].copied,
+                     1);
         CHECK(rotation.cards == 1 && rotation.cards_at_risk.count == 1);
         CHECK(desk_restores("camera/A001"));
         CHECK_EQ(desk_check("A001", false, false), SL_E_UNSAFE);
@@ -138,13 +139,13 @@ static void k_disks__get_a_copy_that_is_not_safe(void)
 
 static void mark_lost(const char *keeper)
 {
-    const struct sl_home_at at = world_offload_job(&desk.w).at;
+    const struct sl_key_location at = world_offload_job(&desk.w).at;
     struct sl *sl = world_start(&desk.w, &desk.m.os);
     const struct sl_keeper_loss loss = { .at = at, .name = keeper };
 
     CHECK_EQ(
         world_finish(&desk.w, sl,
-                     sl_keeper_loss_record(sl, &loss, &(struct sl_keeper_doubt){ 0 }, &desk.w.err)),
+                     sl_keeper_mark_lost(sl, &loss, &(struct sl_keeper_doubt){ 0 }, &desk.w.err)),
         SL_OK);
 }
 
@@ -184,12 +185,12 @@ static void further_disk__finishes_the_same_roll(void)
         if (i >= 2)
             update_with_all_but(1u << other);
         connect_all_but(1u << other);
-        CHECK(offload("A001") == SL_OK && desk.v.proved == 3 && desk.v.resumed_bytes > 0);
+        CHECK(offload("A001") == SL_OK && desk.v.verified == 3 && desk.v.resumed_bytes > 0);
         CHECK(desk_shards(0) == 1 && desk_shards(disk) == 1 && desk_shards(HOME) == 0);
         CHECK(desk.read_back[disk] >= SL_SHARD_BYTES &&
               desk.read_back[disk] < 2ull * SL_SHARD_BYTES);
         CHECK(rotation.cards == 1 && rotation.disks[disk].verified == 1);
-        CHECK_EQ(rotation.disks[other].lacks, 1);
+        CHECK_EQ(rotation.disks[other].missing, 1);
         CHECK(desk_check("A001", false, false) == SL_OK && desk.unplugged.disks == 3);
         update_with_all_but(1u << 0);
         connect_all_but(3);

@@ -111,14 +111,14 @@ static void check_first_keeper_survives(enum fault fault)
     sl_rc rc = offload_to_three();
     CHECK(fault == NO_FAULT ? run.batches > 0 && run.batches < PACKS : run.struck);
     CHECK((rc == SL_OK) == (fault != KILLED_AT_SYNC));
-    CHECK(fault != PULLED_AT_SYNC || desk.v.proved == 2);
+    CHECK(fault != PULLED_AT_SYNC || desk.v.verified == 2);
     desk.m.trouble = NULL;
     desk.m.os.pwritev = machine_pwritev;
     for (unsigned i = 0; i < DISKS; i++)
         disk_cut(&desk.m.disks[i], 0);
     desk_plug_all();
     if (fault == KILLED_AT_SYNC)
-        CHECK(offload_to_three() == SL_OK && desk.v.proved == 3);
+        CHECK(offload_to_three() == SL_OK && desk.v.verified == 3);
     if (fault == PULLED_AT_SYNC)
         CHECK_EQ(world_send(&desk.w, &desk.m.os, NULL), SL_OK);
     for (unsigned i = 1; i < KEEPERS; i++)

@@ -161,8 +161,8 @@ static sl_rc says_yes(void *who, const struct sl_clear_about *a, bool *yes, stru
     (void)err;
     asked++;
     *yes = who == NULL;
-    CHECK(a->clips == 2 && strcmp(a->maker, "Sony XDCAM (XDROOT)") == 0);
-    CHECK(a->least_min >= 1 && a->least_min <= a->most_min);
+    CHECK(a->clips == 2 && strcmp(a->vendor, "Sony XDCAM (XDROOT)") == 0);
+    CHECK(a->min_minutes >= 1 && a->min_minutes <= a->max_minutes);
     if (meanwhile != NULL)
         meanwhile();
     return SL_OK;
@@ -210,7 +210,7 @@ static void offload__leaves_a_card_that_nobody_wants_cleared(void)
     CHECK_EQ(v.cleared.end, SL_CLEARED_NOT);
     struct sl_offload job = world_offload_job(&world);
     job.clear_ask = says_yes;
-    job.clear_who = &world; /* who says no */
+    job.clear_ctx = &world; /* who says no */
     CHECK_EQ(world_offload_as(&world, &os.fault.os, &job, "A002", &v), SL_OK);
     CHECK(asked == 1 && v.cleared.end == SL_CLEARED_NOT);
     job.clear = true; /* and no again, before anything begins */
@@ -227,7 +227,7 @@ static void offload__clears_nothing_on_a_persons_word(void)
     begin();
     one_disk = true;
     CHECK_EQ(offload_to("A001", true, NULL), SL_OK);
-    CHECK(v.safe && v.said_disks == 3);
+    CHECK(v.safe && v.declared_disks == 3);
     CHECK_EQ(v.cleared.end, SL_CLEARED_REFUSED);
     CHECK(strcmp(v.cleared.kind, "your-word") == 0);
     CHECK(is_untouched());
@@ -288,7 +288,7 @@ static void make_kit(void)
                                      .new_no_passphrase = true };
     struct sl_kit_made made;
 
-    CHECK_EQ(world_finish(&world, sl, sl_kit_make_one(sl, &job, &made, &world.err)), SL_OK);
+    CHECK_EQ(world_finish(&world, sl, sl_kit_make(sl, &job, &made, &world.err)), SL_OK);
 }
 
 /* CLEAR-7: with the card some would lose the film, or all that opens it. */
@@ -421,7 +421,7 @@ static void offload__goes_on_with_a_card_that_was_cleared_by_half(void)
         steps_left = 0;
         struct sl *sl = world_start(&world, &os.fault.os);
         (void)snprintf(card, sizeof card, "%s", world_path(&world, "card"));
-        sl_rc rc = sl_clear_rest(sl, card, NULL, NULL, &cleared, &world.err);
+        sl_rc rc = sl_clear_resume(sl, card, NULL, NULL, &cleared, &world.err);
         sl_end(sl);
         CHECK(rc == SL_OK || rc == SL_E_USAGE);
         if (rc == SL_E_USAGE) { /* clips are left */
@@ -443,8 +443,9 @@ static void offload__says_what_is_left_when_it_is_stopped(void)
     begin();
     struct sl_offload job = world_offload_job(&world);
     job.clear = true;
-    CHECK_EQ(sl_library_start_with_os(&os.fault.os, &(struct sl_talk){ 0 }, &running, &world.err),
-             SL_OK);
+    CHECK_EQ(
+        sl_library_start_with_os(&os.fault.os, &(struct sl_callbacks){ 0 }, &running, &world.err),
+        SL_OK);
     CHECK_EQ(world_offload_card(running, &job, world_card(&world, "A001"), &v, &world.err),
              SL_E_CANCELLED);
     sl_end(SL_TAKE(running));

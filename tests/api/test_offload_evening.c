@@ -129,7 +129,7 @@ static void an_interrupted_evening__is_proved_again_but_not_copied_again(void)
 
 static bool is_unfinished(unsigned card)
 {
-    const struct sl_home_at at = world_on_set(&desk.w);
+    const struct sl_key_location at = world_on_set(&desk.w);
     struct sl *sl = world_start(&desk.w, &desk.m.os);
     unsigned count = 0;
     const struct sl_offload_forget forget = { .at = at, .roll = ROLLS[card], .dry_run = true };

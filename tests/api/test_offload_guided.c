@@ -15,7 +15,7 @@ static bool last_line_is(const char *text)
 
     (desk.v.kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&line, "A001",
                                                                           desk.v.safe);
-    sl_verdict_line_add_conditions(&line, desk.v.said_disks, &desk.unplugged);
+    sl_verdict_line_add_conditions(&line, desk.v.declared_disks, &desk.unplugged);
     const struct sl_verdict_line_text got = sl_verdict_line_build_text(&line, true);
     if (strcmp(got.text, text) != 0)
         printf("# the last line is: %s\n", got.text);
@@ -31,7 +31,7 @@ static sl_rc take_roll(void *who, const struct sl_status *, const struct sl_stat
 
 static struct sl_status_roll status_list(void)
 {
-    const struct sl_home_at at = world_at(&desk.w, "abroad");
+    const struct sl_key_location at = world_at(&desk.w, "abroad");
     struct sl *sl = world_start(&desk.w, &desk.m.os);
     struct sl_status_roll roll = { 0 };
 
@@ -58,10 +58,10 @@ static void all_steps__give_a_verdict_with_its_if_which_check_and_status_repeat(
         CHECK(desk.read_back[i] >= SL_SHARD_BYTES && desk.m.disks[i].away);
     for (unsigned recall = 2; recall > 0; recall--) {
         CHECK_EQ(desk_check("A001", false, recall == 2), SL_OK);
-        CHECK(last_line_is(line) && desk.v.said_disks == 4);
+        CHECK(last_line_is(line) && desk.v.declared_disks == 4);
     }
     const struct sl_status_roll roll = status_list();
-    CHECK(roll.safe_by_lists && desk.unplugged.card && roll.said_disks == 4);
+    CHECK(roll.safe_by_lists && desk.unplugged.card && roll.declared_disks == 4);
     desk.unplugged = (struct sl_unplugged){ 0 }; /* a caller that knows only the verdict */
     CHECK(last_line_is("safe to format: A001, if 4 disks are what you said"));
     desk.m.disks[0].away = desk.m.disks[1].away = true;
@@ -78,7 +78,7 @@ static void browser__never_says_safe_without_an_if(void)
     desk_system(false);
     desk_card(2, 70000);
     CHECK_EQ(world_offload(&desk.w, &desk.m.os, "B001", &desk.v), SL_OK);
-    CHECK(desk.v.said_disks == 0);
+    CHECK(desk.v.declared_disks == 0);
     CHECK_EQ(desk_check("B001", true, false), SL_E_UNSAFE);
     CHECK_EQ(desk_check("B001", true, true), SL_E_UNSAFE);
 }
@@ -116,10 +116,10 @@ static void user_who_says_pulled_without_pulling__is_asked_again_and_proves_noth
 
     desk.user.pretends = 1u << SL_UNPLUG_PULL_DISK;
     CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("not-pulled"));
-    CHECK(desk.asked_again == 2 && desk.v.proved == 0 && desk.unplugged.copied);
+    CHECK(desk.asked_again == 2 && desk.v.verified == 0 && desk.unplugged.copied);
     CHECK_EQ(desk_check("A001", false, false), SL_OK); /* Linux verifies the disks itself */
     CHECK(last_line_is("safe to format: A001, if you pulled the card, and the card is one drive"));
-    CHECK(desk.v.said_disks > 0);
+    CHECK(desk.v.declared_disks > 0);
 }
 
 static uint64_t flicker_ns;
@@ -142,7 +142,7 @@ static void disk_that_is_missing_for_less_than_3_seconds__has_not_gone(void)
     desk_reset();
     desk.user.pretends = 1u << SL_UNPLUG_PULL_DISK;
     desk.m.trouble = flickers;
-    CHECK(desk_offload("A001") == SL_E_UNSAFE && desk.v.proved == 0 && flicker_ns > 0);
+    CHECK(desk_offload("A001") == SL_E_UNSAFE && desk.v.verified == 0 && flicker_ns > 0);
 }
 
 /* PAGE-5 */
@@ -150,7 +150,7 @@ static void keepers_on_one_disk__count_once_whatever_their_labels_say(void)
 {
     desk_reset();
     desk.user.device[1] = 0;
-    CHECK(desk_offload("A001") == SL_OK && desk.v.proved == 4);
+    CHECK(desk_offload("A001") == SL_OK && desk.v.verified == 4);
     CHECK(desk.unplugged.disks == 3 && desk.v.may_be_lost == 1);
     desk_reset();
     desk.user.device[1] = 0;
@@ -167,7 +167,7 @@ static void keeper_on_the_card__never_counts_even_in_a_later_check(void)
     desk_reset();
     desk.user.device[0] = desk.user.device[1] = CARD;
     CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("too-few"));
-    CHECK(desk.v.proved == 2 && desk.asked_for[SL_UNPLUG_PULL_DISK] == 2);
+    CHECK(desk.v.verified == 2 && desk.asked_for[SL_UNPLUG_PULL_DISK] == 2);
     CHECK(desk_check("A001", false, false) == SL_E_UNSAFE && desk.checked.keepers[0].on_card);
 }
 
@@ -176,7 +176,7 @@ static void disk_that_never_goes__does_not_count(void)
 {
     desk_reset();
     desk.user.built_in = 1;
-    CHECK(desk_offload("A001") == SL_OK && desk.v.proved == 3 && desk.unplugged.disks == 3);
+    CHECK(desk_offload("A001") == SL_OK && desk.v.verified == 3 && desk.unplugged.disks == 3);
     desk_reset();
     desk.user.built_in = 3;
     CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("not-pulled"));
@@ -194,7 +194,7 @@ static void keeper_that_cannot_write_while_a_disk_is_out__does_not_count(void)
     desk_reset();
     desk.m.trouble = two_are_stale;
     CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("unresponsive"));
-    CHECK_EQ(desk.v.proved, 2);
+    CHECK_EQ(desk.v.verified, 2);
 }
 
 static struct {
@@ -244,7 +244,7 @@ static void disk_that_failed_during_the_copy__is_not_called_a_ram_disk(void)
     desk_reset();
     for (unsigned calls = 0; offload_with_failure(1, CALL_PWRITEV, calls); calls++) {
         CHECK(!desk.v.safe && !offload_said("not unplugged") && !offload_said("RAM disk"));
-        CHECK(desk_offload("A001") == SL_OK && desk.v.proved == 4);
+        CHECK(desk_offload("A001") == SL_OK && desk.v.verified == 4);
         CHECK(!offload_said("RAM disk"));
         desk_reset();
     }
@@ -263,7 +263,7 @@ static void disk_that_was_never_asked_for__is_not_blamed_on_the_user(void)
         CHECK(!offload_said("not unplugged"));
         explained = offload_said("could not be written in time");
     }
-    CHECK(explained && desk.v.proved < 4);
+    CHECK(explained && desk.v.verified < 4);
 }
 
 static void returns_elsewhere(unsigned disk)
@@ -329,10 +329,10 @@ static void disk_that_returns_damaged__withholds_the_verdict_until_the_card_is_s
         desk_reset();
         desk.user.returning = rows[i].returning;
         CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason(rows[i].reason));
-        CHECK(desk.v.proved == 3 && last_line_is("do not format: A001"));
+        CHECK(desk.v.verified == 3 && last_line_is("do not format: A001"));
     }
     desk.user.returning = NULL;
-    CHECK(desk_offload("A001") == SL_OK && desk.v.resumed_bytes == 0 && desk.v.proved == 4);
+    CHECK(desk_offload("A001") == SL_OK && desk.v.resumed_bytes == 0 && desk.v.verified == 4);
 }
 
 static int disconnects_once(struct machine *m, struct disk *d, enum fault_call call)
@@ -349,7 +349,7 @@ static void cable_pulled_during_the_read_back__is_asked_for_again(void)
 {
     desk_reset();
     desk.m.trouble = disconnects_once;
-    CHECK(desk_offload("A001") == SL_OK && desk.v.proved == 4);
+    CHECK(desk_offload("A001") == SL_OK && desk.v.verified == 4);
     CHECK(desk.asked_for[SL_UNPLUG_RETURN_DISK] == KEEPERS + 1 &&
           desk.read_back[1] >= SL_SHARD_BYTES);
 }
@@ -437,7 +437,7 @@ static void card_that_changes_while_the_disks_are_read__withholds_the_verdict(vo
     desk_reset();
     desk.m.trouble = camera_records_meanwhile;
     CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("card-not-read"));
-    CHECK(desk.v.proved == 4);
+    CHECK(desk.v.verified == 4);
     CHECK(desk_check("A001", false, false) == SL_E_UNSAFE && desk_has_reason("reading"));
 }
 
@@ -569,7 +569,7 @@ static void steps_without_an_answer__count_only_after_one_claim(void)
     desk_reset();
     desk.user.says_nothing = true;
     desk.user.refuses = 1u << SL_UNPLUG_CLAIM;
-    CHECK(desk_offload("A001") == SL_E_UNSAFE && desk.v.proved == 0);
+    CHECK(desk_offload("A001") == SL_E_UNSAFE && desk.v.verified == 0);
     CHECK_EQ(desk_check("A001", false, false), SL_E_UNSAFE);
 }
 
@@ -707,7 +707,7 @@ static void full_disk__stops_the_offload_which_resumes_when_there_is_space(void)
     CHECK(desk_offload("A001") == SL_E_RETRY && strcmp(desk.w.err.kind, "keepers-away") == 0);
     CHECK_EQ(desk.asked_for[SL_UNPLUG_PULL_CARD], 0);
     desk.m.disks[1].full = false;
-    CHECK(desk_offload("A001") == SL_OK && desk.v.proved == 4);
+    CHECK(desk_offload("A001") == SL_OK && desk.v.verified == 4);
 }
 
 static void second_card__needs_all_steps_again(void)

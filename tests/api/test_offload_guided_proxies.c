@@ -3,7 +3,7 @@
  * A guided offload stores the camera's proxy clips as a separate roll, which changes neither its
  * steps nor any verdict on the card. guided_offload_fixture.h has the simulated desk.
  */
-#include <safelight/health.h>
+#include <safelight.h>
 
 #include "api/guided_offload_fixture.h"
 
@@ -40,7 +40,7 @@ static sl_rc offload(void)
     desk.asked = 0;
     memset(desk.asked_for, 0, sizeof desk.asked_for);
     return world_finish(&desk.w, sl,
-                        sl_offload_queue(sl, &job, &card, 1, take_verdict, NULL, &desk.w.err));
+                        sl_offload_cards(sl, &job, &card, 1, take_verdict, NULL, &desk.w.err));
 }
 
 static sl_rc take_health(void *health, const struct sl_status *,
@@ -52,7 +52,7 @@ static sl_rc take_health(void *health, const struct sl_status *,
 
 static unsigned count_spare_keepers(void)
 {
-    const struct sl_home_at at = world_at(&desk.w, "abroad");
+    const struct sl_key_location at = world_at(&desk.w, "abroad");
     struct sl_health health = { 0 };
 
     desk_plug_all();
@@ -69,7 +69,7 @@ static void proxy_roll__adds_no_step_and_does_not_fail_a_check_of_the_film(void)
     for (unsigned on_windows = 0; on_windows < 2; on_windows++) {
         desk.windows = on_windows == 1;
         insert_card_with_proxy();
-        CHECK(offload() == SL_OK && desk.v.safe && desk.v.proved == KEEPERS && !desk.was_busy);
+        CHECK(offload() == SL_OK && desk.v.safe && desk.v.verified == KEEPERS && !desk.was_busy);
         CHECK(desk.asked_for[SL_UNPLUG_BEGIN] == 1 && desk.asked_for[SL_UNPLUG_PULL_CARD] == 1);
         CHECK(desk_shards(0) == 2 && desk_shards(HOME) == 0);
         CHECK(count_spare_keepers() > 0);

@@ -201,7 +201,7 @@ static bool hunt_one(void)
         }
         desk.m.trouble = NULL;
         if (draw(2) == 0 && desk_check("A001", draw(2) == 0, draw(2) == 0) == SL_OK)
-            CHECK(desk.unplugged.card && desk.v.said_disks > 0);
+            CHECK(desk.unplugged.card && desk.v.declared_disks > 0);
     }
     return false;
 }

@@ -122,7 +122,7 @@ static unsigned leftovers(unsigned keeper)
 static void copying__reads_no_shard_and_the_card_only_once(void)
 {
     begin(false, TWO_PACKS);
-    CHECK(desk_offload("A001") == SL_OK && desk.v.proved == KEEPERS);
+    CHECK(desk_offload("A001") == SL_OK && desk.v.verified == KEEPERS);
     CHECK_EQ(counts.shard_bytes_read, 0);
     CHECK(counts.card_bytes_read < TWO_PACKS + 1000000); /* and the samples that identify it */
     CHECK(desk.read_back[CARD] >= TWO_PACKS && desk.read_back[0] >= UINT64_C(2) * SL_SHARD_BYTES);
@@ -218,7 +218,7 @@ static bool copy_until_change(bool browser, unsigned at)
 static void check_same_offload_finishes_the_roll(void)
 {
     desk_plug_all();
-    CHECK(desk_offload("A001") == SL_OK && desk.v.proved == KEEPERS);
+    CHECK(desk_offload("A001") == SL_OK && desk.v.verified == KEEPERS);
     CHECK(strstr(desk.w.heard, "from the beginning") == NULL);
 }
 
@@ -260,7 +260,7 @@ static void leftovers_of_a_killed_browser__are_no_damage_to_another_roll(void)
     desk_plug_all();
     desk_card(2, 70000);
     CHECK_EQ(desk_offload("B001"), SL_OK);
-    CHECK(desk_check("B001", false, false) == SL_OK && desk.v.proved == KEEPERS);
+    CHECK(desk_check("B001", false, false) == SL_OK && desk.v.verified == KEEPERS);
     CHECK(desk_restores("camera/B001") && leftovers(1) == 2);
 }
 
@@ -323,7 +323,7 @@ static void ordinary_offload__verifies_the_unread_shards_and_sends_nothing_again
 {
     for (unsigned browser = 0; browser < 2; browser++) {
         copy_without_unplugging(browser == 1);
-        CHECK(ordinary_offload() == SL_OK && desk.v.proved == KEEPERS && desk_shards(0) == 1);
+        CHECK(ordinary_offload() == SL_OK && desk.v.verified == KEEPERS && desk_shards(0) == 1);
         for (unsigned i = 0; i < DISKS; i++)
             disk_cut(&desk.m.disks[i], 0);
         desk.m.disks[0].away = desk.m.disks[1].away = true;
@@ -344,9 +344,9 @@ static void ordinary_offload__counts_no_unread_shard_that_it_cannot_verify(void)
     copy_without_unplugging(false);
     desk.m.disks[0].away = true;
     desk.m.disks[1].sticky = true;
-    CHECK(ordinary_offload() == SL_E_UNSAFE && desk.v.proved == 2);
+    CHECK(ordinary_offload() == SL_E_UNSAFE && desk.v.verified == 2);
     desk.m.disks[0].away = false;
-    CHECK(ordinary_offload() == SL_OK && desk.v.proved == 3 && desk_shards(0) == 1);
+    CHECK(ordinary_offload() == SL_OK && desk.v.verified == 3 && desk_shards(0) == 1);
 
     /* Neither keeper was taken for verified, so the next run still reads its shard. */
     for (unsigned keeper = 0; keeper < 2; keeper++) {
@@ -372,7 +372,7 @@ static void ordinary_offload__verifies_a_keeper_that_was_away_for_the_rest_of_th
     CHECK(ordinary_offload() == SL_E_UNSAFE && desk.v.resumed_bytes > 0);
     CHECK(desk.v.resumed_bytes < TWO_PACKS);
     desk_plug_all();
-    CHECK(ordinary_offload() == SL_OK && desk.v.proved == KEEPERS);
+    CHECK(ordinary_offload() == SL_OK && desk.v.verified == KEEPERS);
 }
 
 /* ---- a card that cannot become safe ---- */

@@ -172,7 +172,7 @@ static sl_rc offload_both(struct world *w, const struct sl_os *os, struct heard 
     (void)snprintf(one, sizeof one, "%s", world_path(w, "card"));
     (void)snprintf(two, sizeof two, "%s", world_path(w, "card2"));
     *h = (struct heard){ 0 };
-    return world_finish(w, sl, sl_offload_queue(sl, &job, cards, 2, hear, h, &w->err));
+    return world_finish(w, sl, sl_offload_cards(sl, &job, cards, 2, hear, h, &w->err));
 }
 
 static void offload__of_both_partitions_gives_them_one_order(void)

@@ -194,7 +194,7 @@ static uint64_t finish(uint64_t packs_before)
     const sl_rc rc = offload("A001", (struct open_part){ 0 });
     const uint64_t wasted = key_watch.packs - packs_before - desk.v.packs;
 
-    CHECK(rc == SL_OK && desk.v.proved == CONNECTED);
+    CHECK(rc == SL_OK && desk.v.verified == CONNECTED);
     if (rc != SL_OK)
         printf("# %s\n# %s\n", desk.w.err.text, desk.w.heard);
     CHECK(comes_back());

@@ -42,7 +42,7 @@ static sl_rc offload_both(const struct sl_os *os, bool stops)
     to_stop = stops ? sl : NULL;
     if (sl == NULL)
         return w.rc;
-    sl_rc rc = sl_offload_queue(sl, &job, cards, 2, hear, NULL, &w.err);
+    sl_rc rc = sl_offload_cards(sl, &job, cards, 2, hear, NULL, &w.err);
     sl_offload_done(sl);
     return world_finish(&w, sl, rc);
 }

@@ -122,7 +122,7 @@ static sl_rc offload(struct world *w, const struct sl_os *os, enum befalls what,
     job.remember = job.proxies = true;
     if (sl == NULL)
         return w->rc;
-    sl_rc rc = sl_offload_queue(sl, &job, &card, 1, hear, &h, &w->err);
+    sl_rc rc = sl_offload_cards(sl, &job, &card, 1, hear, &h, &w->err);
     sl_offload_done(sl);
     *safe = h.safe;
     return world_finish(w, sl, rc);

@@ -50,7 +50,7 @@ static sl_rc run(struct queue *q, bool heard)
     q->resumed = 0;
     if (sl == NULL)
         return q->w->rc;
-    sl_rc rc = sl_offload_queue(sl, &job, q->cards, 2, hear, q, &q->w->err);
+    sl_rc rc = sl_offload_cards(sl, &job, q->cards, 2, hear, q, &q->w->err);
     if (heard)
         sl_offload_done(sl);
     return world_finish(q->w, sl, rc);

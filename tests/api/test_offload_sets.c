@@ -3,7 +3,7 @@
  * Which set of disks an offload uses, and what the other disks get (SHOOT-4, SHOOT-7 to SHOOT-10).
  * Any one disk restores. Keepers 1 to 3 are the first set, and 4 to 6 a second, made in advance.
  */
-#include <safelight/sets.h>
+#include <safelight.h>
 
 #include "fake/world.h"
 #include "keeper/room.h"
@@ -106,7 +106,7 @@ static void production__has_two_sets(void)
     };
     struct sl *sl = world_start(&w, NULL);
     CHECK_EQ(world_finish(&w, sl, sl_set_add(sl, &job, &report, &w.err)), SL_OK);
-    CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
+    CHECK_EQ(world_home(&w, NULL, SL_KEY_FOLDER_ON_SET, "on-set"), SL_OK);
     world_file(&w, "card/CLIP/a.bin", 1, 1100000);
     world_freeze(&w);
 }
@@ -197,7 +197,7 @@ static void reserve__takes_entries_but_no_shard_from_the_spool(void)
 {
     begin("123", "3");
     bytes_left = DISK_BYTES / 200;
-    CHECK(offload("A001") == SL_OK && verdict.proved == 2);
+    CHECK(offload("A001") == SL_OK && verdict.verified == 2);
     CHECK(world_send(&w, &os.fault.os, NULL) != SL_OK && shards_at(3) == 0);
     const size_t before = entries_at(3);
     CHECK(world_revoke(&w, &os.fault.os) == SL_OK && entries_at(3) > before);
@@ -262,7 +262,7 @@ static void spool_of_pulled_disk__goes_before_the_verdict(void)
     begin("123", "");
     world_file(&w, "card/CLIP/b.bin", 2, 9000000);
     os.opening = pull_third_disk_after_one_shard;
-    CHECK(offload("A001") == SL_OK && verdict.proved == 2 &&
+    CHECK(offload("A001") == SL_OK && verdict.verified == 2 &&
           strstr(w.heard, "in the spool") == NULL);
     CHECK_EQ(world_count_at(world_path(&w, "keepers/away-3"), "f", false), 1);
     check_third_disk_is_updated();

@@ -92,10 +92,10 @@ static void offload__gives_up_a_keeper_that_is_gone_and_send_waits_too(void)
     begin(2);
     CHECK_EQ(offload(0), SL_E_UNSAFE);
     CHECK(atomic_load(&now_ns) >= 60 * SECOND);
-    const struct sl_home_at at = world_on_set(&w);
+    const struct sl_key_location at = world_on_set(&w);
     struct sl *sl = start(10);
     const struct sl_send send_job = { .at = at };
-    CHECK_EQ(world_finish(&w, sl, sl_send_as(sl, &send_job, &sent, &w.err)), SL_OK);
+    CHECK_EQ(world_finish(&w, sl, sl_send_waiting_data(sl, &send_job, &sent, &w.err)), SL_OK);
     CHECK(sent.objects > 0 && sent.waiting == 0);
     world_end(&w);
 }

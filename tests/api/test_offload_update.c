@@ -3,8 +3,7 @@
  * The update that follows a guided offload, and what later evenings do with a forgotten offload.
  * No cache can be bypassed here, so only a read-back verifies a copy.
  */
-#include <safelight/plugged.h>
-#include <safelight/rotation.h>
+#include <safelight.h>
 
 #include "api/evening_fixture.h"
 
@@ -34,14 +33,14 @@ static struct sl_rotation_disk report_on_disk(unsigned disk)
 
     desk_plug_all();
     struct sl *sl = world_start(&desk.w, &desk.m.os);
-    (void)world_finish(&desk.w, sl, sl_send_as(sl, &job, &sent, &desk.w.err));
+    (void)world_finish(&desk.w, sl, sl_send_waiting_data(sl, &job, &sent, &desk.w.err));
     return rotation.disks[disk];
 }
 
 /* Forgets the oldest unfinished offload if `forgets`. Returns their number before that. */
 static unsigned count_unfinished(bool forgets)
 {
-    const struct sl_home_at at = world_offload_job(&desk.w).at;
+    const struct sl_key_location at = world_offload_job(&desk.w).at;
     struct sl_status status;
 
     desk_plug_all();
@@ -158,9 +157,9 @@ static unsigned count_entries(unsigned keeper)
 
 static void check_next_evening_updates_the_disk(void)
 {
-    CHECK(count_entries(AWAY) < count_entries(0) && report_on_disk(AWAY).lacks > 0);
+    CHECK(count_entries(AWAY) < count_entries(0) && report_on_disk(AWAY).missing > 0);
     CHECK_EQ(offload_and_update(1, KEEPERS), SL_OK);
-    CHECK(update.outcome.rc == SL_OK && report_on_disk(AWAY).lacks == 0);
+    CHECK(update.outcome.rc == SL_OK && report_on_disk(AWAY).missing == 0);
     CHECK(count_entries(AWAY) == count_entries(0) && desk_shards(AWAY) == desk_shards(0));
 }
 

@@ -99,7 +99,8 @@ static void let_in(struct team *c, const char *by, const char *who)
 
     team_must(c, team_person(c, NULL, who), "a person");
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_invite job = { .at = world_at(&c->w, by), .card = team_paper(c, who, "card") };
+    const struct sl_invite job = { .at = world_at(&c->w, by),
+                                   .contact = team_paper(c, who, "card") };
     CHECK_EQ(world_finish(&c->w, sl, sl_invite_person(sl, &job, &got, &c->w.err)), SL_OK);
     CHECK_EQ(team_accept(c, NULL, who), SL_OK);
 }
@@ -121,29 +122,29 @@ static void revoke_member(struct team *c, const char *who)
 static void leave_way_back(struct team *c)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_home_at at = world_at(&c->w, TEAM_EDITOR);
-    struct sl_way_back_left left;
+    const struct sl_key_location at = world_at(&c->w, TEAM_EDITOR);
+    struct sl_recovery_record_stored left;
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_way_back_leave(sl, &at, &left, &c->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_store_recovery_record(sl, &at, &left, &c->w.err)), SL_OK);
 }
 
 /* The editor is back in the home BACK, with nothing but the recovery phrase and one keeper. */
 static void restore_editor(struct team *c)
 {
-    const struct sl_key_words words = words_of(c, TEAM_EDITOR);
+    const struct sl_phrase words = words_of(c, TEAM_EDITOR);
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_back job = { .at = world_at(&c->w, BACK),
-                           .words = { .fd = pipe_of(said(&words, 0, "")) },
-                           .keeper = world_keeper(&c->w, 1) };
-    struct sl_back_come come;
+    struct sl_person_restore job = { .at = world_at(&c->w, BACK),
+                                     .phrase = { .fd = pipe_of(said(&words, 0, "")) },
+                                     .keeper = world_keeper(&c->w, 1) };
+    struct sl_person_restored come;
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_person_back(sl, &job, &come, &c->w.err)), SL_OK);
-    (void)close(job.words.fd);
+    CHECK_EQ(world_finish(&c->w, sl, sl_person_restore(sl, &job, &come, &c->w.err)), SL_OK);
+    (void)close(job.phrase.fd);
 }
 
 static void ask_and_answer(struct team *c, const char *one, const char *other)
 {
-    const struct sl_open ask = { .reason = "the cut", .expires_days = 30 };
+    const struct sl_unlock ask = { .reason = "the cut", .expires_days = 30 };
 
     CHECK_EQ(team_open_as(c, NULL, BACK, &ask, NULL), SL_OK);
     CHECK_EQ(team_answer(c, NULL, one, true), SL_OK);
@@ -152,9 +153,9 @@ static void ask_and_answer(struct team *c, const char *one, const char *other)
 
 static bool is_open(struct team *c)
 {
-    struct sl_opening o = { 0 };
+    struct sl_unlock_result o = { 0 };
 
-    return team_open_as(c, NULL, BACK, &(struct sl_open){ 0 }, &o) == SL_OK && o.open;
+    return team_open_as(c, NULL, BACK, &(struct sl_unlock){ 0 }, &o) == SL_OK && o.unlocked;
 }
 
 static void new_trustees_open_the_film(struct team *c)
@@ -186,7 +187,7 @@ struct seen { /* in the list of motions */
     unsigned listed, held;
 };
 
-static sl_rc note_line(void *who, const struct sl_order_shown *line, struct sl_err *err)
+static sl_rc note_line(void *who, const struct sl_motion_shown *line, struct sl_err *err)
 {
     struct seen *s = who;
 
@@ -199,19 +200,19 @@ static sl_rc note_line(void *who, const struct sl_order_shown *line, struct sl_e
 static sl_rc list(struct team *c, const char *who, struct seen *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_home_at at = world_at(&c->w, who);
+    const struct sl_key_location at = world_at(&c->w, who);
 
     *ret = (struct seen){ 0 };
-    return world_finish(&c->w, sl, sl_order_list(sl, &at, note_line, ret, &c->w.err));
+    return world_finish(&c->w, sl, sl_list_motions(sl, &at, note_line, ret, &c->w.err));
 }
 
-static sl_rc propose(struct team *c, const char *by, const char *who, struct sl_order_shown *ret)
+static sl_rc propose(struct team *c, const char *by, const char *who, struct sl_motion_shown *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_order_maker job = { .at = world_at(&c->w, by),
-                                        .card = team_paper(c, who, "card") };
+    const struct sl_propose_admin job = { .at = world_at(&c->w, by),
+                                          .contact = team_paper(c, who, "card") };
 
-    return world_finish(&c->w, sl, sl_order_maker(sl, &job, ret, &c->w.err));
+    return world_finish(&c->w, sl, sl_propose_admin(sl, &job, ret, &c->w.err));
 }
 
 static sl_rc say_yes(struct team *c, const char *who, const char *id)
@@ -231,11 +232,11 @@ static sl_rc say_yes_to(struct team *c, const char *who, const uint8_t hash[SL_S
 static unsigned settle(struct team *c, const char *who)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_order_settle job = { .at = world_at(&c->w, who) };
-    struct sl_order_settled got = { 0 };
+    const struct sl_settle_former_admins job = { .at = world_at(&c->w, who) };
+    struct sl_settled got = { 0 };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_order_settle(sl, &job, &got, &c->w.err)), SL_OK);
-    return got.makers;
+    CHECK_EQ(world_finish(&c->w, sl, sl_settle_former_admins(sl, &job, &got, &c->w.err)), SL_OK);
+    return got.admins;
 }
 
 /* ---- tables that one key could fill ---- */
@@ -294,7 +295,7 @@ static void backups__of_replaced_trustees_stop_no_motion(void)
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MOTION_TEXT_MAX);
     static struct sl_motion_text motion;
     uint8_t stranger[SL_SIGN_PUBLIC_BYTES];
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct trustees old;
     struct seen seen;
     struct thief t;
@@ -357,7 +358,7 @@ static void sessions__that_are_backdated_displace_no_answer(void)
 /* AUTH-5 */
 static void overflow__is_refused_by_a_trustee_and_fails_a_reader(void)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct trustees now;
     struct seen seen;
     struct thief t;
@@ -386,7 +387,7 @@ static void motion__of_a_revoked_or_replaced_key_is_not_put_to_the_trustees(void
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MOTION_TEXT_MAX);
     static struct sl_motion_text motion;
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct trustees old;
     struct seen seen;
     struct thief t;
@@ -417,7 +418,7 @@ static void motion__of_a_revoked_or_replaced_key_is_not_put_to_the_trustees(void
 /* AUTH-6: it was written before the key was revoked, by its owner or by the thief. */
 static void motion__whose_proposer_was_revoked_since_comes_with_a_warning(void)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct team c;
 
     team_whole(&c, 2, 3);
@@ -437,7 +438,7 @@ static void motion__whose_proposer_was_revoked_since_comes_with_a_warning(void)
 static void administrator__cannot_prevent_being_replaced(void)
 {
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct thief t;
     struct team c;
 
@@ -525,7 +526,7 @@ static void handover__outlives_the_entry_that_completed_it(void)
 /* SESSION-8, SESSION-9: against every motion and approval, and against the own revocation. */
 static void sessions__of_others_cannot_be_taken_over(void)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct thief t;
     struct heirs h;
 
@@ -557,7 +558,7 @@ static void sessions__of_others_cannot_be_taken_over(void)
 /* DEED-9: a member whose sessions share a key can still be revoked, and everybody can write. */
 static void member__who_certifies_the_own_session_twice_is_revoked(void)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
     struct thief t;
     struct team c;
 

@@ -387,7 +387,7 @@ static sl_rc see(void *who, const struct sl_list_line *line, struct sl_err *err)
 
 static sl_rc list(struct world *w, const char *what, bool all, struct seen *s)
 {
-    struct sl_home_at at = world_at(w, "abroad");
+    struct sl_key_location at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
 
     *s = (struct seen){ 0 };
@@ -451,9 +451,9 @@ static void restore__loses_one_shard_to_a_bad_sector_and_not_the_keeper(void)
     worn.fault.os.preadv = bad_preadv;
     CHECK_EQ(world_restore(&w, &worn.fault.os, "camera/A001", "back", &r), SL_OK);
     CHECK(world_same(&w, "card", "back"));
-    CHECK_EQ(r.keepers[0].away + r.keepers[1].away + r.keepers[2].away, 0);
+    CHECK_EQ(r.keepers[0].unreachable + r.keepers[1].unreachable + r.keepers[2].unreachable, 0);
     CHECK(out_is_blamed(&r, 1)); /* it was asked first for pack 0 */
-    CHECK(r.keepers[0].lacks_shards == 1 && r.keepers[0].lied_shards == 0);
+    CHECK(r.keepers[0].missing_shards == 1 && r.keepers[0].lied_shards == 0);
     CHECK(world_said(&w, "cannot be read"));
     out_end(&w);
 }
@@ -516,7 +516,7 @@ static void restore__of_one_file_reads_its_pieces_and_no_more(void)
     }
     world_hide(&w, 2, true);
     brings_the_small_one(&w, &r, &read);
-    CHECK(r.keepers[1].away && read > 8u << 20);
+    CHECK(r.keepers[1].unreachable && read > 8u << 20);
     world_hide(&w, 2, false);
     insider_enter(&in, &w);
     insider_look(&in);

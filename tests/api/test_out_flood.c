@@ -49,7 +49,7 @@ static void flood__leaves_every_roll_and_is_counted(void)
     hostile_end(&h);
     flood(&w, SL_UNTRUSTED_SESSIONS_MAX + OVER);
     for (unsigned look = 0; look < 2; look++) { /* the first time, and every other */
-        struct sl_home_at at = world_at(&w, "abroad");
+        struct sl_key_location at = world_at(&w, "abroad");
         struct sl *sl = world_start(&w, NULL);
         struct sl_status s;
         CHECK_EQ(world_finish(&w, sl, world_get_status(sl, &at, SL_STATUS_LIST_ALL, &s, &w.err)),
@@ -59,9 +59,9 @@ static void flood__leaves_every_roll_and_is_counted(void)
         CHECK_EQ(s.over_sessions, OVER);
         CHECK_EQ(s.over_entries, OVER);
         CHECK(strcmp(s.over_by, "unauthorised keys") == 0);
-        CHECK_EQ(s.unbelieved, SL_UNTRUSTED_SESSIONS_MAX + OVER);
+        CHECK_EQ(s.untrusted, SL_UNTRUSTED_SESSIONS_MAX + OVER);
         CHECK_EQ(s.roll_count, 1);
-        CHECK_EQ(s.keepers[0].lied_slips + s.keepers[0].lacks_slips, 0);
+        CHECK_EQ(s.keepers[0].lied_entries + s.keepers[0].missing_entries, 0);
     }
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(world_is_there(&w, "back/a"));
@@ -69,7 +69,7 @@ static void flood__leaves_every_roll_and_is_counted(void)
     /* ASK-7: the dropped sessions may be an unconfirmed kit's, until the administrator says no. */
     CHECK_EQ(world_restore(&w, NULL, "camera", "all", NULL), SL_E_RETRY);
     CHECK(strstr(w.err.text, "--reject-unknown") != NULL && world_is_there(&w, "all/A001/a"));
-    struct sl_home_at at = world_at(&w, "abroad");
+    struct sl_key_location at = world_at(&w, "abroad");
     struct sl *sl = world_start(&w, NULL);
     CHECK_EQ(world_finish(&w, sl, world_decide(sl, &at, NULL, SL_DECISION_REJECT_UNKNOWN, &w.err)),
              SL_OK);

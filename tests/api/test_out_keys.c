@@ -101,7 +101,7 @@ static void restore__believes_nothing_of_another_production(void)
     CHECK_EQ(unlink(world_path(&w, "abroad/productions/film/seen/remembered.age")), 0);
     CHECK_EQ(world_status(&w, NULL, &status), SL_OK);
     CHECK_EQ(status.entries, 0);
-    CHECK(status.foreign_slips > 0);
+    CHECK(status.foreign_entries > 0);
     out_end(&other);
     out_end(&w);
 }

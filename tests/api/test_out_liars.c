@@ -264,11 +264,11 @@ static void every_way(const char *kind)
         struct sl_restored r = comes_back(&w, WAYS[i].why, 1u << 1);
         if (!check_short_form())
             CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", &r), SL_OK);
-        uint64_t lies = kind[0] == 'f' ? r.keepers[1].lied_shards : r.keepers[1].lied_slips;
+        uint64_t lies = kind[0] == 'f' ? r.keepers[1].lied_shards : r.keepers[1].lied_entries;
         if (WAYS[i].lies)
             CHECK(lies > 0 && world_said(&w, "keeper 'k2' lied"));
         if (WAYS[i].lies && kind[0] == 'f' && WAYS[i].how != swap) /* which drops an odd one */
-            CHECK_EQ(r.keepers[1].lacks_shards, 0);
+            CHECK_EQ(r.keepers[1].missing_shards, 0);
         out_drop(&w, "back");
         heal(&w, 2);
         if (check_failures > 0)
@@ -312,7 +312,7 @@ static void restore__names_a_keeper_that_is_caught_on_the_way(void)
                                          .roll = COPY(sl_journal_roll_at(in.journal, 0)),
                                          .dest = world_path(&w, "back") };
     CHECK_EQ(sl_restore_roll(&job, &r, &in.err), SL_OK);
-    CHECK(r.keepers[0].lied_slips == 1 && r.keepers[1].lied_slips == 0);
+    CHECK(r.keepers[0].lied_entries == 1 && r.keepers[1].lied_entries == 0);
     insider_end(&in);
     out_drop(&w, "back");
     world_end(&w);

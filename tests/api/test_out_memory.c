@@ -55,7 +55,7 @@ static sl_rc count(void *who, const struct sl_list_line *line, struct sl_err *er
 static void list_all(void *who)
 {
     struct world *w = who;
-    struct sl_home_at at = world_at(w, "abroad");
+    struct sl_key_location at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
     size_t lines = 0;
 

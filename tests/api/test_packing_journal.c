@@ -30,8 +30,8 @@ static sl_rc note_shard(void *ctx, const struct sl_source_shard *shard, struct s
     return SL_OK;
 }
 
-static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, bool locked, struct found *ret,
-                         struct sl_err *err)
+static sl_rc read_source(struct sl *sl, const struct sl_key_location *at, bool locked,
+                         struct found *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(source) *s = NULL;
@@ -52,7 +52,7 @@ static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, bool locked
 
 static struct found read_first_roll(const char *home, bool locked)
 {
-    const struct sl_home_at at = world_at(&w, home);
+    const struct sl_key_location at = world_at(&w, home);
     struct sl *sl = world_start(&w, NULL);
     struct found found = { 0 };
 

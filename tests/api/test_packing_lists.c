@@ -47,7 +47,7 @@ static sl_rc count_entry(void *ctx, const struct sl_source_entry *entry, struct 
     return SL_OK;
 }
 
-static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, struct sl_err *err)
+static sl_rc read_source(struct sl *sl, const struct sl_key_location *at, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(source) *s = NULL;
@@ -74,7 +74,7 @@ static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, struct sl_e
 /* Reads every pack of every roll, and fills `found`. */
 static sl_rc read_all(struct world *world, const struct sl_os *system)
 {
-    const struct sl_home_at at = world_on_set(world);
+    const struct sl_key_location at = world_on_set(world);
     struct sl *sl = world_start(world, system);
 
     return world_finish(world, sl, read_source(sl, &at, &world->err));
@@ -152,7 +152,7 @@ static void sound__goes_early_until_it_has_proxies(void)
     world_file(&w, "card/take.WAV", 2, 9000);
     CHECK_EQ(world_offload(&w, NULL, "S001", &verdict), SL_OK);
     CHECK(read_all(&w, NULL) == SL_OK && found.rolls[0].goes_early);
-    const struct sl_home_at at = world_on_set(&w);
+    const struct sl_key_location at = world_on_set(&w);
     struct sl *sl = world_start(&w, NULL);
     world_must(sl_production_open(sl, &at, &prod, &w.err) == SL_OK, "key folder");
     const sl_rc rc = sl_update_clear_early_flag(prod.home, prod.vault, verdict.number, &w.err);
@@ -386,7 +386,7 @@ static size_t plant_abandoned_shards(void)
 {
     struct sl_production prod = { 0 };
     struct sl_packing_lists *lists = NULL;
-    const struct sl_home_at at = world_on_set(&w);
+    const struct sl_key_location at = world_on_set(&w);
     struct sl *sl = world_start(&w, NULL);
     size_t count = 0;
 

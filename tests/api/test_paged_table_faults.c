@@ -103,15 +103,15 @@ static sl_rc approve(void)
 
 static void approve__never_answers_a_revoked_member(void)
 {
-    static struct sl_opening asked;
+    static struct sl_unlock_result asked;
     struct sl_member_revoked revoked;
 
     team_whole(&team, 2, 3);
     CHECK_EQ(team_open(&team, NULL, "the edit", &asked), SL_OK);
     struct sl *sl = world_start(&team.w, NULL);
-    const struct sl_home_at at = world_at(&team.w, "maker");
+    const struct sl_key_location at = world_at(&team.w, "maker");
     const struct sl_key_revoke revocation = { .at = at, .name = TEAM_EDITOR };
-    const sl_rc rc = sl_key_revoke_one(sl, &revocation, &revoked, &team.w.err);
+    const sl_rc rc = sl_key_revoke(sl, &revocation, &revoked, &team.w.err);
     CHECK_EQ(world_finish(&team.w, sl, rc), SL_OK);
 
     const size_t stored = world_count(&team.w, "keepers", "s");

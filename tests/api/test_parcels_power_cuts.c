@@ -3,8 +3,7 @@
  * Cuts the power before each call of `send --parcels` and `receive` that changes a disk. The same
  * command must then finish the work, and whatever it has reported must survive another cut.
  */
-#include <safelight/parcels_receive.h>
-#include <safelight/parcels_send.h>
+#include <safelight.h>
 
 #include "api/guided_offload_fixture.h"
 #include "sample.h"

@@ -66,11 +66,11 @@ static sl_rc keep_line(void *who, const struct sl_request_line *line,
 static struct lines requests(struct team *c, const char *who)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_home_at at = world_at(&c->w, who);
+    struct sl_key_location at = world_at(&c->w, who);
     struct lines l = { 0 };
-    const struct sl_asked_job listing = { .at = at, .subject = keep_line, .who = &l };
+    const struct sl_request_listing listing = { .at = at, .subject = keep_line, .ctx = &l };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_list_requests(sl, &listing, &c->w.err)), SL_OK);
     return l;
 }
 
@@ -89,12 +89,12 @@ static void stranger__called_as_the_editor_is_told_to_whoever_decides(void)
         name(&c, &stranger, names[i]);
         ask_as(&c, &stranger);
         struct lines l = requests(&c, "t1");
-        CHECK(l.count == 1 && strcmp(l.last.who, names[i]) == 0);
-        CHECK(l.last.namesakes == 1 && l.last.named > 0);
+        CHECK(l.count == 1 && strcmp(l.last.requester, names[i]) == 0);
+        CHECK(l.last.same_name_keys == 1 && l.last.named > 0);
         CHECK(world_said(&c.w, "MORE THAN ONE KEY HAS THE NAME") &&
               world_said(&c.w, "added on 20"));
         CHECK_EQ(team_status(&c, &s), SL_OK);
-        CHECK_EQ(s.namesakes, 2);
+        CHECK_EQ(s.same_name_keys, 2);
         CHECK(world_said(&c.w, "MORE THAN ONE KEY HAS THE NAME"));
         CHECK_EQ(team_open(&c, NULL, "the cut", NULL), SL_OK);
         CHECK(world_said(&c.w, "MORE THAN ONE KEY HAS THE NAME"));
@@ -115,7 +115,7 @@ static void invite__gives_no_name_that_looks_like_anothers(void)
         struct sl *sl = world_start(&c.w, NULL);
         struct sl_invited made;
         (void)snprintf(card, sizeof card, "%s=%.280s", taken[i], team_paper(&c, "gus", "card"));
-        struct sl_invite job = { .at = world_at(&c.w, "maker"), .card = card };
+        struct sl_invite job = { .at = world_at(&c.w, "maker"), .contact = card };
         CHECK_EQ(world_finish(&c.w, sl, sl_invite_person(sl, &job, &made, &c.w.err)), SL_E_REFUSED);
         CHECK(world_said(&c.w, "very similar name"));
     }
@@ -138,7 +138,7 @@ static sl_rc compare(void *who, const struct sl_accepted *shown, struct sl_err *
     a->times++;
     a->kept = world_count(&a->c->w, "t1", NULL);
     a->held = world_count(&a->c->w, "keepers", NULL);
-    CHECK(shown->words[0] != '\0' && shown->maker_words[0] != '\0');
+    CHECK(shown->code[0] != '\0' && shown->admin_code[0] != '\0');
     return a->says == SL_OK ? SL_OK : sl_fail(err, a->says, "not the same");
 }
 
@@ -149,10 +149,10 @@ static sl_rc accept_comparing(struct comparing *a)
                              .invitation = team_paper(a->c, "t1", "invite"),
                              .trustee = true,
                              .confirm = compare,
-                             .who = a };
+                             .ctx = a };
     struct sl_accepted got;
 
-    return world_finish(&a->c->w, sl, sl_accept_by_mail(sl, &job, NULL, &got, &a->c->w.err));
+    return world_finish(&a->c->w, sl, sl_accept_invitation(sl, &job, NULL, &got, &a->c->w.err));
 }
 
 static void accept__keeps_and_sends_nothing_before_the_words_were_compared(void)
@@ -178,16 +178,16 @@ static void accept__keeps_and_sends_nothing_before_the_words_were_compared(void)
 static sl_rc take_back(struct team *c, const char *who, bool again, struct sl_member_revoked *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_home_at at = world_at(&c->w, "maker");
+    struct sl_key_location at = world_at(&c->w, "maker");
     const struct sl_key_revoke revocation = { .at = at, .name = who, .again = again };
 
-    return world_finish(&c->w, sl, sl_key_revoke_one(sl, &revocation, ret, &c->w.err));
+    return world_finish(&c->w, sl, sl_key_revoke(sl, &revocation, ret, &c->w.err));
 }
 
 static sl_rc grant(struct team *c, const char *from, const char *locker, const char *card)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_grant job = { .at = world_at(&c->w, from), .locker = locker, .card = card };
+    struct sl_grant job = { .at = world_at(&c->w, from), .locker = locker, .contact = card };
     struct sl_granted got;
 
     return world_finish(&c->w, sl, sl_grant_locker(sl, &job, &got, &c->w.err));
@@ -214,8 +214,8 @@ static void member__taken_back_asks_for_nothing_and_is_granted_nothing(void)
     CHECK(l.count == 1 && l.last.revoked);
     CHECK_EQ(team_answer(&c, NULL, "t1", true), SL_E_REFUSED);
     CHECK(world_said(&c.w, "cannot be approved"));
-    CHECK_EQ(team_open_as(&c, NULL, TEAM_EDITOR, &(struct sl_open){ .reason = "x", .again = true },
-                          NULL),
+    CHECK_EQ(team_open_as(&c, NULL, TEAM_EDITOR,
+                          &(struct sl_unlock){ .reason = "x", .again = true }, NULL),
              SL_E_REFUSED);
     CHECK(world_said(&c.w, "revoked the key of this key folder"));
     ask_as(&c, NULL);
@@ -323,7 +323,8 @@ static void spool__that_is_damaged_hinders_no_later_command(void)
                100);
     team_must(&c, team_person(&c, NULL, "ben"), "ben");
     struct sl *sl = world_start(&c.w, NULL);
-    struct sl_invite job = { .at = world_at(&c.w, "maker"), .card = team_paper(&c, "ben", "card") };
+    struct sl_invite job = { .at = world_at(&c.w, "maker"),
+                             .contact = team_paper(&c, "ben", "card") };
     struct sl_invited ret;
     CHECK_EQ(world_finish(&c.w, sl, sl_invite_person(sl, &job, &ret, &c.w.err)), SL_OK);
     CHECK(world_said(&c.w, "this machine's disk is failing"));

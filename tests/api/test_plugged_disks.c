@@ -2,7 +2,7 @@
  *
  * What is plugged in: cards with their maker, clips and size, disks of keepers, other disks.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include "check.h"
 #include "context/library_state.h"
@@ -32,7 +32,7 @@ static sl_rc keep(void *who, const struct sl_plugged *one, struct sl_err *err)
 
 static sl_rc list(void)
 {
-    struct sl_talk talk = { 0 };
+    struct sl_callbacks talk = { 0 };
     struct sl *sl = NULL;
 
     shown.count = 0;
@@ -97,7 +97,7 @@ static void plugged__a_card_has_maker_clips_size_and_reel(void)
     CHECK(strcmp(shown.folder[0], "/media/ana/Untitled") == 0);
     CHECK(shown.is[0].card);
     CHECK(strcmp(shown.is[0].card_type, "sony-xdcam") == 0);
-    CHECK(strcmp(shown.is[0].maker, "Sony XDCAM (XDROOT)") == 0);
+    CHECK(strcmp(shown.is[0].vendor, "Sony XDCAM (XDROOT)") == 0);
     CHECK_EQ(shown.is[0].clips, 2);
     CHECK_EQ(shown.is[0].files, 3);
     CHECK_EQ(shown.is[0].bytes, 3000);
@@ -301,7 +301,7 @@ static void note_message(void *said, enum sl_level, const char *)
 
 static void check_that_no_error_selects_the_other_kit(sl_rc undisturbed)
 {
-    const struct sl_home_at at = { .home = "/mnt/home" };
+    const struct sl_key_location at = { .key_folder = "/mnt/home" };
     uint64_t number = 0;
     sl_rc rc = SL_OK;
 
@@ -309,7 +309,7 @@ static void check_that_no_error_selects_the_other_kit(sl_rc undisturbed)
     put("/media/ana/STICK", "stranger.kit");
     do {
         bool said = false;
-        struct sl_talk talk = { .who = &said, .say = note_message };
+        struct sl_callbacks talk = { .ctx = &said, .message = note_message };
         struct sl *sl = NULL;
         char kit[SL_KIT_PATH_BYTES] = "";
         fail_call(++number);
@@ -339,8 +339,8 @@ static void default_kit__does_not_silently_replace_an_unreadable_kit(void)
 
 static void several_kits__are_each_named_in_full_or_counted(void)
 {
-    const struct sl_home_at at = { .home = "/mnt/home" };
-    struct sl_talk talk = { 0 };
+    const struct sl_key_location at = { .key_folder = "/mnt/home" };
+    struct sl_callbacks talk = { 0 };
     struct sl_err err = { 0 };
     struct sl *sl = NULL;
     char kit[SL_KIT_PATH_BYTES], name[32], rest[32];

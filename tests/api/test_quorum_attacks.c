@@ -119,13 +119,13 @@ static void trustee_refuses(struct team *c, const char *who)
                                      .out = team_paper(c, who, "answer"),
                                      .yes = true,
                                      .vouch = true };
-    struct sl_home_at at = world_at(&c->w, who);
+    struct sl_key_location at = world_at(&c->w, who);
     unsigned listed = 0;
 
     CHECK_EQ(team_answer(c, NULL, who, true), SL_E_MISSING);
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_asked_job listing = { .at = at, .subject = never_listed, .who = &listed };
-    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
+    const struct sl_request_listing listing = { .at = at, .subject = never_listed, .ctx = &listed };
+    CHECK_EQ(world_finish(&c->w, sl, sl_list_requests(sl, &listing, &c->w.err)), SL_OK);
     CHECK_EQ(listed, 0);
     CHECK(world_said(&c->w, "cannot be answered") && world_said(&c->w, "nobody should approve it"));
     CHECK_EQ(team_answer_as(c, NULL, who, &by_hand), SL_E_REFUSED);
@@ -179,12 +179,12 @@ static void locker__entered_later_and_honestly_is_answered(void)
 /* HTC Exodus: any one of three sufficed. */
 static void camera__stays_shut_below_t_and_opens_at_t(void)
 {
-    struct sl_opening o;
+    struct sl_unlock_result o;
     struct team c;
 
     team_whole(&c, 3, 4);
     CHECK_EQ(team_open(&c, NULL, "the cut", &o), SL_OK);
-    CHECK(o.asked && !o.open && o.need == 3);
+    CHECK(o.asked && !o.unlocked && o.need == 3);
     for (unsigned number = 4; number >= 3; number--) { /* two of the three that are needed */
         CHECK_EQ(team_open(&c, NULL, NULL, &o), SL_E_RETRY);
         CHECK_EQ(team_answer(&c, NULL, team_trustee(number), true), SL_OK);
@@ -197,7 +197,7 @@ static void camera__stays_shut_below_t_and_opens_at_t(void)
     CHECK(o.no == 1 && shut(&c));
     CHECK_EQ(team_answer(&c, NULL, "t2", true), SL_OK);
     CHECK_EQ(team_open(&c, NULL, NULL, &o), SL_OK);
-    CHECK(o.open && !shut(&c));
+    CHECK(o.unlocked && !shut(&c));
     team_end(&c);
 }
 
@@ -231,7 +231,7 @@ static void lie(struct team *c, const char *who)
 
 static void liars__in_every_place_are_named_and_passed(void)
 {
-    struct sl_opening o;
+    struct sl_unlock_result o;
     struct team c;
 
     team_whole(&c, 2, 4);
@@ -250,7 +250,7 @@ static void liars__in_every_place_are_named_and_passed(void)
             if ((liars >> (number - 1) & 1) == 0)
                 CHECK_EQ(team_answer(&c, NULL, team_trustee(number), true), SL_OK);
         CHECK_EQ(team_open(&c, NULL, NULL, &o), SL_OK);
-        CHECK(o.open && o.yes == 2 && o.lied == 2);
+        CHECK(o.unlocked && o.yes == 2 && o.lied == 2);
         for (unsigned i = 0; i < 4; i++) {
             char name[64];
             CHECK_EQ(o.trustees[i].lied, liars >> i & 1);
@@ -269,15 +269,15 @@ static sl_rc by_hand(struct team *c, const char *who, const char *locker, const 
     const char *in[] = { paper };
 
     return team_open_as(c, NULL, who,
-                        &(struct sl_open){ .locker = locker, .in = in, .in_count = 1 }, NULL);
+                        &(struct sl_unlock){ .locker = locker, .in = in, .in_count = 1 }, NULL);
 }
 
 static sl_rc ask_by_hand(struct team *c, const char *who, const char *ending)
 {
     return team_open_as(c, NULL, who,
-                        &(struct sl_open){ .reason = "the cut",
-                                           .expires_days = 1,
-                                           .out = team_paper(c, who, ending) },
+                        &(struct sl_unlock){ .reason = "the cut",
+                                             .expires_days = 1,
+                                             .out = team_paper(c, who, ending) },
                         NULL);
 }
 
@@ -325,7 +325,7 @@ static void readdress(struct team *c, const char *from, const char *to)
 
 static void answer__replayed_elsewhere_is_refused_by_the_programs(void)
 {
-    struct sl_opening o;
+    struct sl_unlock_result o;
     struct team c;
 
     team_whole(&c, 2, 3);
@@ -340,7 +340,7 @@ static void answer__replayed_elsewhere_is_refused_by_the_programs(void)
     CHECK(world_said(&c.w, "does not match any request"));
     /* For another locker. */
     CHECK_EQ(team_open_as(&c, NULL, "maker",
-                          &(struct sl_open){ .locker = "sound", .reason = "the cut" }, NULL),
+                          &(struct sl_unlock){ .locker = "sound", .reason = "the cut" }, NULL),
              SL_OK);
     CHECK_EQ(by_hand(&c, "maker", "sound", team_paper(&c, "t1", "readdressed")), SL_E_REFUSED);
     CHECK(world_said(&c.w, "does not match any request"));
@@ -350,9 +350,10 @@ static void answer__replayed_elsewhere_is_refused_by_the_programs(void)
     CHECK(shut(&c));
     CHECK_EQ(say_by_hand(&c, NULL, "t3", TEAM_EDITOR, false), SL_OK);
     const char *in[] = { team_paper(&c, "t3", TEAM_EDITOR) };
-    CHECK_EQ(team_open_as(&c, NULL, TEAM_EDITOR, &(struct sl_open){ .in = in, .in_count = 1 }, &o),
-             SL_OK);
-    CHECK(o.open && !shut(&c));
+    CHECK_EQ(
+        team_open_as(&c, NULL, TEAM_EDITOR, &(struct sl_unlock){ .in = in, .in_count = 1 }, &o),
+        SL_OK);
+    CHECK(o.unlocked && !shut(&c));
     team_end(&c);
 }
 
@@ -418,7 +419,7 @@ static void request__that_has_expired_gets_no_yes(void)
     team_whole(&c, 2, 3);
     CHECK_EQ(ask_by_hand(&c, "maker", "request"), SL_OK);
     CHECK_EQ(team_open_as(&c, NULL, TEAM_EDITOR,
-                          &(struct sl_open){ .reason = "the cut", .expires_days = 1 }, NULL),
+                          &(struct sl_unlock){ .reason = "the cut", .expires_days = 1 }, NULL),
              SL_OK);
     (void)world_os_start(&later);
     later.later_s = 2 * 86400;
@@ -428,7 +429,7 @@ static void request__that_has_expired_gets_no_yes(void)
     CHECK(access(team_paper(&c, "t1", "maker"), F_OK) != 0);
     CHECK_EQ(answers(&c), 0);
     CHECK_EQ(team_answer(&c, &later.fault.os, "t2", false), SL_OK); /* a no is always good */
-    CHECK_EQ(team_open_as(&c, &later.fault.os, TEAM_EDITOR, &(struct sl_open){ 0 }, NULL),
+    CHECK_EQ(team_open_as(&c, &later.fault.os, TEAM_EDITOR, &(struct sl_unlock){ 0 }, NULL),
              SL_E_USAGE);
     CHECK(world_said(&c.w, "expired"));
     CHECK_EQ(team_answer(&c, NULL, "t1", true), SL_OK); /* in time */
@@ -497,19 +498,20 @@ static void request__of_who_may_not_ask_is_refused_whoever_vouches(void)
 static void camera__opens_for_no_trustee_and_not_for_the_maker_alone(void)
 {
     struct inside maker;
-    struct sl_opening o;
+    struct sl_unlock_result o;
     struct team c;
 
     team_whole(&c, 2, 3);
-    CHECK_EQ(team_open_as(&c, NULL, "t1", &(struct sl_open){ .reason = "mine" }, &o), SL_E_REFUSED);
+    CHECK_EQ(team_open_as(&c, NULL, "t1", &(struct sl_unlock){ .reason = "mine" }, &o),
+             SL_E_REFUSED);
     CHECK(world_said(&c.w, "a trustee cannot unlock lockers"));
     inside_enter(&maker, &c, "maker");
     CHECK(maker.o.vault->locker_identities[0] == NULL);
     CHECK(maker.o.vault->locker_identities[1] == NULL);
     inside_leave(&maker);
-    CHECK_EQ(team_open_as(&c, NULL, "maker", &(struct sl_open){ .reason = "mine" }, &o), SL_OK);
-    CHECK(o.asked && !o.open);
-    CHECK_EQ(team_open_as(&c, NULL, "maker", &(struct sl_open){ 0 }, &o), SL_E_RETRY);
+    CHECK_EQ(team_open_as(&c, NULL, "maker", &(struct sl_unlock){ .reason = "mine" }, &o), SL_OK);
+    CHECK(o.asked && !o.unlocked);
+    CHECK_EQ(team_open_as(&c, NULL, "maker", &(struct sl_unlock){ 0 }, &o), SL_E_RETRY);
     team_end(&c);
 }
 
@@ -551,10 +553,10 @@ static sl_rc keep_line(void *who, const struct sl_request_line *line,
 static void list(struct team *c, struct sl_request_line *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_home_at at = world_at(&c->w, "t1");
-    const struct sl_asked_job listing = { .at = at, .subject = keep_line, .who = ret };
+    struct sl_key_location at = world_at(&c->w, "t1");
+    const struct sl_request_listing listing = { .at = at, .subject = keep_line, .ctx = ret };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &listing, &c->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_list_requests(sl, &listing, &c->w.err)), SL_OK);
 }
 
 static void request__in_the_place_of_one_that_was_shown_gets_no_yes(void)
@@ -581,7 +583,7 @@ static void request__in_the_place_of_one_that_was_shown_gets_no_yes(void)
     CHECK(strcmp(line.id, camera) == 0 && !line.answered);
     CHECK_EQ(answer_to(&c, camera), SL_OK);
     list(&c, &line);
-    CHECK(line.said_yes);
+    CHECK(line.approved);
     team_end(&c);
 }
 

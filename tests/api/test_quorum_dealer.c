@@ -17,7 +17,7 @@ static bool kept_nothing(const struct team *c, const char *who)
 /* people/WHO.forged is refused: with these words, naming the maker's key, and nothing is kept. */
 static void refused(struct team *c, const char *who, const char *why)
 {
-    char words[SL_WORDS_TEXT];
+    char words[SL_CODE_TEXT];
     struct sl_accepted ret;
     struct inside maker;
 
@@ -27,7 +27,7 @@ static void refused(struct team *c, const char *who, const char *why)
     inside_leave(&maker);
     CHECK_EQ(team_accept_as(c, NULL, who, "forged", NULL, &ret), SL_E_REFUSED);
     CHECK(world_said(&c->w, why));
-    CHECK(strcmp(ret.maker_words, words) == 0);
+    CHECK(strcmp(ret.admin_code, words) == 0);
     CHECK(kept_nothing(c, who));
 }
 
@@ -37,7 +37,7 @@ static void nobody_accepted(struct team *c)
 
     CHECK_EQ(team_status(c, &s), SL_OK);
     CHECK_EQ(s.accepted, 0);
-    CHECK(!s.test_opened);
+    CHECK(!s.test_unlocked);
     CHECK_EQ(team_kit(c, NULL, false), SL_E_REFUSED);
     CHECK(!world_is_there(&c->w, "people/set.kit"));
 }
@@ -48,7 +48,7 @@ static void dealer__of_an_inconsistent_share_is_named_by_who_got_it(void)
 {
     struct inside maker;
     struct team c;
-    char words[SL_WORDS_TEXT];
+    char words[SL_CODE_TEXT];
 
     team_new(&c, 2, 3);
     inside_enter(&maker, &c, "maker");
@@ -309,7 +309,7 @@ static void dealer__is_caught_by_the_test_opening(void)
         CHECK_EQ(team_accept_as(&c, NULL, team_trustee(number), "forged", NULL, NULL), SL_OK);
     CHECK_EQ(team_status(&c, &s), SL_OK);
     CHECK_EQ(s.accepted, 3);
-    CHECK(!s.test_opened);
+    CHECK(!s.test_unlocked);
     CHECK_EQ(team_kit(&c, NULL, false), SL_E_REFUSED);
     CHECK(world_said(&c.w, "the test locker does not unlock"));
     CHECK_EQ(team_kit(&c, NULL, true), SL_E_REFUSED); /* it is too late to wait for anything */
@@ -378,7 +378,7 @@ static void kit__is_refused_until_t_have_accepted(void)
     CHECK_EQ(team_accept(&c, NULL, "t1"), SL_OK);
     CHECK_EQ(team_status(&c, &s), SL_OK);
     CHECK_EQ(s.accepted, 2);
-    CHECK(s.test_opened && s.trustees[0].accepted && !s.trustees[1].accepted);
+    CHECK(s.test_unlocked && s.trustees[0].accepted && !s.trustees[1].accepted);
     CHECK_EQ(team_kit(&c, NULL, false), SL_OK);
     CHECK(world_is_there(&c.w, "people/set.kit"));
     team_end(&c);
@@ -442,10 +442,11 @@ static void trustee__that_lies_in_the_acceptance_is_named(void)
 static sl_rc take_ack(struct team *c, const char *path)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_home_at at = world_at(&c->w, "maker");
-    struct sl_ack_taken taken;
+    struct sl_key_location at = world_at(&c->w, "maker");
+    struct sl_ack_imported taken;
 
-    return world_finish(&c->w, sl, sl_acks_take(sl, &at, &path, 1, &taken, &c->w.err));
+    return world_finish(&c->w, sl,
+                        sl_import_acknowledgements(sl, &at, &path, 1, &taken, &c->w.err));
 }
 
 static void acceptance__of_another_founding_is_none(void)

@@ -168,15 +168,15 @@ static void founded(struct team *c, const struct sl_init_done *shown, const char
     for (unsigned number = 0; number <= c->count; number++) {
         const char *who = number == 0 ? TEAM_EDITOR : team_trustee(number);
         CHECK_EQ(team_accept_as(c, NULL, who, "invite", NULL, &a), SL_OK);
-        bool same = strstr(heard, a.words) != NULL;
+        bool same = strstr(heard, a.code) != NULL;
         for (unsigned i = 0; i < shown->invited; i++)
             same |= strcmp(shown->invitations[i].alias, who) == 0 &&
-                    strcmp(shown->invitations[i].words, a.words) == 0;
+                    strcmp(shown->invitations[i].code, a.code) == 0;
         CHECK(same);
     }
     CHECK_EQ(team_status(c, &s), SL_OK);
     CHECK_EQ(s.accepted, c->count);
-    CHECK(s.test_opened && s.foreign_slips == 0 && s.missing_entries == 0);
+    CHECK(s.test_unlocked && s.foreign_entries == 0 && s.missing_entries == 0);
     CHECK(team_tidy(c));
 }
 
@@ -249,12 +249,12 @@ static sl_rc note_state(void *who, const struct sl_locker_line *line, struct sl_
 /* Whether WHO reads camera (0) or sound (1). */
 static bool reads(struct team *c, const char *who, unsigned locker)
 {
-    enum sl_locker_state state[2] = { SL_LOCKER_SHUT, SL_LOCKER_SHUT };
+    enum sl_locker_state state[2] = { SL_LOCKER_LOCKED, SL_LOCKER_LOCKED };
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_home_at at = world_at(&c->w, who);
+    struct sl_key_location at = world_at(&c->w, who);
 
     CHECK_EQ(world_finish(&c->w, sl, sl_locker_list(sl, &at, note_state, state, &c->w.err)), SL_OK);
-    return state[locker] != SL_LOCKER_SHUT;
+    return state[locker] != SL_LOCKER_LOCKED;
 }
 
 static void ana_again(struct team *c, bool done)
@@ -283,18 +283,18 @@ static sl_rc ana_asks(struct team *c, const struct sl_os *os)
 
 static void opens_with(struct team *c, const char *a, const char *b)
 {
-    struct sl_opening o;
+    struct sl_unlock_result o;
 
     CHECK_EQ(team_answer(c, NULL, a, true), SL_OK);
     CHECK_EQ(team_answer(c, NULL, b, true), SL_OK);
     CHECK_EQ(team_open(c, NULL, NULL, &o), SL_OK);
-    CHECK(o.open && reads(c, TEAM_EDITOR, 0));
+    CHECK(o.unlocked && reads(c, TEAM_EDITOR, 0));
     CHECK_EQ(o.lied, 0);
 }
 
 static void asked_again(struct team *c, bool done)
 {
-    struct sl_opening o;
+    struct sl_unlock_result o;
 
     nothing_waits(c, TEAM_EDITOR);
     sl_rc rc = team_open(c, NULL, NULL, &o);
@@ -326,7 +326,7 @@ static sl_rc t1_consents(struct team *c, const struct sl_os *os)
 
 static void consented_again(struct team *c, bool done)
 {
-    struct sl_opening o;
+    struct sl_unlock_result o;
 
     if (done) {
         nothing_waits(c, "t1");
@@ -355,11 +355,11 @@ static sl_rc ana_collects(struct team *c, const struct sl_os *os)
 
 static void collected_again(struct team *c, bool done)
 {
-    struct sl_opening o;
+    struct sl_unlock_result o;
 
     CHECK(!done || reads(c, TEAM_EDITOR, 0));
     CHECK_EQ(team_open(c, NULL, NULL, &o), SL_OK);
-    CHECK(o.open && reads(c, TEAM_EDITOR, 0) && team_tidy(c));
+    CHECK(o.unlocked && reads(c, TEAM_EDITOR, 0) && team_tidy(c));
 }
 
 static void opening__in_any_trouble_opens_when_it_is_run_again(void)
@@ -378,7 +378,8 @@ static void with_ben(struct team *c)
 static sl_rc invites_ben_as(struct team *c, const struct sl_os *os, struct sl_invited *ret)
 {
     struct sl *sl = world_start(&c->w, os);
-    struct sl_invite job = { .at = world_at(&c->w, "maker"), .card = team_paper(c, "ben", "card") };
+    struct sl_invite job = { .at = world_at(&c->w, "maker"),
+                             .contact = team_paper(c, "ben", "card") };
 
     return sl == NULL ? c->w.rc
                       : world_finish(&c->w, sl, sl_invite_person(sl, &job, ret, &c->w.err));
@@ -396,7 +397,7 @@ static sl_rc grants_ben(struct team *c, const struct sl_os *os)
     struct sl *sl = world_start(&c->w, os);
     struct sl_grant job = { .at = world_at(&c->w, TEAM_EDITOR),
                             .locker = "sound",
-                            .card = team_paper(c, "ben", "card") };
+                            .contact = team_paper(c, "ben", "card") };
     struct sl_granted ret;
 
     return sl == NULL ? c->w.rc
@@ -418,7 +419,7 @@ static void invited_again(struct team *c, bool done)
     memcpy(heard, c->w.heard, sizeof heard);
     nothing_waits(c, "maker");
     CHECK_EQ(team_accept_as(c, NULL, "ben", "invite", NULL, &a), SL_OK);
-    CHECK(strcmp(shown.words, a.words) == 0 || strstr(heard, a.words) != NULL);
+    CHECK(strcmp(shown.code, a.code) == 0 || strstr(heard, a.code) != NULL);
     CHECK_EQ(grants_ben(c, NULL), SL_OK); /* the key is known: it may be granted to */
     CHECK(reads(c, "ben", 1) && team_tidy(c));
 }
@@ -458,7 +459,7 @@ static sl_rc makes_kit(struct team *c, const struct sl_os *os)
 /* The kit at people/set.kit offloads. */
 static void kit_works(struct team *c)
 {
-    struct sl_home_at at = world_at(&c->w, "set");
+    struct sl_key_location at = world_at(&c->w, "set");
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_status s;
 
@@ -471,12 +472,11 @@ static void kit_works(struct team *c)
 static sl_rc revokes_kit(struct team *c, const struct sl_os *os)
 {
     struct sl *sl = world_start(&c->w, os);
-    struct sl_home_at at = world_at(&c->w, "maker");
+    struct sl_key_location at = world_at(&c->w, "maker");
     struct sl_member_revoked ret;
     const struct sl_key_revoke job = { .at = at, .name = "set", .kit = true };
 
-    return sl == NULL ? c->w.rc
-                      : world_finish(&c->w, sl, sl_key_revoke_one(sl, &job, &ret, &c->w.err));
+    return sl == NULL ? c->w.rc : world_finish(&c->w, sl, sl_key_revoke(sl, &job, &ret, &c->w.err));
 }
 
 static void made_again(struct team *c, bool done)
@@ -538,8 +538,8 @@ static sl_rc adds_keeper(struct team *c, const struct sl_os *os)
     (void)snprintf(spec, sizeof spec, "k3=%s/keepers/3,device=d3", c->w.dir);
     return sl == NULL ? c->w.rc
                       : world_finish(&c->w, sl,
-                                     sl_set_add_keeper(sl, &job, &filled,
-                                                       &(struct sl_absent_disks){ 0 }, &c->w.err));
+                                     sl_keeper_add(sl, &job, &filled,
+                                                   &(struct sl_absent_disks){ 0 }, &c->w.err));
 }
 
 /* A keeper's folder with nothing in it, of an attempt that came to nothing, would be a second. */
@@ -564,7 +564,7 @@ static void added_again(struct team *c, bool done)
     CHECK_EQ(adds_keeper(c, NULL), SL_OK);
     nothing_waits(c, "maker");
     CHECK_EQ(team_status(c, &s), SL_OK);
-    CHECK(s.missing_entries == 0 && s.foreign_slips == 0);
+    CHECK(s.missing_entries == 0 && s.foreign_entries == 0);
     CHECK_EQ(world_count(&c->w, "keepers/3", "s"), world_count(&c->w, "keepers/1", "s"));
     CHECK_EQ(folders_in(c, "keepers/3"), 1);
     CHECK(team_tidy(c));
@@ -587,9 +587,9 @@ static sl_rc moves_keeper(struct team *c, const struct sl_os *os)
     struct sl *sl = world_start(&c->w, os);
     struct sl_keeper_move job = { .at = world_at(&c->w, "maker"),
                                   .alias = "k1",
-                                  .place = world_path(&c->w, "keepers/carried") };
+                                  .address = world_path(&c->w, "keepers/carried") };
 
-    return sl == NULL ? c->w.rc : world_finish(&c->w, sl, sl_keeper_move_one(sl, &job, &c->w.err));
+    return sl == NULL ? c->w.rc : world_finish(&c->w, sl, sl_keeper_move(sl, &job, &c->w.err));
 }
 
 static void moved_again(struct team *c, bool done)
@@ -600,7 +600,7 @@ static void moved_again(struct team *c, bool done)
     CHECK_EQ(moves_keeper(c, NULL), SL_OK);
     nothing_waits(c, "maker");
     CHECK_EQ(team_status(c, &s), SL_OK);
-    CHECK(s.missing_entries == 0 && s.foreign_slips == 0);
+    CHECK(s.missing_entries == 0 && s.foreign_entries == 0);
     CHECK_EQ(world_count(&c->w, "keepers/carried", "s"), world_count(&c->w, "keepers/2", "s"));
     CHECK(team_tidy(c));
 }

@@ -12,34 +12,34 @@
 struct looking {
     struct world *w;
     struct sl *sl;
-    struct sl_look *look;
+    struct sl_tree *look;
 };
 
 static void look_begin(struct looking *l, struct world *w)
 {
-    struct sl_look_job job = { .at = world_at(w, "abroad") };
+    struct sl_tree_job job = { .at = world_at(w, "abroad") };
 
     *l = (struct looking){ w, world_start(w, NULL), NULL };
-    world_must(l->sl != NULL && sl_look_open(l->sl, &job, &l->look, &w->err) == SL_OK, "look");
+    world_must(l->sl != NULL && sl_tree_open(l->sl, &job, &l->look, &w->err) == SL_OK, "look");
 }
 
 static void look_end(struct looking *l)
 {
-    sl_look_close(l->look);
+    sl_tree_close(l->look);
     sl_end(l->sl);
 }
 
 /* What lies at a path; id 0: nothing. */
-static struct sl_look_thing look_find(const struct looking *l, const char *path)
+static struct sl_tree_item look_find(const struct looking *l, const char *path)
 {
-    struct sl_look_thing at = { .id = SL_LOOK_TOP };
+    struct sl_tree_item at = { .id = SL_TREE_ROOT };
     char name[1100];
 
     while (at.id != 0 && *path != '\0') {
         size_t len = strcspn(path, "/");
         (void)snprintf(name, sizeof name, "%.*s", (int)len, path);
         path += len + (path[len] == '/' ? 1 : 0);
-        if (sl_look_find(l->look, at.id, name, &at, &l->w->err) != SL_OK)
+        if (sl_tree_find_item(l->look, at.id, name, &at, &l->w->err) != SL_OK)
             at.id = 0;
     }
     return at;
@@ -49,9 +49,9 @@ static sl_rc look_read(const struct looking *l, const char *path, uint64_t from,
                        uint8_t *to)
 {
     size_t got = 0;
-    struct sl_look_pace pace = { 0 };
+    struct sl_tree_read_ahead pace = { 0 };
     sl_rc rc =
-        sl_look_read(l->look, look_find(l, path).id, &pace, from, count, to, &got, &l->w->err);
+        sl_tree_read_file(l->look, look_find(l, path).id, &pace, from, count, to, &got, &l->w->err);
 
     CHECK_EQ(got, rc == SL_OK ? count : 0);
     return rc;
@@ -106,11 +106,11 @@ static void look__reads_any_place_without_two_of_five(void)
             world_hide(&w, i, false);
     }
     look_begin(&l, &w);
-    struct sl_look_thing a = look_find(&l, "camera/A001/CLIP/a.mxf");
+    struct sl_tree_item a = look_find(&l, "camera/A001/CLIP/a.mxf");
     CHECK_EQ(a.bytes, CLIP_BYTES);
-    CHECK_EQ(sl_look_read(l.look, a.id, NULL, CLIP_BYTES - 3, 8, last, &got, &w.err), SL_OK);
+    CHECK_EQ(sl_tree_read_file(l.look, a.id, NULL, CLIP_BYTES - 3, 8, last, &got, &w.err), SL_OK);
     CHECK(got == 3 && memcmp(last, is + CLIP_BYTES - 3, 3) == 0);
-    CHECK_EQ(sl_look_read(l.look, a.id, NULL, CLIP_BYTES, 8, last, &got, &w.err), SL_OK);
+    CHECK_EQ(sl_tree_read_file(l.look, a.id, NULL, CLIP_BYTES, 8, last, &got, &w.err), SL_OK);
     CHECK_EQ(got, 0);
     CHECK_EQ(look_find(&l, "camera/A001/CLIP/c.mxf").id, 0);
     CHECK_EQ(look_read(&l, "camera/A001/CLIP", 0, 1, last), SL_E_USAGE);
@@ -129,7 +129,7 @@ static sl_rc take_roll_health(void *who, const struct sl_status *s,
 /* What a later `status` knows about the first roll (REPAIR-7). */
 static struct sl_roll_health remembered(struct world *w)
 {
-    const struct sl_home_at at = world_at(w, "abroad");
+    const struct sl_key_location at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
     struct sl_roll_health health = { 0 };
 
@@ -316,7 +316,7 @@ static void look__joins_what_was_cut(void)
     world_end(&w);
 }
 
-static bool note_name(void *who, uint64_t number, const struct sl_look_thing *t)
+static bool note_name(void *who, uint64_t number, const struct sl_tree_item *t)
 {
     char *all = who;
 
@@ -354,7 +354,7 @@ static void look__keeps_folders_together_whatever_stands_between_them(void)
         (void)snprintf(text, sizeof text, "camera/A001%s", folders[i][0]);
         const uint64_t id = look_find(&l, text).id;
         text[0] = '\0';
-        CHECK_EQ(sl_look_names(l.look, id, 0, note_name, text, &w.err), SL_OK);
+        CHECK_EQ(sl_tree_list_folder(l.look, id, 0, note_name, text, &w.err), SL_OK);
         CHECK(strcmp(text, folders[i][1]) == 0);
     }
     look_end(&l);
@@ -362,7 +362,7 @@ static void look__keeps_folders_together_whatever_stands_between_them(void)
     world_end(&w);
 }
 
-static bool count_in_order(void *who, uint64_t number, const struct sl_look_thing *t)
+static bool count_in_order(void *who, uint64_t number, const struct sl_tree_item *t)
 {
     char(*before)[256] = who;
 
@@ -397,15 +397,15 @@ static void look__has_room_for_many_names_and_long_ones(void)
     h.in_pack = true;
     hostile_part(&h, "A001", 1, true, false);
     look_begin(&l, &w);
-    struct sl_look_thing all = look_find(&l, "camera/A001/DCIM");
-    CHECK_EQ(sl_look_names(l.look, all.id, 0, count_in_order, &before, &w.err), SL_OK);
+    struct sl_tree_item all = look_find(&l, "camera/A001/DCIM");
+    CHECK_EQ(sl_tree_list_folder(l.look, all.id, 0, count_in_order, &before, &w.err), SL_OK);
     CHECK(strcmp(before, "99999") == 0);
     for (unsigned i = 0; i < MANY; i += 999) {
         (void)snprintf(path, sizeof path, "camera/A001/DCIM/%u", i);
         CHECK(look_find(&l, path).id != 0);
     }
-    struct sl_look_thing roll = look_find(&l, "camera/A001");
-    CHECK_EQ(sl_look_names(l.look, roll.id, 1, count_in_order, &before, &w.err), SL_OK);
+    struct sl_tree_item roll = look_find(&l, "camera/A001");
+    CHECK_EQ(sl_tree_list_folder(l.look, roll.id, 1, count_in_order, &before, &w.err), SL_OK);
     CHECK_EQ(strlen(before), 255);
     CHECK(strcmp(before + 251, ".MP4") == 0);
     (void)snprintf(path, sizeof path, "camera/A001/%s", before);

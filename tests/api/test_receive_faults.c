@@ -3,8 +3,7 @@
  * A kill or a full disk at each write of `receive` loses nothing: the same command finishes the
  * work. A run with nothing new reads no shard.
  */
-#include <safelight/parcels_receive.h>
-#include <safelight/parcels_send.h>
+#include <safelight.h>
 
 #include "fake/world.h"
 #include "sample.h"

@@ -26,27 +26,27 @@ static sl_rc keep_film(void *who, const struct sl_accepted *film, struct sl_err 
 static sl_rc leave_as(struct team *c, const struct sl_os *os, const char *who)
 {
     struct sl *sl = world_start(&c->w, os);
-    struct sl_home_at at = world_at(&c->w, who);
-    struct sl_way_back_left left;
+    struct sl_key_location at = world_at(&c->w, who);
+    struct sl_recovery_record_stored left;
 
-    return world_finish(&c->w, sl, sl_way_back_leave(sl, &at, &left, &c->w.err));
+    return world_finish(&c->w, sl, sl_store_recovery_record(sl, &at, &left, &c->w.err));
 }
 
 /* Back in the home `who` with words and what lies in `place`. */
 static sl_rc back_from(struct team *c, const struct sl_os *os, const char *who,
-                       const struct sl_key_words *words, const char *place, struct came *came)
+                       const struct sl_phrase *words, const char *place, struct came *came)
 {
     struct sl *sl = world_start(&c->w, os);
-    struct sl_back job = { .at = world_at(&c->w, who),
-                           .words = { .fd = pipe_of(said(words, 0, "")) },
-                           .keeper = world_path(&c->w, place),
-                           .film = keep_film,
-                           .who = came };
-    struct sl_back_come come;
+    struct sl_person_restore job = { .at = world_at(&c->w, who),
+                                     .phrase = { .fd = pipe_of(said(words, 0, "")) },
+                                     .keeper = world_path(&c->w, place),
+                                     .film = keep_film,
+                                     .ctx = came };
+    struct sl_person_restored come;
 
     *came = (struct came){ 0 };
-    sl_rc rc = world_finish(&c->w, sl, sl_person_back(sl, &job, &come, &c->w.err));
-    (void)close(job.words.fd);
+    sl_rc rc = world_finish(&c->w, sl, sl_person_restore(sl, &job, &come, &c->w.err));
+    (void)close(job.phrase.fd);
     return rc;
 }
 
@@ -82,7 +82,7 @@ static void director__is_back_with_24_words_and_one_folder(void)
 
     world_new(&c.w, 2, 1); /* without trustees: this home held all */
     world_file(&c.w, "card/a.bin", 7, 3u << 20);
-    struct sl_key_words words = words_of(&c, "abroad");
+    struct sl_phrase words = words_of(&c, "abroad");
     CHECK_EQ(leave_as(&c, NULL, "abroad"), SL_OK);
     CHECK_EQ(world_offload(&c.w, NULL, "A001", NULL), SL_OK);
     lose_all_but(&c, 2, "copy");
@@ -107,7 +107,7 @@ static void editor_and_trustee__are_back_without_a_share(void)
     team_whole(&c, 2, 3);
     world_file(&c.w, "card/a.bin", 7, 100000);
     offload(&c, "maker", "sound", "S001");
-    struct sl_key_words ana = words_of(&c, TEAM_EDITOR), t1 = words_of(&c, "t1");
+    struct sl_phrase ana = words_of(&c, TEAM_EDITOR), t1 = words_of(&c, "t1");
     CHECK_EQ(leave_as(&c, NULL, TEAM_EDITOR), SL_OK);
     CHECK_EQ(leave_as(&c, NULL, "t1"), SL_OK);
     folder_remove(world_path(&c.w, TEAM_EDITOR));
@@ -116,7 +116,7 @@ static void editor_and_trustee__are_back_without_a_share(void)
     CHECK(came.films == 1 && !came.film.trustee && !came.film.revoked && came.film.answered == 2);
     CHECK(strcmp(came.film.trustee_names, "t1, t2 and t3") == 0);
     CHECK(reads(&c, "ana-2", "sound/S001"));
-    CHECK_EQ(team_open_as(&c, NULL, "ana-2", &(struct sl_open){ .reason = "the cut" }, NULL),
+    CHECK_EQ(team_open_as(&c, NULL, "ana-2", &(struct sl_unlock){ .reason = "the cut" }, NULL),
              SL_OK);
 
     /* A trustee's voice is back; the old invitation has the share. */
@@ -135,7 +135,7 @@ static void words__that_left_no_way_back_there_keep_nothing(void)
     struct came came;
 
     team_whole(&c, 1, 1);
-    struct sl_key_words ana = words_of(&c, TEAM_EDITOR), t1 = words_of(&c, "t1");
+    struct sl_phrase ana = words_of(&c, TEAM_EDITOR), t1 = words_of(&c, "t1");
     CHECK_EQ(leave_as(&c, NULL, "t1"), SL_OK);
     CHECK_EQ(back_from(&c, NULL, "new", &ana, "keepers/1", &came), SL_E_MISSING);
     CHECK(world_said(&c.w, "no recovery record of yours"));
@@ -150,11 +150,11 @@ static void words__that_left_no_way_back_there_keep_nothing(void)
 static sl_rc take_back(struct team *c, const char *name)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_home_at at = world_at(&c->w, "maker");
+    struct sl_key_location at = world_at(&c->w, "maker");
     struct sl_member_revoked ret;
     const struct sl_key_revoke revocation = { .at = at, .name = name };
 
-    return world_finish(&c->w, sl, sl_key_revoke_one(sl, &revocation, &ret, &c->w.err));
+    return world_finish(&c->w, sl, sl_key_revoke(sl, &revocation, &ret, &c->w.err));
 }
 
 /* They read what they could read before, as their home would, and hear that it was taken back. */
@@ -166,7 +166,7 @@ static void key_that_was_taken_back__says_so(void)
     team_whole(&c, 1, 1);
     world_file(&c.w, "card/a.bin", 7, 1000);
     offload(&c, "maker", "sound", "S001");
-    struct sl_key_words ana = words_of(&c, TEAM_EDITOR);
+    struct sl_phrase ana = words_of(&c, TEAM_EDITOR);
     CHECK_EQ(leave_as(&c, NULL, TEAM_EDITOR), SL_OK);
     CHECK_EQ(take_back(&c, TEAM_EDITOR), SL_OK);
     CHECK_EQ(back_from(&c, NULL, "new", &ana, "keepers/1", &came), SL_OK);
@@ -199,10 +199,10 @@ static void films__of_one_person_come_back_together(void)
     job.at.production = "second";
     CHECK_EQ(world_finish(&c.w, sl, sl_init_production(sl, &job, NULL, &c.w.err)), SL_OK);
     sl = world_start(&c.w, NULL);
-    struct sl_way_back_left left;
-    CHECK_EQ(world_finish(&c.w, sl, sl_way_back_leave(sl, &job.at, &left, &c.w.err)), SL_OK);
+    struct sl_recovery_record_stored left;
+    CHECK_EQ(world_finish(&c.w, sl, sl_store_recovery_record(sl, &job.at, &left, &c.w.err)), SL_OK);
     CHECK_EQ(left.number, 0); /* of this production */
-    struct sl_key_words words = words_of(&c, "abroad");
+    struct sl_phrase words = words_of(&c, "abroad");
     CHECK_EQ(back_from(&c, NULL, "new", &words, "keepers/1", &came), SL_OK);
     CHECK_EQ(came.films, 2);
     CHECK(world_is_there(&c.w, "new/productions/film/vault.txt") &&
@@ -217,12 +217,12 @@ static void films__of_one_person_come_back_together(void)
 
 static sl_rc fill(struct team *c, const char *keeper)
 {
-    struct sl_home_at at = world_at(&c->w, "maker");
+    struct sl_key_location at = world_at(&c->w, "maker");
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_filled filled;
     const struct sl_keeper_fill fill_job = { .at = at, .alias = keeper };
 
-    return world_finish(&c->w, sl, sl_keeper_fill_one(sl, &fill_job, &filled, &c->w.err));
+    return world_finish(&c->w, sl, sl_keeper_fill(sl, &fill_job, &filled, &c->w.err));
 }
 
 /* BACK-4: whoever fills a keeper knows neither the words nor the name behind them. */
@@ -233,7 +233,7 @@ static void keeper_that_was_filled__brings_them_back_too(void)
     struct came came;
 
     team_whole(&c, 1, 1);
-    struct sl_key_words ana = words_of(&c, TEAM_EDITOR);
+    struct sl_phrase ana = words_of(&c, TEAM_EDITOR);
     CHECK_EQ(leave_as(&c, NULL, TEAM_EDITOR), SL_OK);
     (void)snprintf(command, sizeof command, "rm -r '%s'/*/s/*", world_keeper(&c.w, 2));
     CHECK_EQ(system(command), 0); /* NOLINT(cert-env33-c): a folder of this test */
@@ -259,7 +259,7 @@ static void way_back__of_somebody_else_is_passed_over(void)
     struct team c;
 
     team_whole(&c, 1, 1);
-    struct sl_key_words words = words_of(&c, TEAM_EDITOR);
+    struct sl_phrase words = words_of(&c, TEAM_EDITOR);
     CHECK_EQ(leave_as(&c, NULL, TEAM_EDITOR), SL_OK);
     inside_enter(&ana, &c, TEAM_EDITOR);
     inside_must(&ana, sl_recovery_keys_derive(ana.o.vault->person, 1, &keys, &ana.err), "keys");
@@ -299,7 +299,7 @@ static sl_rc invite(struct team *c, const char *home, const char *who, struct sl
 {
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_invite job = { .at = world_at(&c->w, home),
-                             .card = team_paper(c, who, "card"),
+                             .contact = team_paper(c, who, "card"),
                              .out = team_paper(c, who, "again") };
 
     (void)unlink(job.out);
@@ -318,7 +318,7 @@ static void anybody_who_takes_part__hands_on_what_all_have(void)
 
     team_whole(&c, 2, 3);
     for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
-        struct sl_key_words words = words_of(&c, ways[i].to);
+        struct sl_phrase words = words_of(&c, ways[i].to);
         folder_remove(world_path(&c.w, ways[i].to));
         team_forget(&c, ways[i].to, "card");
         CHECK_EQ(come_back(&c, ways[i].to, said(&words, 0, ""), NULL), SL_OK);
@@ -326,7 +326,7 @@ static void anybody_who_takes_part__hands_on_what_all_have(void)
         CHECK(made.handed_on && strcmp(made.alias, ways[i].to) == 0);
         CHECK_EQ(team_accept_as(&c, NULL, ways[i].to, "again", NULL, &got), SL_OK);
         CHECK(got.handed_on && got.keepers == 2 && got.answered == 2 && got.number == 0);
-        CHECK(strcmp(got.words, made.words) == 0 && strcmp(got.maker_words, made.maker_words) == 0);
+        CHECK(strcmp(got.code, made.code) == 0 && strcmp(got.admin_code, made.admin_code) == 0);
     }
     CHECK_EQ(team_person(&c, NULL, "gus"), SL_OK);
     CHECK_EQ(invite(&c, TEAM_EDITOR, "gus", &made), SL_E_REFUSED); /* a newcomer is the maker's */
@@ -347,7 +347,7 @@ static void invite__oneself_brings_a_trustee_back_with_the_share(void)
     struct team c;
 
     team_whole(&c, 1, 1);
-    struct sl_key_words words = words_of(&c, "t1");
+    struct sl_phrase words = words_of(&c, "t1");
     struct sl *sl = world_start(&c.w, NULL);
     struct sl_invite job = { .at = world_at(&c.w, "t1"), .me = true };
     CHECK_EQ(world_finish(&c.w, sl, sl_invite_person(sl, &job, &made, &c.w.err)), SL_E_USAGE);
@@ -359,7 +359,7 @@ static void invite__oneself_brings_a_trustee_back_with_the_share(void)
     team_forget(&c, "t1", "invite");
     CHECK_EQ(come_back(&c, "t1", said(&words, 0, ""), NULL), SL_OK);
     CHECK_EQ(team_accept_as(&c, NULL, "t1", "me", NULL, &got), SL_OK);
-    CHECK(got.number == 1 && strcmp(got.words, made.words) == 0);
+    CHECK(got.number == 1 && strcmp(got.code, made.code) == 0);
     CHECK_EQ(team_verify(&c, NULL, "t1"), SL_OK);
     team_end(&c);
 }
@@ -465,7 +465,7 @@ static void invitation__of_before_lets_nobody_in_who_was_taken_back(void)
 /* ---- killed between any two writes ---- */
 
 static struct team *here;
-static struct sl_key_words here_words;
+static struct sl_phrase here_words;
 static uint64_t dies_at;
 
 static void leaving_and_coming(void *who)

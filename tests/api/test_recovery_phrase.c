@@ -9,9 +9,9 @@
 static sl_rc test_words(struct team *c, const char *who, const char *text, const char *card)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_home_at at = world_at(&c->w, who);
-    struct sl_words_from from = { .fd = pipe_of(text), .card = card };
-    sl_rc rc = world_finish(&c->w, sl, sl_words_test(sl, &at, &from, &c->w.err));
+    struct sl_key_location at = world_at(&c->w, who);
+    struct sl_phrase_from from = { .fd = pipe_of(text), .contact = card };
+    sl_rc rc = world_finish(&c->w, sl, sl_phrase_test(sl, &at, &from, &c->w.err));
 
     (void)close(from.fd);
     return rc;
@@ -23,7 +23,7 @@ static void words__that_are_wrong_are_named_by_their_place(void)
     struct team c;
 
     team_bare(&c, 1, 1);
-    struct sl_key_words ana = words_of(&c, TEAM_EDITOR), other = words_of(&c, "t1");
+    struct sl_phrase ana = words_of(&c, TEAM_EDITOR), other = words_of(&c, "t1");
     CHECK_EQ(test_words(&c, TEAM_EDITOR, said(&ana, 0, ""), NULL), SL_OK);
     CHECK_EQ(test_words(&c, TEAM_EDITOR, said(&ana, 7, "aple"), NULL), SL_E_USAGE);
     CHECK(world_said(
@@ -68,18 +68,18 @@ static void words__at_a_terminal_are_asked_for_until_each_is_one(void)
     struct team c;
 
     team_bare(&c, 1, 1);
-    struct sl_key_words ana = words_of(&c, TEAM_EDITOR);
+    struct sl_phrase ana = words_of(&c, TEAM_EDITOR);
     (void)snprintf(first, sizeof first, "%s %s aple %s", ana.word[0], ana.word[1], ana.word[3]);
     size_t used = 0;
-    for (unsigned i = 2; i < SL_KEY_WORDS; i++)
+    for (unsigned i = 2; i < SL_PHRASE_LENGTH; i++)
         used += (size_t)snprintf(rest + used, sizeof rest - used, "%u ", ana.number[i]);
     typed_lines = (const char *const[]){ first, "", rest, NULL };
     (void)world_os_start(&os);
     os.fault.os.prompt_secret = type;
     struct sl *sl = world_start(&c.w, &os.fault.os);
-    struct sl_home_at at = world_at(&c.w, TEAM_EDITOR);
-    const struct sl_words_from from = { .fd = -1 };
-    CHECK_EQ(world_finish(&c.w, sl, sl_words_test(sl, &at, &from, &c.w.err)), SL_OK);
+    struct sl_key_location at = world_at(&c.w, TEAM_EDITOR);
+    const struct sl_phrase_from from = { .fd = -1 };
+    CHECK_EQ(world_finish(&c.w, sl, sl_phrase_test(sl, &at, &from, &c.w.err)), SL_OK);
     CHECK(strstr(prompts, "Did you mean able, apple or maple? Check your recovery phrase.\nword 3: "
                           "\nword 3: \n") != NULL);
     team_end(&c);
@@ -90,7 +90,7 @@ static void words__at_a_terminal_are_asked_for_until_each_is_one(void)
 /* WORDS-3 */
 static void words__that_a_card_knows_are_put_right(void)
 {
-    struct sl_key_words ana, swapped;
+    struct sl_phrase ana, swapped;
     struct team c;
 
     team_bare(&c, 1, 1);
@@ -124,12 +124,12 @@ static const struct {
     uint8_t bits;
 } PASSED_OVER[] = { { 1, 0, 0x07 }, { 23, 31, 0xc0 } };
 
-static struct sl_key_words words_of_key(const uint8_t key[SL_AGE_X25519_BYTES])
+static struct sl_phrase words_of_key(const uint8_t key[SL_AGE_X25519_BYTES])
 {
-    struct sl_key_words words;
+    struct sl_phrase words;
 
     sl_recovery_phrase_encode(key, words.number);
-    for (unsigned i = 0; i < SL_KEY_WORDS; i++)
+    for (unsigned i = 0; i < SL_PHRASE_LENGTH; i++)
         (void)snprintf(words.word[i], sizeof words.word[i], "%s",
                        sl_bip39_get_word(words.number[i] - 1));
     return words;
@@ -137,7 +137,7 @@ static struct sl_key_words words_of_key(const uint8_t key[SL_AGE_X25519_BYTES])
 
 /* Two lists that differ in one word, pass the check and have one recipient; the twin is tried
  * first. */
-static void find_twins(size_t way, struct sl_key_words *own, struct sl_key_words *twin)
+static void find_twins(size_t way, struct sl_phrase *own, struct sl_phrase *twin)
 {
     uint8_t key[SL_AGE_X25519_BYTES] = { 0 };
 
@@ -147,7 +147,7 @@ static void find_twins(size_t way, struct sl_key_words *own, struct sl_key_words
         *twin = words_of_key(key);
         key[PASSED_OVER[way].byte] = PASSED_OVER[way].bits;
         *own = words_of_key(key);
-        if (own->number[SL_KEY_WORDS - 1] == twin->number[SL_KEY_WORDS - 1])
+        if (own->number[SL_PHRASE_LENGTH - 1] == twin->number[SL_PHRASE_LENGTH - 1])
             return;
     }
 }
@@ -156,7 +156,7 @@ static void find_twins(size_t way, struct sl_key_words *own, struct sl_key_words
 static void words__of_the_same_recipient_are_not_the_same_person(void)
 {
     for (size_t way = 0; way < sizeof PASSED_OVER / sizeof *PASSED_OVER; way++) {
-        struct sl_key_words own, twin;
+        struct sl_phrase own, twin;
         struct team c;
 
         team_bare(&c, 1, 1);
@@ -177,7 +177,7 @@ static void words__of_the_same_recipient_are_not_the_same_person(void)
 static void words__in_a_wrong_order_that_passes_the_checksum_are_noticed(void)
 {
     uint8_t key[SL_AGE_X25519_BYTES], other[SL_AGE_X25519_BYTES];
-    struct sl_key_words own, reversed;
+    struct sl_phrase own, reversed;
     uint32_t n = 0;
     struct team c;
 
@@ -188,8 +188,8 @@ static void words__in_a_wrong_order_that_passes_the_checksum_are_noticed(void)
         n++;
         memcpy(key + 8, &n, sizeof n);
         own = words_of_key(key);
-        for (unsigned i = 0; i < SL_KEY_WORDS; i++)
-            reversed.number[i] = own.number[SL_KEY_WORDS - 1 - i];
+        for (unsigned i = 0; i < SL_PHRASE_LENGTH; i++)
+            reversed.number[i] = own.number[SL_PHRASE_LENGTH - 1 - i];
     } while (!sl_recovery_phrase_decode(reversed.number, other));
     reversed = words_of_key(other);
     CHECK_EQ(come_back(&c, "own", said(&own, 0, ""), NULL), SL_OK);

@@ -41,18 +41,19 @@ static sl_rc make(struct team *c, bool although, struct sl_release_made *ret)
     struct sl *sl = world_start(&c->w, &disk.fault.os);
     return sl == NULL ? c->w.rc
                       : world_finish(&c->w, sl,
-                                     sl_make_release_with(sl, &job, &(struct sl_sign_options){ 0 },
-                                                          ret, &c->w.err));
+                                     sl_make_release(sl, &job, &(struct sl_sign_options){ 0 }, ret,
+                                                     &c->w.err));
 }
 
 static void speak(struct team *c)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_voice_get job = { .at = world_at(&c->w, "maker"),
-                                      .out = world_path(&c->w, "given") };
-    struct sl_voice_got got;
+    const struct sl_signers_job job = { .at = world_at(&c->w, "maker"),
+                                        .out = world_path(&c->w, "given") };
+    struct sl_signers_result got;
 
-    team_must(c, world_finish(&c->w, sl, sl_voice_fetch(sl, &job, &got, &c->w.err)), "a voice");
+    team_must(c, world_finish(&c->w, sl, sl_signers_export_or_import(sl, &job, &got, &c->w.err)),
+              "a voice");
 }
 
 /* The maker's home handed out this page, which another program made. */

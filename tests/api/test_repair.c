@@ -34,12 +34,12 @@ static sl_rc repair_within(uint64_t budget)
 
 static sl_rc fill(const char *keeper, struct sl_filled *ret)
 {
-    const struct sl_home_at at = world_at(&s.w, site_home(&s));
+    const struct sl_key_location at = world_at(&s.w, site_home(&s));
     struct sl *sl = world_start(&s.w, NULL);
 
     *ret = (struct sl_filled){ 0 };
     const struct sl_keeper_fill fill_job = { .at = at, .alias = keeper };
-    return world_finish(&s.w, sl, sl_keeper_fill_one(sl, &fill_job, ret, &s.w.err));
+    return world_finish(&s.w, sl, sl_keeper_fill(sl, &fill_job, ret, &s.w.err));
 }
 
 static sl_rc keep_roll(void *who, const struct sl_checked *roll, struct sl_err *err)
@@ -149,15 +149,15 @@ static void a_dry_run__copies_no_entry_and_ends_with_its_job(void)
                                      .new_no_passphrase = true };
     CHECK_EQ(rename(world_keeper(&s.w, 3), world_path(&s.w, "away")), 0);
     struct sl *sl = world_start(&s.w, NULL);
-    CHECK_EQ(sl_kit_make_one(sl, &kit, &made, &s.w.err), SL_OK);
+    CHECK_EQ(sl_kit_make(sl, &kit, &made, &s.w.err), SL_OK);
     CHECK_EQ(rename(world_path(&s.w, "away"), world_keeper(&s.w, 3)), 0);
     const size_t before = objects();
-    const struct sl_home_at at = world_at(&s.w, "abroad");
+    const struct sl_key_location at = world_at(&s.w, "abroad");
     const struct sl_keeper_fill dry = { .at = at, .alias = "k2", .dry_run = true };
-    CHECK_EQ(sl_keeper_fill_one(sl, &dry, &filled, &s.w.err), SL_OK);
+    CHECK_EQ(sl_keeper_fill(sl, &dry, &filled, &s.w.err), SL_OK);
     CHECK_EQ(objects(), before);
     const struct sl_keeper_fill fill_job = { .at = at, .alias = "k2" };
-    CHECK_EQ(world_finish(&s.w, sl, sl_keeper_fill_one(sl, &fill_job, &filled, &s.w.err)), SL_OK);
+    CHECK_EQ(world_finish(&s.w, sl, sl_keeper_fill(sl, &fill_job, &filled, &s.w.err)), SL_OK);
     CHECK(objects() > before);
     site_end(&s);
 }
@@ -205,7 +205,7 @@ static void forgery__blames_nobody_and_is_not_copied_until_the_liar_is_lost(void
     CHECK_EQ(check_roll(false, &checked), SL_E_UNSAFE);
     CHECK_EQ(checked.disputed, 1);
     for (unsigned i = 0; i < 5; i++)
-        CHECK(checked.keepers[i].lied_shards == 0 && !checked.keepers[i].proved);
+        CHECK(checked.keepers[i].lied_shards == 0 && !checked.keepers[i].verified);
     CHECK_EQ(unlink(site_path(&s, 5, 0, 0)), 0);
     CHECK_EQ(fill("k5", &filled), SL_E_BROKEN);
     CHECK_EQ(filled.disputed, 1);
@@ -366,7 +366,8 @@ static void repair__by_any_other_key_waits_and_advises_a_fill_that_ends_the_dama
     site_rot(site_path(&s, 1, 0, 0));
     rot_all_entries(1);
     CHECK_EQ(site_repair(&s), SL_E_UNSAFE);
-    CHECK(s.done.waiting_packs == 1 && s.done.waiting_entries == 1 && s.done.keepers[2].away);
+    CHECK(s.done.waiting_packs == 1 && s.done.waiting_entries == 1 &&
+          s.done.keepers[2].unreachable);
     CHECK_EQ(site_judge(&s, 1, 0, 1), COPY_ABSENT);
     CHECK(world_said(&s.w, "safelight keeper fill k1"));
     CHECK(s.done.health.next == SL_STEP_FILL && strcmp(s.done.health.keeper, "k1") == 0);
@@ -470,7 +471,7 @@ static void repair__names_a_keeper_that_is_away_for_months_and_fills_it_afterwar
     world_hide(&s.w, 4, true);
     CHECK_EQ(repair_after(100), SL_OK);
     CHECK_EQ(repair_after(400), SL_E_UNSAFE);
-    CHECK(s.done.keepers[3].away && !s.done.keepers[3].lost && s.done.finished);
+    CHECK(s.done.keepers[3].unreachable && !s.done.keepers[3].lost && s.done.finished);
     CHECK(reached != 0 && s.done.keepers[3].reached == reached);
     world_hide(&s.w, 4, false);
     site_rot(site_path(&s, 4, 0, 0));

@@ -114,7 +114,7 @@ static void replace(struct model *m, unsigned keeper)
     const struct sl_keeper_add job = { .at = world_at(w, "abroad"), .keeper = spec };
     struct sl *sl = world_start(w, NULL);
     const sl_rc rc = world_finish(
-        w, sl, sl_set_add_keeper(sl, &job, &filled, &(struct sl_absent_disks){ 0 }, &w->err));
+        w, sl, sl_keeper_add(sl, &job, &filled, &(struct sl_absent_disks){ 0 }, &w->err));
     CHECK(rc == SL_OK || rc == SL_E_BROKEN);
     site_load_vault(m->s);
     m->keepers = new;

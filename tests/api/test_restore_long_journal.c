@@ -134,7 +134,7 @@ static sl_rc restore(struct scene *s, bool one_thread, unsigned fails_at)
     sl_rc rc = sl_restore_roll(&in, &r, &s->w.err);
     for (unsigned i = 0; i < r.keeper_count; i++) {
         const struct sl_keeper_report *k = &r.keepers[i];
-        CHECK(k->lied_shards + k->lied_slips + k->lacks_shards == 0 && !k->away);
+        CHECK(k->lied_shards + k->lied_entries + k->missing_shards == 0 && !k->unreachable);
     }
     return rc;
 }
@@ -170,8 +170,8 @@ static sl_rc check(struct scene *s, bool one_thread, unsigned fails_at)
     sl_rc rc = sl_audit_check_roll(&in, COPY(sl_journal_roll_at(j, 0)), &said, &s->w.err);
     for (unsigned i = 0; i < said.keeper_count; i++) {
         const struct sl_check_keeper *k = &said.keepers[i];
-        CHECK(k->lied_slips + k->lied_shards + k->lacks_shards == 0);
-        CHECK(rc == SL_E_SYSTEM || k->proved_shards + k->weak_shards == said.packs);
+        CHECK(k->lied_entries + k->lied_shards + k->missing_shards == 0);
+        CHECK(rc == SL_E_SYSTEM || k->verified_shards + k->weak_shards == said.packs);
     }
     CHECK(rc == SL_E_SYSTEM ? !said.verdict.safe : said.keeper_count == 4 && said.packs >= 3);
     CHECK_EQ(said.unbuilt, 0);
@@ -254,24 +254,24 @@ static void memory__does_not_grow_with_the_rolls(void)
 
 /* ---- all rolls, one after another ---- */
 
-static uint64_t find(struct sl_look *look, uint64_t folder, const char *name)
+static uint64_t find(struct sl_tree *look, uint64_t folder, const char *name)
 {
-    struct sl_look_thing it = { 0 };
+    struct sl_tree_item it = { 0 };
 
-    return sl_look_find(look, folder, name, &it, NULL) == SL_OK ? it.id : 0;
+    return sl_tree_find_item(look, folder, name, &it, NULL) == SL_OK ? it.id : 0;
 }
 
 /* A player has a file open, while somebody looks into more rolls than are kept. */
 static void look_into_all(struct scene *s, struct sl *sl)
 {
-    struct sl_look_job job = { .at = world_at(&s->w, "abroad") };
-    struct sl_look_pace pace = { 0 };
-    struct sl_look *look = NULL;
+    struct sl_tree_job job = { .at = world_at(&s->w, "abroad") };
+    struct sl_tree_read_ahead pace = { 0 };
+    struct sl_tree *look = NULL;
     uint8_t back[100];
     size_t got = 0;
 
-    world_must(sl_look_open(sl, &job, &look, NULL) == SL_OK, "look");
-    const uint64_t locker = find(look, SL_LOOK_TOP, "camera");
+    world_must(sl_tree_open(sl, &job, &look, NULL) == SL_OK, "look");
+    const uint64_t locker = find(look, SL_TREE_ROOT, "camera");
     const uint64_t file = find(look, find(look, locker, "A001"), "b");
     for (unsigned i = 0; i < ROLLS_SPILLED; i++) {
         char name[16];
@@ -279,10 +279,10 @@ static void look_into_all(struct scene *s, struct sl *sl)
         const uint64_t roll = find(look, locker, name);
         CHECK(roll != 0 && find(look, roll, "b") == 0);
     }
-    CHECK_EQ(sl_look_read(look, file, &pace, 7, sizeof back, back, &got, NULL), SL_OK);
+    CHECK_EQ(sl_tree_read_file(look, file, &pace, 7, sizeof back, back, &got, NULL), SL_OK);
     CHECK(got == sizeof back && memcmp(back, s->bytes + 8, got) == 0);
     CHECK_EQ(find(look, find(look, locker, "A001"), "b"), file);
-    sl_look_close(look);
+    sl_tree_close(look);
 }
 
 static sl_rc compare_status(void *who, const struct sl_status *s,
@@ -307,7 +307,7 @@ static void rolls__are_all_shown_without_being_held(void)
 
     scene_new(&s);
     struct sl *sl = world_start(&s.w, NULL);
-    const struct sl_home_at at = world_at(&s.w, "abroad");
+    const struct sl_key_location at = world_at(&s.w, "abroad");
     look_into_all(&s, sl);
     CHECK_EQ(world_get_status(sl, &at, SL_STATUS_LIST_ALL, &whole, NULL), SL_OK);
     CHECK_EQ(whole.roll_count, ROLLS_SPILLED + 1);

@@ -3,7 +3,7 @@
  * What comes back by another word than its path: several paths, patterns, the bare name of a clip,
  * and the clips that a cut names. Two rolls have clips of one name, as cameras write them.
  */
-#include <safelight/cut.h>
+#include <safelight.h>
 
 #include "api/insider.h"
 #include "fake/spill.h"
@@ -44,13 +44,13 @@ static sl_rc bring(const char *words, const struct sl_view *cut, struct sl_resto
     char copy[400], *word[8], *rest = copy;
     const char *const file = world_path(&w, "cut");
     struct sl_restore job = { .at = world_at(&w, "abroad"),
-                              .words = (const char *const *)word,
+                              .paths = (const char *const *)word,
                               .dest = world_path(&w, "back"),
                               .one_thread = true };
 
     (void)snprintf(copy, sizeof copy, "%s", words);
-    while ((word[job.word_count] = strtok_r(rest, " ", &rest)) != NULL)
-        job.word_count++;
+    while ((word[job.path_count] = strtok_r(rest, " ", &rest)) != NULL)
+        job.path_count++;
     if (cut != NULL) {
         world_must(folder_write(file, cut->at, cut->len) == 0, "cut");
         job.used_in = &file;
@@ -59,7 +59,7 @@ static sl_rc bring(const char *words, const struct sl_view *cut, struct sl_resto
     out_drop(&w, "back");
     struct sl *sl = world_start(&w, NULL);
     SL_AUTO_CLEAR(cut_report) report = { 0 };
-    const sl_rc rc = sl_restore_cut(sl, &job, r, &report, &w.err);
+    const sl_rc rc = sl_restore_files(sl, &job, r, &report, &w.err);
     ambiguous = 0;
     for (size_t i = 0; i < report.media_count; i++)
         ambiguous += report.media[i].result == SL_USED_AMBIGUOUS ? 1 : 0;

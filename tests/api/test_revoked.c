@@ -33,7 +33,7 @@ static void waiting(struct world *w, size_t count, char entry[65])
 
 static sl_rc believe(struct world *w, const char *entry)
 {
-    struct sl_home_at at = world_at(w, "abroad");
+    struct sl_key_location at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
 
     return sl == NULL
@@ -90,12 +90,11 @@ static void revoked_kit__puts_nothing_into_a_command(void)
 static sl_rc fill(struct world *w, const struct sl_os *os, const char *keeper,
                   struct sl_filled *ret)
 {
-    struct sl_home_at at = world_at(w, "abroad");
+    struct sl_key_location at = world_at(w, "abroad");
     struct sl *sl = world_start(w, os);
     const struct sl_keeper_fill fill_job = { .at = at, .alias = keeper };
 
-    return sl == NULL ? w->rc
-                      : world_finish(w, sl, sl_keeper_fill_one(sl, &fill_job, ret, &w->err));
+    return sl == NULL ? w->rc : world_finish(w, sl, sl_keeper_fill(sl, &fill_job, ret, &w->err));
 }
 
 static int room_for_one_shard(void *self, int fd, struct sl_os_space *ret)

@@ -3,7 +3,7 @@
  * scrub as a person meets it: copies in a folder of their own, numbered, of one date; what cannot
  * be copied is named, and the rest is done. Nothing half-written stays, whatever fails.
  */
-#include <safelight/scrub.h>
+#include <safelight.h>
 
 #include "check.h"
 #include "context/library_state.h"
@@ -53,7 +53,7 @@ static sl_rc scrub_on(const struct sl_os *os, const char *const *files, size_t c
                       const char *out, struct seen *seen, struct sl_scrubbed *ret)
 {
     const struct sl_scrub job = { .files = files, .file_count = count, .out = out };
-    const struct sl_talk silent = { 0 };
+    const struct sl_callbacks silent = { 0 };
     struct sl_err err = { 0 };
 
     CHECK_EQ(sl_library_start_with_os(os, &silent, &seen->sl, &err), SL_OK);

@@ -50,16 +50,16 @@ static void remove_file(const char *path)
 static sl_rc seal_on(const struct sl_os *os, const char *in, const char *out, bool force)
 {
     const char *const to[] = { recipient };
-    struct sl_seal job = {
+    struct sl_encrypt job = {
         .recipients = to, .recipient_count = 1, .from.fd = -1, .in = in, .out = out, .force = force
     };
-    struct sl_talk silent = { 0 };
+    struct sl_callbacks silent = { 0 };
     struct sl_err err = { 0 };
     struct sl *sl = NULL;
 
     sl_rc rc = sl_library_start_with_os(os, &silent, &sl, &err);
     if (rc == SL_OK)
-        rc = sl_seal_file(sl, &job, &err);
+        rc = sl_encrypt_file(sl, &job, &err);
     sl_end(sl);
     CHECK(rc == SL_OK || err.text[0] != '\0');
     return rc;
@@ -68,19 +68,19 @@ static sl_rc seal_on(const struct sl_os *os, const char *in, const char *out, bo
 static sl_rc unseal_on(const struct sl_os *os, const char *in, const char *out, bool force)
 {
     const char *const with[] = { key_path };
-    struct sl_unseal job = { .identity_files = with,
-                             .identity_file_count = 1,
-                             .from.fd = -1,
-                             .in = in,
-                             .out = out,
-                             .force = force };
-    struct sl_talk silent = { 0 };
+    struct sl_decrypt job = { .identity_files = with,
+                              .identity_file_count = 1,
+                              .from.fd = -1,
+                              .in = in,
+                              .out = out,
+                              .force = force };
+    struct sl_callbacks silent = { 0 };
     struct sl_err err = { 0 };
     struct sl *sl = NULL;
 
     sl_rc rc = sl_library_start_with_os(os, &silent, &sl, &err);
     if (rc == SL_OK)
-        rc = sl_unseal_file(sl, &job, &err);
+        rc = sl_decrypt_file(sl, &job, &err);
     sl_end(sl);
     CHECK(rc == SL_OK || err.text[0] != '\0');
     return rc;

@@ -2,7 +2,7 @@
  *
  * What waits for a keeper: in which order it leaves, and how long it is gone on with.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <sys/wait.h>
 
@@ -97,10 +97,10 @@ static void send__that_stays_waits_for_who_is_away(void)
     w.threads = true;
     (void)world_os_start(&os);
     os.jump_ns = UINT64_C(1000000000); /* who is away is looked for after ten seconds */
-    const struct sl_talk talk = { .who = &w, .say = bring_back };
+    const struct sl_callbacks talk = { .ctx = &w, .message = bring_back };
     CHECK_EQ(sl_library_start_with_os(&os.fault.os, &talk, &sl, NULL), SL_OK);
     const struct sl_send job = { .at = world_on_set(&w), .stay = true };
-    CHECK_EQ(world_finish(&w, sl, sl_send_as(sl, &job, &sent, &w.err)), SL_OK);
+    CHECK_EQ(world_finish(&w, sl, sl_send_waiting_data(sl, &job, &sent, &w.err)), SL_OK);
     CHECK(sent.waiting == 0 && sent.objects > 1);
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
     world_end(&w);

@@ -20,21 +20,23 @@ static void put(const struct team *c, const char *name, const char *text)
     CHECK_EQ(folder_write(world_path(&c->w, name), text, strlen(text)), 0);
 }
 
-static sl_rc voice(struct team *c, const char *who, const char *in, struct sl_voice_got *ret)
+static sl_rc voice(struct team *c, const char *who, const char *in, struct sl_signers_result *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
     char out[FOLDER_TEXT + 64];
 
     (void)snprintf(out, sizeof out, "%s/voice-%s", c->w.dir, who);
-    struct sl_voice_get job = { .at = world_at(&c->w, who),
-                                .out = in == NULL ? out : NULL,
-                                .in = in };
-    return sl == NULL ? c->w.rc : world_finish(&c->w, sl, sl_voice_fetch(sl, &job, ret, &c->w.err));
+    struct sl_signers_job job = { .at = world_at(&c->w, who),
+                                  .out = in == NULL ? out : NULL,
+                                  .in = in };
+    return sl == NULL
+               ? c->w.rc
+               : world_finish(&c->w, sl, sl_signers_export_or_import(sl, &job, ret, &c->w.err));
 }
 
 static void begin(struct team *c)
 {
-    struct sl_voice_got got;
+    struct sl_signers_result got;
 
     team_whole(c, 2, 3);
     team_must(c, voice(c, "maker", NULL, &got), "a voice");
@@ -94,7 +96,7 @@ static void write_voice_without_t3(struct team *c)
 /* VOICE-4: nobody had looked since the true one was made. */
 static void second_voice__silences_no_trustee(void)
 {
-    struct sl_voice_got got = { 0 }, mine = { 0 };
+    struct sl_signers_result got = { 0 }, mine = { 0 };
     struct team c;
 
     begin(&c);
@@ -121,7 +123,7 @@ static void second_voice__silences_no_trustee(void)
 static void voice_by_hand__takes_the_place_of_one_without_my_line(void)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
-    struct sl_voice_got got = { 0 }, mine = { 0 };
+    struct sl_signers_result got = { 0 }, mine = { 0 };
     struct sl_signers_file v;
     struct inside in;
     struct team c;
@@ -214,7 +216,7 @@ static sl_rc count_text(void *who, const struct sl_text_line *line, struct sl_er
 
     (void)err;
     s->count++;
-    if (strcmp(line->who, TEAM_EDITOR) == 0) {
+    if (strcmp(line->requester, TEAM_EDITOR) == 0) {
         s->by_editor++;
         s->sent = line->sent;
         s->revoked |= line->revoked;
@@ -227,13 +229,13 @@ static sl_rc count_text(void *who, const struct sl_text_line *line, struct sl_er
 static struct seen look(struct team *c, bool all)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_home_at at = world_at(&c->w, "t1");
+    struct sl_key_location at = world_at(&c->w, "t1");
     struct seen s = { 0 };
-    const struct sl_asked_job job = {
-        .at = at, .newest = !all, .subject = no_request, .text = count_text, .who = &s
+    const struct sl_request_listing job = {
+        .at = at, .newest = !all, .subject = no_request, .text = count_text, .ctx = &s
     };
 
-    CHECK_EQ(world_finish(&c->w, sl, sl_asked(sl, &job, &c->w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c->w, sl, sl_list_requests(sl, &job, &c->w.err)), SL_OK);
     return s;
 }
 
@@ -244,16 +246,16 @@ static void many_texts_of_one_home__bury_nobody_elses(void)
 
     begin(&c);
     ask(&c, "maker", LETTER, SL_TEXT_LETTER, 0);
-    for (unsigned i = 0; i < SL_ASKED_NEWEST + 4; i++) {
+    for (unsigned i = 0; i < SL_REQUESTS_NEWEST + 4; i++) {
         (void)snprintf(text, sizeof text, "Letter %u.\n", i);
         ask(&c, TEAM_EDITOR, text, SL_TEXT_LETTER, 0);
     }
     struct seen s = look(&c, false);
-    CHECK(s.by_editor == SL_ASKED_NEWEST && s.sent == SL_ASKED_NEWEST + 4);
-    CHECK(s.count == SL_ASKED_NEWEST + 1 && s.first_of_maker >= 1 && s.first_of_maker <= 2);
-    CHECK_EQ(look(&c, true).count, SL_ASKED_NEWEST + 5);
+    CHECK(s.by_editor == SL_REQUESTS_NEWEST && s.sent == SL_REQUESTS_NEWEST + 4);
+    CHECK(s.count == SL_REQUESTS_NEWEST + 1 && s.first_of_maker >= 1 && s.first_of_maker <= 2);
+    CHECK_EQ(look(&c, true).count, SL_REQUESTS_NEWEST + 5);
     ask(&c, TEAM_EDITOR, LETTER, SL_TEXT_LETTER, 0); /* what is asked for twice stands once */
-    CHECK_EQ(look(&c, true).count, SL_ASKED_NEWEST + 5);
+    CHECK_EQ(look(&c, true).count, SL_REQUESTS_NEWEST + 5);
     team_end(&c);
 }
 
@@ -265,9 +267,9 @@ static void text_from_before_the_key_was_taken_back__wants_more_than_a_yes(void)
     begin(&c);
     ask(&c, TEAM_EDITOR, LETTER, SL_TEXT_LETTER, 0);
     struct sl *sl = world_start(&c.w, NULL);
-    struct sl_home_at at = world_at(&c.w, "maker");
+    struct sl_key_location at = world_at(&c.w, "maker");
     const struct sl_key_revoke revocation = { .at = at, .name = TEAM_EDITOR };
-    CHECK_EQ(world_finish(&c.w, sl, sl_key_revoke_one(sl, &revocation, &ret, &c.w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c.w, sl, sl_key_revoke(sl, &revocation, &ret, &c.w.err)), SL_OK);
     CHECK(look(&c, false).revoked);
     CHECK_EQ(sign(&c, "t1", LETTER, &(struct sl_answer_job){ 0 }), SL_E_REFUSED);
     CHECK(world_said(&c.w, "--vouch"));
@@ -289,10 +291,10 @@ static void make_list(struct team *c, char *text, size_t room)
     struct inside in;
 
     struct sl *sl = world_start(&c->w, NULL);
-    CHECK_EQ(world_finish(
-                 &c->w, sl,
-                 sl_make_release_with(sl, &job, &(struct sl_sign_options){ 0 }, &made, &c->w.err)),
-             SL_E_RETRY); /* nobody has signed it yet */
+    CHECK_EQ(
+        world_finish(&c->w, sl,
+                     sl_make_release(sl, &job, &(struct sl_sign_options){ 0 }, &made, &c->w.err)),
+        SL_E_RETRY); /* nobody has signed it yet */
     inside_enter(&in, c, "maker");
     inside_must(&in, sl_file_read(in.sl, world_path(&c->w, "cut/RELEASE.txt"), "", &list, &in.err),
                 "reading");

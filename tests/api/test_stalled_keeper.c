@@ -24,7 +24,7 @@ static uint64_t now(void *self)
 static void hear(void *who, enum sl_level level, const char *text)
 {
     (void)who;
-    CHECK_EQ(level, SL_SAY_WARNING);
+    CHECK_EQ(level, SL_LEVEL_WARNING);
     said++;
     (void)snprintf(last, sizeof last, "%s", text);
 }
@@ -48,8 +48,8 @@ static bool says(const char *where, unsigned seconds, const char *what)
 
 static void keeper__is_named_where_nothing_gets_through(void)
 {
-    const struct sl_talk talk = { .say = hear };
-    const struct sl_home_at at = { 0 };
+    const struct sl_callbacks talk = { .message = hear };
+    const struct sl_key_location at = { 0 };
     struct sl_os os = *sl_os_real();
     struct sl *sl = NULL;
 

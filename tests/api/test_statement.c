@@ -3,7 +3,7 @@
  * What somebody says beforehand: sealed to one person, or to the trustees, who open this one text
  * and no other.
  */
-#include <safelight/record.h>
+#include <safelight.h>
 
 #include "api/trustee_production.h"
 
@@ -12,11 +12,11 @@
 struct heard {
     unsigned count;
     uint64_t shut;
-    char id[SL_RECORD_ID_TEXT], text[200];
+    char id[SL_TESTIMONY_HEX_TEXT], text[200];
     bool there;
 };
 
-static sl_rc hear(void *who, const struct sl_record_line *line, struct sl_err *err)
+static sl_rc hear(void *who, const struct sl_testimony_line *line, struct sl_err *err)
 {
     struct heard *h = who;
 
@@ -28,7 +28,7 @@ static sl_rc hear(void *who, const struct sl_record_line *line, struct sl_err *e
     return SL_OK;
 }
 
-static sl_rc note_told(void *who, const struct sl_record_added *one, struct sl_err *err)
+static sl_rc note_told(void *who, const struct sl_testimony_added *one, struct sl_err *err)
 {
     (void)err;
     memcpy(who, one, sizeof *one);
@@ -39,38 +39,38 @@ static sl_rc note_told(void *who, const struct sl_record_added *one, struct sl_e
 static sl_rc tell(struct team *c, const char *who, const char *reader)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    struct sl_record_added told = { 0 };
+    struct sl_testimony_added told = { 0 };
 
     world_must(folder_write(world_path(&c->w, "said.txt"), WORDS, strlen(WORDS)) == 0, "a text");
     world_file(&c->w, "me.mp4", 5, 300000);
     const char *const files[] = { world_path(&c->w, "said.txt"), world_path(&c->w, "me.mp4") };
-    const struct sl_record_add job = { .at = world_at(&c->w, who),
-                                       .locker = "sound",
-                                       .files = files,
-                                       .file_count = 2,
-                                       .reader = reader };
-    return world_finish(&c->w, sl, sl_record_tell(sl, &job, note_told, &told, &c->w.err));
+    const struct sl_testimony_submit job = { .at = world_at(&c->w, who),
+                                             .locker = "sound",
+                                             .files = files,
+                                             .file_count = 2,
+                                             .reader = reader };
+    return world_finish(&c->w, sl, sl_testimony_submit(sl, &job, note_told, &told, &c->w.err));
 }
 
 static void list(struct team *c, const char *who, struct heard *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_home_at at = world_at(&c->w, who);
+    const struct sl_key_location at = world_at(&c->w, who);
 
     *ret = (struct heard){ 0 };
-    CHECK_EQ(world_finish(&c->w, sl, sl_record_list(sl, &at, hear, ret, &ret->shut, &c->w.err)),
+    CHECK_EQ(world_finish(&c->w, sl, sl_list_testimony(sl, &at, hear, ret, &ret->shut, &c->w.err)),
              SL_OK);
 }
 
 static void reads_all(struct team *c, const char *who, const struct heard *h)
 {
     struct sl *sl = world_start(&c->w, NULL);
-    const struct sl_home_at at = world_at(&c->w, who);
+    const struct sl_key_location at = world_at(&c->w, who);
     struct heard again = { 0 };
 
-    CHECK_EQ(world_finish(
-                 &c->w, sl,
-                 sl_record_show(sl, &at, h->id, world_path(&c->w, "out"), hear, &again, &c->w.err)),
+    CHECK_EQ(world_finish(&c->w, sl,
+                          sl_testimony_show(sl, &at, h->id, world_path(&c->w, "out"), hear, &again,
+                                            &c->w.err)),
              SL_OK);
     CHECK(strcmp(again.text, WORDS) == 0);
     CHECK(world_same_bytes(world_path(&c->w, "me.mp4"), world_path(&c->w, "out/1.mp4")));
@@ -91,7 +91,7 @@ static void a_statement__is_opened_by_its_trustees_alone(void)
     CHECK(said != NULL);
     if (said != NULL)
         (void)sscanf(said, "safelight unlock %31s", name);
-    const struct sl_open open = { .locker = name, .reason = "she is on television" };
+    const struct sl_unlock open = { .locker = name, .reason = "she is on television" };
     CHECK_EQ(team_open_as(&c, NULL, TEAM_EDITOR, &open, NULL), SL_OK);
     CHECK_EQ(team_answer(&c, NULL, "t1", true), SL_OK);
     CHECK_EQ(team_open_as(&c, NULL, TEAM_EDITOR, &open, NULL), SL_E_RETRY);

@@ -92,10 +92,10 @@ static struct sl_request_subject shown(struct team *c, struct planted *p)
 
     sl_secret_free(SL_TAKE(p->session.bytes));
     sl_testimony_key_full_name(&p->key.locker, name);
-    const struct sl_open open = { .locker = name, .reason = "it is mine" };
+    const struct sl_unlock open = { .locker = name, .reason = "it is mine" };
     CHECK_EQ(team_open_as(c, NULL, "maker", &open, NULL), SL_OK);
     const struct sl_answer_job job = {
-        .id = c->request, .yes = true, .confirm_subject = keep, .who = &ret
+        .id = c->request, .yes = true, .confirm_subject = keep, .ctx = &ret
     };
     CHECK_EQ(team_answer_as(c, NULL, "t1", &job), SL_OK);
     CHECK(ret.statement);
@@ -120,7 +120,7 @@ static void statement__claimed_by_another_key_is_not_shown_as_theirs(void)
     write_as(&c, TEAM_EDITOR, &p);
     write_as(&c, "maker", &p);
     const struct sl_request_subject s = shown(&c, &p);
-    CHECK(s.disputed && s.author[0] == '\0' && s.author_words[0] == '\0');
+    CHECK(s.disputed && s.author[0] == '\0' && s.author_code[0] == '\0');
     team_end(&c);
 }
 
@@ -136,7 +136,7 @@ static void statement__shows_namesakes_and_withholds_a_changed_name(void)
     prepare(&c, "before", &p);
     write_as(&c, TEAM_EDITOR, &p);
     struct sl_request_subject s = shown(&c, &p);
-    CHECK(s.disputed && s.author[0] == '\0' && s.author_words[0] != '\0' && s.namesakes == 0);
+    CHECK(s.disputed && s.author[0] == '\0' && s.author_code[0] != '\0' && s.same_name_keys == 0);
     inside_enter(&in, &c, "maker");
     CHECK_EQ(sl_author_body_write(&namesake, &care, NULL), SL_OK);
     inside_say(&in, &(struct sl_entry_content){ .kind = SL_ENTRY_AUTHOR,
@@ -145,7 +145,7 @@ static void statement__shows_namesakes_and_withholds_a_changed_name(void)
     prepare(&c, NULL, &p);
     write_as(&c, TEAM_EDITOR, &p);
     s = shown(&c, &p);
-    CHECK(strcmp(s.author, TEAM_EDITOR) == 0 && !s.name_signed && s.namesakes == 1);
+    CHECK(strcmp(s.author, TEAM_EDITOR) == 0 && !s.name_signed && s.same_name_keys == 1);
     team_end(&c);
 }
 

@@ -9,7 +9,7 @@
 
 static sl_rc known(struct world *w, struct sl_status *ret)
 {
-    struct sl_home_at at = world_at(w, "abroad");
+    struct sl_key_location at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
 
     return sl == NULL
@@ -82,7 +82,8 @@ static void status__sees_who_lost_its_shards_or_went_away(void)
     world_must(rename(path, moved) == 0, "a shard");
     world_hide(&w, 2, true);
     CHECK_EQ(known(&w, &s), SL_OK);
-    CHECK(s.keepers[0].lacks_shards == 1 && s.keepers[1].away && world_shown.rolls[0].full == 4);
+    CHECK(s.keepers[0].missing_shards == 1 && s.keepers[1].unreachable &&
+          world_shown.rolls[0].full == 4);
     CHECK_EQ(s.left, 1);
     CHECK_EQ(s.have_all, 4);
     world_hide(&w, 2, false);
@@ -97,7 +98,7 @@ static void status__sees_who_lost_its_shards_or_went_away(void)
 static sl_rc see(void *who, const struct sl_checked *r, struct sl_err *err)
 {
     (void)err;
-    *(uint64_t *)who += r->keepers[0].lacks_shards;
+    *(uint64_t *)who += r->keepers[0].missing_shards;
     return SL_OK;
 }
 
@@ -169,11 +170,11 @@ static void status_and_keeper_list__ask_for_three_shards_of_a_roll(void)
     world_new(&w, 2, 1);
     world_file(&w, "card/a", 1, 18000000);
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
-    const struct sl_home_at at = world_at(&w, "abroad");
+    const struct sl_key_location at = world_at(&w, "abroad");
     struct sl *sl = world_start(&w, &os);
     CHECK_EQ(world_get_status(sl, &at, SL_STATUS_SPOT_CHECK, &s, &w.err), SL_OK);
     CHECK_EQ(shard_paths, 2 * 3);
-    CHECK_EQ(world_finish(&w, sl, sl_keeper_list_all(sl, &at, add_shards, &held, &w.err)), SL_OK);
+    CHECK_EQ(world_finish(&w, sl, sl_list_keepers(sl, &at, add_shards, &held, &w.err)), SL_OK);
     CHECK_EQ(shard_paths, 2 * 2 * 3);
     CHECK_EQ(held, 2 * 5);
     world_end(&w);

@@ -40,7 +40,8 @@ static void accept_others(struct team *c)
 static sl_rc invite(struct team *c, const struct sl_os *os)
 {
     struct sl *sl = world_start(&c->w, os);
-    struct sl_invite job = { .at = world_at(&c->w, "maker"), .card = team_paper(c, "ben", "card") };
+    struct sl_invite job = { .at = world_at(&c->w, "maker"),
+                             .contact = team_paper(c, "ben", "card") };
     struct sl_invited ret;
 
     return world_finish(&c->w, sl, sl_invite_person(sl, &job, &ret, &c->w.err));

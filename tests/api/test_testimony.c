@@ -3,7 +3,7 @@
  * What was done to people: told by a home that can only write, read and sorted by one that reads;
  * and what somebody can do who has seized the first.
  */
-#include <safelight/record.h>
+#include <safelight.h>
 
 #include "context/entry_writer.h"
 #include "fake/world.h"
@@ -14,13 +14,13 @@
 struct heard { /* of a list */
     unsigned count;
     uint64_t shut;
-    char id[SL_RECORD_ID_TEXT], text[400], summary[400], may[32], date[32];
+    char id[SL_TESTIMONY_HEX_TEXT], text[400], summary[400], may[32], date[32];
     char file[32], sha256[65];
     unsigned files;
     bool there, sorted, twice;
 };
 
-static sl_rc hear(void *who, const struct sl_record_line *line, struct sl_err *err)
+static sl_rc hear(void *who, const struct sl_testimony_line *line, struct sl_err *err)
 {
     struct heard *h = who;
 
@@ -28,19 +28,19 @@ static sl_rc hear(void *who, const struct sl_record_line *line, struct sl_err *e
     h->count++;
     (void)snprintf(h->id, sizeof h->id, "%s", line->id);
     (void)snprintf(h->text, sizeof h->text, "%s", line->text);
-    (void)snprintf(h->summary, sizeof h->summary, "%s", line->as.summary);
-    (void)snprintf(h->may, sizeof h->may, "%s", line->as.may);
-    (void)snprintf(h->date, sizeof h->date, "%s", line->as.date);
+    (void)snprintf(h->summary, sizeof h->summary, "%s", line->review.summary);
+    (void)snprintf(h->may, sizeof h->may, "%s", line->review.may);
+    (void)snprintf(h->date, sizeof h->date, "%s", line->review.date);
     h->files = (unsigned)line->file_count;
     if (line->file_count > 0)
         (void)snprintf(h->file, sizeof h->file, "%s", line->files[0].name);
     h->there = line->file_count > 0 && line->files[0].there;
-    h->sorted = line->sorted;
+    h->sorted = line->reviewed;
     h->twice = line->twice;
     return SL_OK;
 }
 
-static sl_rc note_told(void *who, const struct sl_record_added *one, struct sl_err *err)
+static sl_rc note_told(void *who, const struct sl_testimony_added *one, struct sl_err *err)
 {
     (void)err;
     memcpy(who, one, sizeof *one);
@@ -48,55 +48,55 @@ static sl_rc note_told(void *who, const struct sl_record_added *one, struct sl_e
 }
 
 static sl_rc tell(struct world *w, const char *home, const char *const *files, size_t count,
-                  struct sl_record_added *ret)
+                  struct sl_testimony_added *ret)
 {
     struct sl *sl = world_start(w, NULL);
-    const struct sl_record_add job = { .at = world_at(w, home),
-                                       .locker = "sound",
-                                       .files = files,
-                                       .file_count = count,
-                                       .memory = "/dev/shm" };
+    const struct sl_testimony_submit job = { .at = world_at(w, home),
+                                             .locker = "sound",
+                                             .files = files,
+                                             .file_count = count,
+                                             .memory = "/dev/shm" };
 
-    *ret = (struct sl_record_added){ 0 };
-    return world_finish(w, sl, sl_record_tell(sl, &job, note_told, ret, &w->err));
+    *ret = (struct sl_testimony_added){ 0 };
+    return world_finish(w, sl, sl_testimony_submit(sl, &job, note_told, ret, &w->err));
 }
 
 static sl_rc list(struct world *w, const char *home, struct heard *ret)
 {
     struct sl *sl = world_start(w, NULL);
-    const struct sl_home_at at = world_at(w, home);
+    const struct sl_key_location at = world_at(w, home);
 
     *ret = (struct heard){ 0 };
-    return world_finish(w, sl, sl_record_list(sl, &at, hear, ret, &ret->shut, &w->err));
+    return world_finish(w, sl, sl_list_testimony(sl, &at, hear, ret, &ret->shut, &w->err));
 }
 
-static sl_rc fill(void *who, const struct sl_record_line *line, struct sl_record_sorted *as,
+static sl_rc fill(void *who, const struct sl_testimony_line *line, struct sl_review *as,
                   struct sl_err *err)
 {
     (void)line;
     (void)err;
-    *as = *(const struct sl_record_sorted *)who;
+    *as = *(const struct sl_review *)who;
     return SL_OK;
 }
 
-static struct sl_record_sorted sorted_as(const char *summary, const char *heard, const char *may)
+static struct sl_review sorted_as(const char *summary, const char *heard, const char *may)
 {
-    return (struct sl_record_sorted){ .date = "2026-05-14",
-                                      .until = "",
-                                      .act = "threat-family",
-                                      .who = "Setareh",
-                                      .heard = heard,
-                                      .may = may,
-                                      .summary = summary };
+    return (struct sl_review){ .date = "2026-05-14",
+                               .until = "",
+                               .act = "threat-family",
+                               .people = "Setareh",
+                               .heard = heard,
+                               .may = may,
+                               .summary = summary };
 }
 
-static sl_rc sort(struct world *w, const char *id, struct sl_record_sorted as)
+static sl_rc sort(struct world *w, const char *id, struct sl_review as)
 {
     struct sl *sl = world_start(w, NULL);
-    const struct sl_home_at at = world_at(w, "abroad");
-    const struct sl_record_sorting review = { .at = at, .id = id, .ask = fill, .who = &as };
+    const struct sl_key_location at = world_at(w, "abroad");
+    const struct sl_review_job review = { .at = at, .id = id, .ask = fill, .ctx = &as };
 
-    return world_finish(w, sl, sl_consent_review(sl, &review, &(bool){ false }, &w->err));
+    return world_finish(w, sl, sl_review_testimony(sl, &review, &(bool){ false }, &w->err));
 }
 
 static void write_text(const struct world *w, const char *name, const char *text)
@@ -125,7 +125,7 @@ static bool has_words(const struct world *w, const char *folder, const char *wor
 
 static void text_and_files__come_back_where_they_may_be_read(void)
 {
-    struct sl_record_added told;
+    struct sl_testimony_added told;
     struct heard h;
     struct world w;
 
@@ -138,17 +138,18 @@ static void text_and_files__come_back_where_they_may_be_read(void)
     CHECK(h.count == 1 && strcmp(h.id, told.id) == 0 && strcmp(h.text, WORDS) == 0);
     CHECK(h.files == 1 && h.there && strcmp(h.file, "1.jpg") == 0 && !h.sorted);
     struct sl *sl = world_start(&w, NULL);
-    const struct sl_home_at at = world_at(&w, "abroad");
-    CHECK_EQ(world_finish(
-                 &w, sl, sl_record_show(sl, &at, told.id, world_path(&w, "out"), hear, &h, &w.err)),
-             SL_OK);
+    const struct sl_key_location at = world_at(&w, "abroad");
+    CHECK_EQ(
+        world_finish(&w, sl,
+                     sl_testimony_show(sl, &at, told.id, world_path(&w, "out"), hear, &h, &w.err)),
+        SL_OK);
     CHECK(world_same_bytes(world_path(&w, "Summons.JPG"), world_path(&w, "out/1.jpg")));
     world_end(&w);
 }
 
 static void the_machine_that_told__keeps_no_word_of_it(void)
 {
-    struct sl_record_added told;
+    struct sl_testimony_added told;
     struct heard h;
     struct world w;
 
@@ -165,7 +166,7 @@ static void the_machine_that_told__keeps_no_word_of_it(void)
 /* TELL-5: neither what else was done that day, nor the hour. */
 static void a_testimony__stands_alone_in_its_session_by_whole_days(void)
 {
-    struct sl_record_added told;
+    struct sl_testimony_added told;
     SL_AUTO_CLEAR(testimony_record) a = { 0 };
     unsigned testimonies = 0, parts = 0;
     struct world w;
@@ -175,7 +176,7 @@ static void a_testimony__stands_alone_in_its_session_by_whole_days(void)
     const char *const files[] = { world_path(&w, "told.txt"), world_path(&w, "memo.ogg") };
     CHECK_EQ(tell(&w, "on-set", files, 2, &told), SL_OK);
     struct sl *sl = world_start(&w, NULL);
-    const struct sl_home_at at = world_at(&w, "abroad");
+    const struct sl_key_location at = world_at(&w, "abroad");
     CHECK_EQ(sl_testimony_record_load(sl, &at, &a, &w.err), SL_OK);
     for (size_t i = 0; i < a.entries.count; i++) {
         struct sl_journal_walk walk =
@@ -204,7 +205,7 @@ static void a_text_that_is_none__goes_as_a_file(void)
 {
     static char much[SL_TESTIMONY_TEXT_MAX + 2];
     const char *const texts[] = { "caf\xe9", much };
-    struct sl_record_added told;
+    struct sl_testimony_added told;
     struct heard h;
     struct world w;
 
@@ -223,7 +224,7 @@ static void a_text_that_is_none__goes_as_a_file(void)
 
 static void nothing__is_told_where_one_file_is_wrong(void)
 {
-    struct sl_record_added told;
+    struct sl_testimony_added told;
     struct heard h;
     struct world w;
 
@@ -240,7 +241,7 @@ static void nothing__is_told_where_one_file_is_wrong(void)
 
 static void without_a_line__it_waits_and_is_sent_later(void)
 {
-    struct sl_record_added told;
+    struct sl_testimony_added told;
     struct sl_sent sent;
     struct heard h;
     struct world w;
@@ -255,9 +256,9 @@ static void without_a_line__it_waits_and_is_sent_later(void)
     for (unsigned i = 1; i <= 3; i++)
         world_hide(&w, i, false);
     struct sl *sl = world_start(&w, NULL);
-    const struct sl_home_at at = world_at(&w, "on-set");
+    const struct sl_key_location at = world_at(&w, "on-set");
     const struct sl_send send_job = { .at = at };
-    CHECK_EQ(world_finish(&w, sl, sl_send_as(sl, &send_job, &sent, &w.err)), SL_OK);
+    CHECK_EQ(world_finish(&w, sl, sl_send_waiting_data(sl, &send_job, &sent, &w.err)), SL_OK);
     CHECK(list(&w, "abroad", &h) == SL_OK && h.count == 1 && strcmp(h.text, WORDS) == 0);
     world_end(&w);
 }
@@ -272,23 +273,24 @@ static void dying(void *who)
     static struct world_os os;
     const struct attempt *a = who;
     const char *const files[] = { world_path(a->w, "told.txt"), world_path(a->w, "Ana.jpg") };
-    const struct sl_record_add job = {
+    const struct sl_testimony_submit job = {
         .at = world_at(a->w, "on-set"), .locker = "sound", .files = files, .file_count = 2
     };
-    struct sl_record_added told;
+    struct sl_testimony_added told;
 
     (void)world_os_start(&os);
     os.dies_at = a->at;
     os.chosen = FAULT_BIT(CALL_PWRITEV) | FAULT_BIT(CALL_WRITE);
     struct sl *sl = world_start(a->w, &os.fault.os);
-    CHECK_EQ(world_finish(a->w, sl, sl_record_tell(sl, &job, note_told, &told, &a->w->err)), SL_OK);
+    CHECK_EQ(world_finish(a->w, sl, sl_testimony_submit(sl, &job, note_told, &told, &a->w->err)),
+             SL_OK);
     CHECK(world_said(a->w, "--about"));
 }
 
 /* Abroad there is nothing, or the whole text; and the machine goes on telling. */
 static void killed_at_any_write__no_word_is_left(void)
 {
-    struct sl_record_added told;
+    struct sl_testimony_added told;
     struct heard h;
     struct world w;
     struct attempt a = { &w, 1 };
@@ -315,7 +317,7 @@ static void killed_at_any_write__no_word_is_left(void)
 
 static void sorting__replaces_what_was_said_on_the_same_day(void)
 {
-    struct sl_record_added told;
+    struct sl_testimony_added told;
     struct heard h;
     struct world w;
 
@@ -335,7 +337,7 @@ static void sorting__replaces_what_was_said_on_the_same_day(void)
 
 static void nobody__may_see_what_nobody_has_asked_about(void)
 {
-    struct sl_record_added told;
+    struct sl_testimony_added told;
     struct heard h;
     struct world w;
 
@@ -353,16 +355,16 @@ static void nobody__may_see_what_nobody_has_asked_about(void)
 /* ---- shown to others ---- */
 
 static sl_rc hand_out(struct world *w, const char *id, bool court, const char *out,
-                      struct sl_record_exported *ret)
+                      struct sl_testimony_exported *ret)
 {
     struct sl *sl = world_start(w, NULL);
-    const struct sl_record_export job = { .at = world_at(w, "abroad"),
-                                          .ids = &id,
-                                          .id_count = id != NULL ? 1 : 0,
-                                          .court = court,
-                                          .out = world_path(w, out) };
+    const struct sl_testimony_export job = { .at = world_at(w, "abroad"),
+                                             .ids = &id,
+                                             .id_count = id != NULL ? 1 : 0,
+                                             .court = court,
+                                             .out = world_path(w, out) };
 
-    return world_finish(w, sl, sl_consent_export(sl, &job, NULL, NULL, ret, &w->err));
+    return world_finish(w, sl, sl_testimony_export(sl, &job, NULL, NULL, ret, &w->err));
 }
 
 #define NEIGHBOURS 40u
@@ -370,8 +372,8 @@ static sl_rc hand_out(struct world *w, const char *id, bool court, const char *o
 /* One of several is allowed to a court, another one to a fund: neither export knows of the rest. */
 static void an_export__betrays_no_neighbour(void)
 {
-    struct sl_record_added told[NEIGHBOURS];
-    struct sl_record_exported got;
+    struct sl_testimony_added told[NEIGHBOURS];
+    struct sl_testimony_exported got;
     struct world w;
 
     begin(&w);
@@ -383,11 +385,8 @@ static void an_export__betrays_no_neighbour(void)
         CHECK_EQ(tell(&w, "on-set", files, 1, &told[i]), SL_OK);
         (void)snprintf(summary, sizeof summary, "summary %u.", i);
         (void)snprintf(who, sizeof who, "alias%u.", i);
-        struct sl_record_sorted as = sorted_as(summary, "self",
-                                               i == 2   ? "court"
-                                               : i == 4 ? "fund"
-                                                        : "");
-        as.who = who;
+        struct sl_review as = sorted_as(summary, "self", i == 2 ? "court" : i == 4 ? "fund" : "");
+        as.people = who;
         CHECK_EQ(sort(&w, told[i].id, as), SL_OK);
     }
     CHECK(hand_out(&w, NULL, true, "court", &got) == SL_OK && got.texts == 1);
@@ -412,8 +411,8 @@ static void an_export__betrays_no_neighbour(void)
 
 static void nothing__leaves_without_its_authors_word(void)
 {
-    struct sl_record_exported got;
-    struct sl_record_added told;
+    struct sl_testimony_exported got;
+    struct sl_testimony_added told;
     struct world w;
 
     begin(&w);
@@ -430,7 +429,7 @@ static void nothing__leaves_without_its_authors_word(void)
 }
 
 /* While one is still asked questions, another hears the author take a permission back. */
-static sl_rc fill_slowly(void *who, const struct sl_record_line *line, struct sl_record_sorted *as,
+static sl_rc fill_slowly(void *who, const struct sl_testimony_line *line, struct sl_review *as,
                          struct sl_err *err)
 {
     (void)err;
@@ -442,8 +441,8 @@ static sl_rc fill_slowly(void *who, const struct sl_record_line *line, struct sl
 /* TELL-7. Which of the two is shown is drawn, so it is tried several times. */
 static void two_that_sort_at_once__allow_what_both_do(void)
 {
-    struct sl_record_exported got;
-    struct sl_record_added told;
+    struct sl_testimony_exported got;
+    struct sl_testimony_added told;
     struct heard h;
     struct world w;
 
@@ -452,11 +451,11 @@ static void two_that_sort_at_once__allow_what_both_do(void)
     CHECK_EQ(tell(&w, "on-set", files, 1, &told), SL_OK);
     for (unsigned i = 0; i < 8; i++) {
         struct sl *sl = world_start(&w, NULL);
-        const struct sl_home_at at = world_at(&w, "abroad");
-        const struct sl_record_sorting review = {
-            .at = at, .id = told.id, .ask = fill_slowly, .who = &w
+        const struct sl_key_location at = world_at(&w, "abroad");
+        const struct sl_review_job review = {
+            .at = at, .id = told.id, .ask = fill_slowly, .ctx = &w
         };
-        sl_rc rc = sl_consent_review(sl, &review, &(bool){ false }, &w.err);
+        sl_rc rc = sl_review_testimony(sl, &review, &(bool){ false }, &w.err);
         CHECK_EQ(world_finish(&w, sl, rc), SL_OK);
         CHECK(list(&w, "abroad", &h) == SL_OK && strcmp(h.may, "fund") == 0);
         CHECK_EQ(hand_out(&w, told.id, true, "out", &got), SL_E_REFUSED);
@@ -469,16 +468,16 @@ static void two_that_sort_at_once__allow_what_both_do(void)
 /* A spreadsheet must not run what somebody told, nor a browser. */
 static void a_planted_text__is_no_formula_and_no_markup(void)
 {
-    struct sl_record_exported got;
-    struct sl_record_added told;
+    struct sl_testimony_exported got;
+    struct sl_testimony_added told;
     struct world w;
 
     begin(&w);
     write_text(&w, "told.txt", "=HYPERLINK(\"x\")<script>alert(1)</script>");
     const char *const files[] = { world_path(&w, "told.txt") };
     CHECK_EQ(tell(&w, "on-set", files, 1, &told), SL_OK);
-    struct sl_record_sorted as = sorted_as("x", "colleague", "court");
-    as.who = "@SUM(A1)";
+    struct sl_review as = sorted_as("x", "colleague", "court");
+    as.people = "@SUM(A1)";
     CHECK_EQ(sort(&w, told.id, as), SL_OK);
     CHECK_EQ(hand_out(&w, told.id, true, "out", &got), SL_OK);
     CHECK(has_words(&w, "out/table.csv", ",\" =HYPERLINK(\"\"x\"\")"));
@@ -490,17 +489,17 @@ static void a_planted_text__is_no_formula_and_no_markup(void)
 
 static void a_court__gets_the_summary_and_a_table_with_titles(void)
 {
-    struct sl_record_exported got;
-    struct sl_record_added told;
+    struct sl_testimony_exported got;
+    struct sl_testimony_added told;
     struct world w;
 
     begin(&w);
     write_text(&w, "told.txt", "آمدند.\nرفتند.");
     const char *const files[] = { world_path(&w, "told.txt") };
     CHECK_EQ(tell(&w, "on-set", files, 1, &told), SL_OK);
-    struct sl_record_sorted as = sorted_as("An office was searched.", "self", "court");
+    struct sl_review as = sorted_as("An office was searched.", "self", "court");
     as.act = "";
-    as.who = "Setareh\xe2\x80\xae\xe2\x80\xac";
+    as.people = "Setareh\xe2\x80\xae\xe2\x80\xac";
     CHECK_EQ(sort(&w, told.id, as), SL_OK);
     CHECK_EQ(hand_out(&w, told.id, true, "out", &got), SL_OK);
     CHECK(has_words(&w, "out/index.html", "Summary by the person who reviewed"));
@@ -520,7 +519,7 @@ static void plant(struct world *w, const struct sl_testimony_field *words, size_
                   const char *text)
 {
     struct sl *sl = world_start(w, NULL);
-    const struct sl_home_at at = world_at(w, "on-set");
+    const struct sl_key_location at = world_at(w, "on-set");
     struct sl_production o = { 0 };
 
     CHECK_EQ(sl_production_open(sl, &at, &o, &w->err), SL_OK);
@@ -533,7 +532,7 @@ static void plant(struct world *w, const struct sl_testimony_field *words, size_
 
 static void a_seized_kit__cannot_have_a_text_shown(void)
 {
-    struct sl_record_added told;
+    struct sl_testimony_added told;
     struct heard h;
     struct world w;
 

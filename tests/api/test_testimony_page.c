@@ -2,7 +2,7 @@
  *
  * The page by which somebody tells what happened: it seals for the locker that was meant.
  */
-#include <safelight/page.h>
+#include <safelight.h>
 
 #include "fake/world.h"
 #include "signing/browser_pages.h"
@@ -25,14 +25,14 @@ static sl_rc note_locker(void *who, const struct sl_locker_line *line, struct sl
 }
 
 static sl_rc make(struct world *w, const char *locker, const char *out,
-                  struct sl_tell_page_made *ret)
+                  struct sl_testimony_page_made *ret)
 {
     struct sl *sl = world_start(w, NULL);
-    const struct sl_tell_page job = { .at = world_at(w, "abroad"),
-                                      .locker = locker,
-                                      .out = out != NULL ? world_path(w, out) : NULL };
+    const struct sl_testimony_page job = { .at = world_at(w, "abroad"),
+                                           .locker = locker,
+                                           .out = out != NULL ? world_path(w, out) : NULL };
 
-    return world_finish(w, sl, sl_make_tell_page(sl, &job, ret, &w->err));
+    return world_finish(w, sl, sl_make_testimony_page(sl, &job, ret, &w->err));
 }
 
 /* How often `word` stands in a file. */
@@ -54,7 +54,7 @@ static unsigned stands_in(const struct world *w, const char *file, const char *w
 
 static void tell_page__has_the_recipient_of_the_locker_that_was_named(void)
 {
-    struct sl_tell_page_made made;
+    struct sl_testimony_page_made made;
     struct lockers l = { 0 };
     struct world w;
 
@@ -64,7 +64,7 @@ static void tell_page__has_the_recipient_of_the_locker_that_was_named(void)
     }
     world_new(&w, 3, 2);
     struct sl *sl = world_start(&w, NULL);
-    const struct sl_home_at at = world_at(&w, "abroad");
+    const struct sl_key_location at = world_at(&w, "abroad");
     CHECK_EQ(world_finish(&w, sl, sl_locker_list(sl, &at, note_locker, &l, &w.err)), SL_OK);
     CHECK(l.count >= 2);
     for (unsigned i = 0; i < l.count; i++) {
@@ -80,7 +80,7 @@ static void tell_page__has_the_recipient_of_the_locker_that_was_named(void)
 
 static void tell_page__is_written_for_no_locker_but_one(void)
 {
-    struct sl_tell_page_made made;
+    struct sl_testimony_page_made made;
     struct world w;
 
     world_new(&w, 3, 2);

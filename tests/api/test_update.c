@@ -3,9 +3,7 @@
  * A write-only machine updates a disk that was away, and knows what each disk holds, whatever goes
  * wrong on the way. Keeper 1 is the disk that was away.
  */
-#include <safelight/plugged.h>
-#include <safelight/repair.h>
-#include <safelight/rotation.h>
+#include <safelight.h>
 
 #include <glob.h>
 #include <limits.h>
@@ -33,7 +31,7 @@ static sl_rc run_send(const struct sl_os *system, bool dry_run)
     struct sl_sent sent;
 
     rotation = (struct sl_rotation){ 0 };
-    return sl == NULL ? w.rc : world_finish(&w, sl, sl_send_as(sl, &job, &sent, &w.err));
+    return sl == NULL ? w.rc : world_finish(&w, sl, sl_send_waiting_data(sl, &job, &sent, &w.err));
 }
 
 static void offload_without_first(const char *roll)
@@ -108,7 +106,7 @@ static void send__rebuilds_from_any_k_holders_once_they_are_connected(void)
     w.threads = true;
     world_hide(&w, 1, true);
     CHECK_EQ(run_send(NULL, false), SL_OK);
-    CHECK(updated.count == 0 && rotation.disks[0].lacks == 1 && rotation.at_risk.count == 1);
+    CHECK(updated.count == 0 && rotation.disks[0].missing == 1 && rotation.at_risk.count == 1);
     CHECK(rotation.disks[1].verified == 1 && rotation.disks[1].verified_at == 0);
     world_hide(&w, 1, false);
     world_hide(&w, 2, true);
@@ -134,7 +132,7 @@ static void rotten_source__is_named_and_never_copied(void)
     world_hide(&w, 3, true);
     CHECK_EQ(run_send(NULL, false), SL_E_BROKEN);
     CHECK(world_said(&w, "'k2'") && harm_files(SHARDS(1), NONE) == 0);
-    CHECK(rotation.disks[0].lacks == 1 && rotation.disks[1].verified == 0);
+    CHECK(rotation.disks[0].missing == 1 && rotation.disks[1].verified == 0);
     world_hide(&w, 3, false);
     check_update_finishes();
     world_end(&w);
@@ -182,7 +180,7 @@ static void full_target__is_an_error_but_a_full_key_folder_is_not(void)
     begin(3, 1, false);
     os.full[0] = "/keepers/1/";
     CHECK_EQ(run_send(&os.fault.os, false), SL_E_SYSTEM);
-    CHECK(world_said(&w, "'k1'") && rotation.disks[0].lacks == 1);
+    CHECK(world_said(&w, "'k1'") && rotation.disks[0].missing == 1);
     os.full[0] = NULL;
     os.fault.os.space = report_first_disk_as_full;
     CHECK_EQ(run_send(&os.fault.os, false), SL_E_SYSTEM);
@@ -190,7 +188,7 @@ static void full_target__is_an_error_but_a_full_key_folder_is_not(void)
     (void)world_os_start(&os);
     os.full[0] = "/on-set/";
     CHECK_EQ(run_send(&os.fault.os, false), SL_OK);
-    CHECK(world_said(&w, "cannot remember") && rotation.disks[0].lacks == 0);
+    CHECK(world_said(&w, "cannot remember") && rotation.disks[0].missing == 0);
     check_update_finishes();
     world_end(&w);
 }
@@ -237,7 +235,7 @@ static void report__opens_no_list_and_notices_a_deleted_roll(void)
     CHECK(costly_opens > 0 && rotation.fill == 4);
     world_hide(&w, 3, true);
     CHECK_EQ(run_send(NULL, true), SL_OK);
-    CHECK(rotation.disks[2].lacks == 1 && rotation.at_risk.count == 1);
+    CHECK(rotation.disks[2].missing == 1 && rotation.at_risk.count == 1);
     world_end(&w);
 }
 
@@ -302,7 +300,7 @@ static void update__lets_a_backup_run_and_keeps_its_record(void)
     begin(3, 1, false);
     os.opening = interrupt_first_shard;
     CHECK_EQ(run_send(&os.fault.os, false), SL_OK);
-    CHECK(rotation.disks[0].verified == 1 && rotation.disks[0].lacks == 1);
+    CHECK(rotation.disks[0].verified == 1 && rotation.disks[0].missing == 1);
     CHECK_EQ(rotation.disks[1].verified, 2);
     world_end(&w);
 }
@@ -311,7 +309,7 @@ static void check_report_is_true_and_update_resumes(void)
 {
     CHECK_EQ(run_send(NULL, true), SL_OK);
     CHECK_EQ(rotation.rolls, 1);
-    if (rotation.disks[0].lacks == 0)
+    if (rotation.disks[0].missing == 0)
         check_restores();
     const size_t lacking = harm_files(SHARDS(2), NONE) - harm_files(SHARDS(1), NONE);
     check_update_finishes();
@@ -395,7 +393,7 @@ static void begin_without_offload(unsigned keepers, unsigned need)
 static void follow_advice(void)
 {
     static struct sl_filled filled;
-    const struct sl_home_at at = world_at(&w, "abroad");
+    const struct sl_key_location at = world_at(&w, "abroad");
 
     for (unsigned k = 0; k < w.keepers; k++) {
         if ((rotation.fill >> k & 1) == 0)
@@ -403,11 +401,11 @@ static void follow_advice(void)
         struct sl *sl = world_start(&w, NULL);
         const char *name = rotation.disks[k].name;
         const struct sl_keeper_fill fill_job = { .at = at, .alias = name, .quick = true };
-        CHECK_EQ(world_finish(&w, sl, sl_keeper_fill_one(sl, &fill_job, &filled, &w.err)), SL_OK);
+        CHECK_EQ(world_finish(&w, sl, sl_keeper_fill(sl, &fill_job, &filled, &w.err)), SL_OK);
     }
     CHECK_EQ(run_send(NULL, true), SL_OK);
     CHECK((rotation.update | rotation.fill | rotation.blocked) == 0 && !rotation.incomplete);
-    CHECK_EQ(rotation.disks[0].lacks, 0);
+    CHECK_EQ(rotation.disks[0].missing, 0);
 }
 
 static void check_first_disk_lacks_nothing(void)
@@ -417,7 +415,7 @@ static void check_first_disk_lacks_nothing(void)
     CHECK(harm_files(ENTRIES(1), NONE) >= harm_files(ENTRIES(2), NONE));
     CHECK_EQ(harm_files(ENTRIES(3), NONE), harm_files(ENTRIES(2), NONE));
     (void)world_status(&w, NULL, &status);
-    CHECK(status.keepers[0].lacks_shards == 0 && status.keepers[0].lacks_slips == 0);
+    CHECK(status.keepers[0].missing_shards == 0 && status.keepers[0].missing_entries == 0);
 }
 
 static void check_stopped_roll_is_copied(void)
@@ -426,11 +424,11 @@ static void check_stopped_roll_is_copied(void)
     if (harm_files(ENTRIES(1), NONE) < harm_files(ENTRIES(2), NONE))
         CHECK(rotation.disks[0].cards.behind > 0 && (rotation.update & 1) != 0);
     CHECK_EQ(run_send(NULL, false), SL_OK);
-    CHECK_EQ(rotation.disks[0].lacks, 0);
+    CHECK_EQ(rotation.disks[0].missing, 0);
     const size_t first = harm_files(ENTRIES(1), NONE), second = harm_files(ENTRIES(2), NONE);
     /* A finished roll's update may bring a last entry that the kill kept from the other disks. */
     CHECK(first == second || (first > second && rotation.cards == 1 &&
-                              rotation.disks[1].lacks + rotation.disks[1].unknown > 0));
+                              rotation.disks[1].missing + rotation.disks[1].unknown > 0));
 }
 
 static void check_offload_resumes(void)
@@ -439,13 +437,13 @@ static void check_offload_resumes(void)
     offload_without_first("A001");
     CHECK(strstr(w.heard, "starts again") == NULL);
     CHECK_EQ(run_send(NULL, false), SL_OK);
-    CHECK(rotation.cards == 1 && rotation.disks[0].lacks == 0);
+    CHECK(rotation.cards == 1 && rotation.disks[0].missing == 0);
     check_restores();
 }
 
 static void forget_offload(void)
 {
-    const struct sl_home_at at = world_on_set(&w);
+    const struct sl_key_location at = world_on_set(&w);
     struct sl *sl = world_start(&w, NULL);
     unsigned dropped = 0;
     const struct sl_offload_forget forget = { .at = at, .roll = "A001" };
@@ -508,7 +506,7 @@ static void replaced_roll__is_copied_by_a_kit_or_else_by_a_member(void)
 
     (void)harm_files(SUPPLEMENTS, REMOVE);
     CHECK_EQ(run_send(NULL, false), SL_OK);
-    CHECK(rotation.fill == 1 && rotation.disks[0].lacks == 1);
+    CHECK(rotation.fill == 1 && rotation.disks[0].missing == 1);
     follow_advice();
     check_first_disk_lacks_nothing();
     world_end(&w);

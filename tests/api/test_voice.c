@@ -12,14 +12,16 @@
 #define THE_FILM    ((struct sl_view){ (const uint8_t *)"The film.\n", 10 })
 #define THE_FILM_ID "563d776d828edb6a" /* of its SHA-256 */
 
-static sl_rc voice(struct team *c, const char *who, struct sl_voice_got *ret)
+static sl_rc voice(struct team *c, const char *who, struct sl_signers_result *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
     char out[FOLDER_TEXT + 64];
 
     (void)snprintf(out, sizeof out, "%s/voice-%s", c->w.dir, who);
-    struct sl_voice_get job = { .at = world_at(&c->w, who), .out = out };
-    return sl == NULL ? c->w.rc : world_finish(&c->w, sl, sl_voice_fetch(sl, &job, ret, &c->w.err));
+    struct sl_signers_job job = { .at = world_at(&c->w, who), .out = out };
+    return sl == NULL
+               ? c->w.rc
+               : world_finish(&c->w, sl, sl_signers_export_or_import(sl, &job, ret, &c->w.err));
 }
 
 static int long_ago(void *self, struct timespec *ret)
@@ -67,7 +69,7 @@ static struct sl_signers_file announced(struct team *c)
 /* VOICE-4: the thief names keys of their own; and wants fewer than speak for all. */
 static void seized_maker__makes_no_voice_of_strange_keys(void)
 {
-    struct sl_voice_got got = { 0 };
+    struct sl_signers_result got = { 0 };
     struct sl_sign_key thief = { 0 };
     struct team c;
 
@@ -92,7 +94,7 @@ static void seized_maker__makes_no_voice_of_strange_keys(void)
 /* VOICE-4: a second voice that leaves somebody out silences nobody who saw the first. */
 static void seized_maker__changes_no_voice_that_was_seen(void)
 {
-    struct sl_voice_got first = { 0 }, got = { 0 };
+    struct sl_signers_result first = { 0 }, got = { 0 };
     struct team c;
 
     team_whole(&c, 2, 3);
@@ -111,7 +113,7 @@ static void seized_maker__changes_no_voice_that_was_seen(void)
 /* VOICE-12: what a member writes is no voice until enough of its own keys have signed it. */
 static void member__makes_no_voice_alone(void)
 {
-    struct sl_voice_got got = { 0 };
+    struct sl_signers_result got = { 0 };
     struct team c;
 
     team_whole(&c, 2, 3);
@@ -173,7 +175,7 @@ static void member__hides_no_text_of_another(void)
     const struct sl_text_body other = { .purpose = SL_TEXT_LETTER,
                                         .text = { (const uint8_t *)"x\n", 2 } };
     const struct sl_text_body film = { .purpose = SL_TEXT_LETTER, .text = THE_FILM };
-    struct sl_voice_got voiced = { 0 };
+    struct sl_signers_result voiced = { 0 };
     unsigned count = 0;
     struct team c;
 
@@ -183,11 +185,11 @@ static void member__hides_no_text_of_another(void)
     write_text(&c, &film);
     write_text(&c, &other);
     struct sl *sl = world_start(&c.w, NULL);
-    struct sl_home_at at = world_at(&c.w, "t1");
-    const struct sl_asked_job listing = {
-        .at = at, .subject = no_request, .text = keep_text, .who = &count
+    struct sl_key_location at = world_at(&c.w, "t1");
+    const struct sl_request_listing listing = {
+        .at = at, .subject = no_request, .text = keep_text, .ctx = &count
     };
-    CHECK_EQ(world_finish(&c.w, sl, sl_asked(sl, &listing, &c.w.err)), SL_OK);
+    CHECK_EQ(world_finish(&c.w, sl, sl_list_requests(sl, &listing, &c.w.err)), SL_OK);
     CHECK_EQ(count, 1);
     CHECK_EQ(sign(&c), SL_OK);
     team_end(&c);
@@ -293,7 +295,7 @@ static void no__is_not_told_from_a_yes_by_who_lacks_the_text(void)
 {
     const struct sl_text_body film = { .purpose = SL_TEXT_LETTER, .text = THE_FILM };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_voice_got voiced = { 0 };
+    struct sl_signers_result voiced = { 0 };
     struct inside in;
     struct team c;
     unsigned count = 0;

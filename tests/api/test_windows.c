@@ -2,7 +2,7 @@
  *
  * The verdict, names and open files on the simulated Windows of fake/windows.h.
  */
-#include <safelight/split.h>
+#include <safelight.h>
 
 #include "api/guided_offload_fixture.h"
 #include "base/verdict_line.h"
@@ -34,9 +34,9 @@ static void offload_on_linux(const char *roll)
     desk_system(true);
 }
 
-static sl_rc report(const char *roll, struct sl_report_got *got)
+static sl_rc report(const char *roll, struct sl_report_files *got)
 {
-    const struct sl_report_get job = {
+    const struct sl_report_output job = {
         .at = world_at(&desk.w, "abroad"), .kind = "csv", .out = "/back", .one_thread = true
     };
 
@@ -53,7 +53,7 @@ static void plain_offload__is_not_proved_and_unplugging_sends_nothing_again(void
     desk_reset();
     CHECK(plain_offload("A001") == SL_E_UNSAFE && desk_has_reason("no-proof"));
     sl_verdict_line_add_card(&line, "A001", desk.v.safe);
-    sl_verdict_line_add_conditions(&line, desk.v.said_disks, &desk.unplugged);
+    sl_verdict_line_add_conditions(&line, desk.v.declared_disks, &desk.unplugged);
     CHECK(strcmp(sl_verdict_line_build_text(&line, false).text,
                  "copied, not proved: do not format: A001") == 0);
     CHECK(desk_check("A001", false, false) == SL_E_UNSAFE && desk_has_reason("reading"));
@@ -89,7 +89,7 @@ static void plain_offload_to_too_few__is_not_called_copied(void)
 /* SAFE-25 */
 static void roll_that_linux_proved__is_not_called_safe(void)
 {
-    static struct sl_report_got got;
+    static struct sl_report_files got;
 
     desk_reset();
     offload_on_linux("A001");
@@ -97,7 +97,7 @@ static void roll_that_linux_proved__is_not_called_safe(void)
     CHECK(desk_check("A001", true, true) == SL_E_UNSAFE && desk_has_reason("no-proof"));
     (void)report("camera/A001", &got);
     CHECK(got.count == 1 && !got.verdict.safe);
-    CHECK(desk_check("A001", true, false) == SL_E_UNSAFE && desk.v.proved == 0);
+    CHECK(desk_check("A001", true, false) == SL_E_UNSAFE && desk.v.verified == 0);
 }
 
 /* SAFE-27 */
@@ -116,7 +116,7 @@ static void keeper_on_the_disk_of_the_home__is_warned_of(void)
     memcpy(desk.m.disks[1].device, desk.m.disks[HOME].device, sizeof desk.m.disks[1].device);
     desk.user.built_in = 1u << 1;
     (void)desk_offload("A001");
-    CHECK(world_said(&desk.w, "do not unplug the disk of keeper 'k2'") && desk.v.proved == 3);
+    CHECK(world_said(&desk.w, "do not unplug the disk of keeper 'k2'") && desk.v.verified == 3);
 }
 
 static void add_drive_letters(void)
@@ -197,18 +197,18 @@ static void repair_new_keeper_and_new_locker__work_and_say_what_is_unproved(void
     desk_reset();
     offload_on_linux("A001");
     desk_flip(desk_object(0, SL_SHARD_BYTES), 9000);
-    const struct sl_home_at at = world_at(&desk.w, "abroad");
+    const struct sl_key_location at = world_at(&desk.w, "abroad");
     const struct sl_repair repair = { .at = at, .one_thread = true };
     CHECK(RUN(sl_repair_run, &repair, &repaired) == SL_OK || world_said(&desk.w, "repaired"));
     CHECK(repaired.keepers[0].rebuilt_shards == 1 && repaired.keepers[0].cached);
     const struct sl_keeper_add add = { .at = at, .keeper = "k5=/back" };
-    CHECK_EQ(RUN(sl_set_add_keeper, &add, &filled, &(struct sl_absent_disks){ 0 }), SL_OK);
+    CHECK_EQ(RUN(sl_keeper_add, &add, &filled, &(struct sl_absent_disks){ 0 }), SL_OK);
     CHECK(filled.weak > 0 && world_said(&desk.w, "is not proved"));
     const struct sl_locker_new locker = { .at = at, .name = "interviews" };
     CHECK_EQ(RUN(sl_new_locker, &locker, &made), SL_OK);
     CHECK(made.ready && world_said(&desk.w, "from its cache"));
     machine_boot(&desk.m, true);
-    CHECK(desk_check("A001", false, false) == SL_OK && desk.v.proved == 5);
+    CHECK(desk_check("A001", false, false) == SL_OK && desk.v.verified == 5);
 }
 
 /* ---- names ---- */
@@ -262,7 +262,7 @@ static void names_that_windows_cannot_hold__are_changed_and_no_file_is_lost(void
 static void rolls_with_such_names__get_their_own_folders_and_reports(void)
 {
     static const char *const rolls[] = { "A001", "a001", "day:1", "aux" };
-    static struct sl_report_got got;
+    static struct sl_report_files got;
 
     desk_reset();
     for (size_t i = 0; i < 4; i++) {
@@ -288,7 +288,7 @@ static bool is_refused(sl_rc rc, const char *kind)
 
 static void typed_names_and_cloud_folders__are_refused_before_writing(void)
 {
-    static struct sl_report_got got;
+    static struct sl_report_files got;
     struct sl_split_done done;
 
     desk_reset();
@@ -299,18 +299,20 @@ static void typed_names_and_cloud_folders__are_refused_before_writing(void)
         is_refused(world_restore(&desk.w, &desk.m.os, "camera", "back/a.", NULL), "windows-name"));
     windows.synced = &desk.m.disks[BACK];
     CHECK(is_refused(world_restore(&desk.w, &desk.m.os, "camera", "back/a", NULL), "cloud-folder"));
-    CHECK(is_refused(world_home(&desk.w, &desk.m.os, SL_HOME_ABROAD, "back/a/b"), "cloud-folder"));
+    CHECK(is_refused(world_home(&desk.w, &desk.m.os, SL_KEY_FOLDER_ABROAD, "back/a/b"),
+                     "cloud-folder"));
     CHECK(is_refused(report("camera/A001", &got), "cloud-folder"));
     const struct sl_split split = { world_at(&desk.w, "abroad"), "camera/A001/b", 100, 1,
                                     .out = "/back/b" };
     CHECK(is_refused(RUN(sl_split_piece, &split, &done), "cloud-folder"));
-    const struct sl_unseal decrypt = { .from.fd = -1, .in = "/card/b", .out = "/back/b" };
-    CHECK(is_refused(RUN(sl_unseal_file, &decrypt), "cloud-folder"));
+    const struct sl_decrypt decrypt = { .from.fd = -1, .in = "/card/b", .out = "/back/b" };
+    CHECK(is_refused(RUN(sl_decrypt_file, &decrypt), "cloud-folder"));
 }
 
 /* ---- open files ---- */
 
-static sl_rc open_scratch_files(struct sl *with, const struct sl_home_at *at, struct sl_err *err)
+static sl_rc open_scratch_files(struct sl *with, const struct sl_key_location *at,
+                                struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) open = { 0 };
     SL_AUTO_FD one = { &desk.m.os, -1 }, two = one;
@@ -323,7 +325,7 @@ static sl_rc open_scratch_files(struct sl *with, const struct sl_home_at *at, st
 static void two_scratch_files__can_be_open_at_once(void)
 {
     desk_reset();
-    const struct sl_home_at at = world_at(&desk.w, "abroad");
+    const struct sl_key_location at = world_at(&desk.w, "abroad");
     CHECK_EQ(RUN(open_scratch_files, &at), SL_OK);
 }
 
@@ -335,8 +337,8 @@ static void duplicate_of_a_keeper__can_be_left_out(void)
     add_drive_letters();
     disk_copy(&desk.m.disks[BACK], &desk.m.disks[0]);
     desk.m.disks[BACK].path = "/media/G";
-    const struct sl_home_at at = world_at(&desk.w, "abroad");
-    CHECK(RUN(sl_keeper_choose_one, &at, "k1", PATHS[0], &others) == SL_OK && others == 1);
+    const struct sl_key_location at = world_at(&desk.w, "abroad");
+    CHECK(RUN(sl_keeper_choose_disk, &at, "k1", PATHS[0], &others) == SL_OK && others == 1);
 }
 
 static void no_command_above__was_blocked_by_its_own_open_files(void)

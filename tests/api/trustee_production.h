@@ -58,7 +58,7 @@ static inline sl_rc team_person(struct team *c, const struct sl_os *os, const ch
     struct sl_contact_shown shown;
 
     return sl == NULL ? c->w.rc
-                      : world_finish(&c->w, sl, sl_contact_make(sl, &job, &shown, &c->w.err));
+                      : world_finish(&c->w, sl, sl_contact_make_file(sl, &job, &shown, &c->w.err));
 }
 
 /* `done` may be NULL. */
@@ -91,7 +91,7 @@ static inline sl_rc team_found_as(struct team *c, const struct sl_os *os, struct
                            .quorum = c->need,
                            .grants = grants,
                            .grant_count = 1,
-                           .one_trustee_opens = true,
+                           .one_trustee_unlocks = true,
                            .one_arrest_blocks = true };
     job.at.production = "film";
     return world_finish(&c->w, sl, sl_init_production(sl, &job, done, &c->w.err));
@@ -115,8 +115,8 @@ static inline sl_rc team_accept_as(struct team *c, const struct sl_os *os, const
 
     return sl == NULL ? c->w.rc
                       : world_finish(&c->w, sl,
-                                     sl_accept_by_mail(sl, &job, NULL, ret != NULL ? ret : &unread,
-                                                       &c->w.err));
+                                     sl_accept_invitation(sl, &job, NULL,
+                                                          ret != NULL ? ret : &unread, &c->w.err));
 }
 
 static inline sl_rc team_accept(struct team *c, const struct sl_os *os, const char *who)
@@ -137,16 +137,15 @@ static inline sl_rc team_kit(struct team *c, const struct sl_os *os, bool before
                                .before_acceptance = before };
     struct sl_kit_made made;
 
-    return sl == NULL ? c->w.rc
-                      : world_finish(&c->w, sl, sl_kit_make_one(sl, &job, &made, &c->w.err));
+    return sl == NULL ? c->w.rc : world_finish(&c->w, sl, sl_kit_make(sl, &job, &made, &c->w.err));
 }
 
 static inline sl_rc team_open_as(struct team *c, const struct sl_os *os, const char *who,
-                                 const struct sl_open *as, struct sl_opening *ret)
+                                 const struct sl_unlock *as, struct sl_unlock_result *ret)
 {
-    static struct sl_opening unread;
+    static struct sl_unlock_result unread;
     struct sl *sl = world_start(&c->w, os);
-    struct sl_open job = *as;
+    struct sl_unlock job = *as;
 
     if (sl == NULL)
         return c->w.rc;
@@ -155,7 +154,7 @@ static inline sl_rc team_open_as(struct team *c, const struct sl_os *os, const c
     job.at = world_at(&c->w, who);
     if (job.locker == NULL)
         job.locker = "camera";
-    sl_rc rc = world_finish(&c->w, sl, sl_open_locker(sl, &job, ret, &c->w.err));
+    sl_rc rc = world_finish(&c->w, sl, sl_unlock_locker(sl, &job, ret, &c->w.err));
     if (ret->request[0] != '\0')
         (void)snprintf(c->request, sizeof c->request, "%.32s", ret->request);
     return rc;
@@ -163,10 +162,10 @@ static inline sl_rc team_open_as(struct team *c, const struct sl_os *os, const c
 
 /* Ask for `camera` (with a reason), or collect. */
 static inline sl_rc team_open(struct team *c, const struct sl_os *os, const char *reason,
-                              struct sl_opening *ret)
+                              struct sl_unlock_result *ret)
 {
     return team_open_as(c, os, TEAM_EDITOR,
-                        &(struct sl_open){ .reason = reason, .expires_days = 30 }, ret);
+                        &(struct sl_unlock){ .reason = reason, .expires_days = 30 }, ret);
 }
 
 static inline sl_rc team_answer_as(struct team *c, const struct sl_os *os, const char *who,
@@ -189,7 +188,7 @@ static inline sl_rc team_answer(struct team *c, const struct sl_os *os, const ch
 static inline sl_rc team_verify(struct team *c, const struct sl_os *os, const char *who)
 {
     struct sl *sl = world_start(&c->w, os);
-    struct sl_home_at at = world_at(&c->w, who);
+    struct sl_key_location at = world_at(&c->w, who);
     struct sl_accepted ret;
 
     return sl == NULL ? c->w.rc

@@ -42,11 +42,11 @@ static void check__is_safe_once_all_have_proved(void)
 
     packs_new(&p, SL_VERDICT_ALL);
     CHECK_EQ(check(&p, &c), SL_OK);
-    CHECK(c.verdict.safe && c.said && c.whole && !c.readable);
+    CHECK(c.verdict.safe && c.has_findings && c.whole && !c.readable);
     CHECK_EQ(c.verdict.may_be_lost, KEEPER_SLOTS - NEED);
     for (unsigned i = 0; i < KEEPER_SLOTS; i++) {
-        CHECK(c.keepers[i].proved);
-        CHECK_EQ(c.keepers[i].proved_shards, PACKS);
+        CHECK(c.keepers[i].verified);
+        CHECK_EQ(c.keepers[i].verified_shards, PACKS);
     }
     packs_end(&p);
 }
@@ -61,10 +61,10 @@ static void check__tells_who_lies_from_who_lacks(void)
     lose(&p, 2, 1);
     CHECK_EQ(check(&p, &c), SL_E_UNSAFE);
     CHECK_EQ(c.keepers[0].lied_shards, 1);
-    CHECK_EQ(c.keepers[0].lacks_shards, 0);
-    CHECK_EQ(c.keepers[2].lacks_shards, 1);
+    CHECK_EQ(c.keepers[0].missing_shards, 0);
+    CHECK_EQ(c.keepers[2].missing_shards, 1);
     CHECK_EQ(c.keepers[2].lied_shards, 0);
-    CHECK(!c.keepers[0].proved && c.keepers[1].proved && !c.keepers[2].proved);
+    CHECK(!c.keepers[0].verified && c.keepers[1].verified && !c.keepers[2].verified);
     CHECK_EQ(c.unbuilt, 0);
     packs_end(&p);
 }
@@ -99,7 +99,7 @@ static void check__is_never_safe_without_the_offloading_machines_word(void)
         writer_lose(&p.writer, p.writer.maker, 2, 7);         /* the verdict itself */
         packs_read(&p);
         CHECK_EQ(check(&p, &c), SL_E_UNSAFE);
-        CHECK(!c.said && !c.verdict.safe);
+        CHECK(!c.has_findings && !c.verdict.safe);
         packs_end(&p);
     }
 }

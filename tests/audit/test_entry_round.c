@@ -100,9 +100,9 @@ static void check__finds_damage_in_entries_of_any_kind(void)
     writer_lose(&w.p.writer, w.session, 2, 1u << 2);
     CHECK_EQ(check(&w, &found), SL_E_UNSAFE);
     CHECK_EQ(found.weak, 2);
-    CHECK(found.keepers[0].lied_slips == 1 && found.keepers[0].lacks_slips == 0);
-    CHECK(found.keepers[1].lied_slips == 0 && found.keepers[1].lacks_slips == 0);
-    CHECK(found.keepers[2].lied_slips == 0 && found.keepers[2].lacks_slips == 1);
+    CHECK(found.keepers[0].lied_entries == 1 && found.keepers[0].missing_entries == 0);
+    CHECK(found.keepers[1].lied_entries == 0 && found.keepers[1].missing_entries == 0);
+    CHECK(found.keepers[2].lied_entries == 0 && found.keepers[2].missing_entries == 1);
     rot(&w, 1, 1);
     rot(&w, 1, 2);
     CHECK_EQ(check(&w, &found), SL_E_BROKEN);
@@ -125,7 +125,7 @@ static void check__does_not_call_an_unplugged_disk_damage(void)
     CHECK_EQ(rename(w.p.writer.vault->keepers[2].url, away), 0);
     packs_read(&w.p);
     CHECK_EQ(check(&w, &found), SL_OK);
-    CHECK(found.keepers[2].away && found.lost == 0 && found.keepers[2].lacks_slips == 0);
+    CHECK(found.keepers[2].unreachable && found.lost == 0 && found.keepers[2].missing_entries == 0);
     end(&w);
 }
 
@@ -142,7 +142,7 @@ static void check__blames_no_keeper_for_bodies_that_differ(void)
     CHECK_EQ(check(&w, &found), SL_E_BROKEN);
     CHECK_EQ(found.disputed, 1);
     for (unsigned i = 0; i < KEEPER_SLOTS; i++)
-        CHECK_EQ(found.keepers[i].lied_slips, 0);
+        CHECK_EQ(found.keepers[i].lied_entries, 0);
     end(&w);
 }
 
@@ -170,7 +170,7 @@ static void repair__puts_back_a_rotten_statement_and_an_entry_of_unknown_kind(vo
     rot(&w, 1, 2);
     packs_read(&w.p);
     CHECK_EQ(check(&w, &found), SL_E_UNSAFE);
-    CHECK(found.weak == 1 && found.keepers[0].lied_slips + found.keepers[1].lied_slips == 0);
+    CHECK(found.weak == 1 && found.keepers[0].lied_entries + found.keepers[1].lied_entries == 0);
     end(&w);
 }
 
@@ -189,7 +189,7 @@ static void repair_and_fill__copy_no_entry_whose_bodies_differ(void)
     CHECK(done.disputed_entries == 1 && done.written_bytes == 0);
     const struct sl_audit_args in = packs_in(&w.p);
     CHECK_EQ(sl_audit_fill_keeper(&in, 2, false, &filled, NULL), SL_E_BROKEN);
-    CHECK(filled.disputed_slips == 1 && filled.slips == 0);
+    CHECK(filled.disputed_entries == 1 && filled.entries == 0);
     (void)snprintf(away, sizeof away, "%s", folder_path(w.p.writer.dir, "away"));
     CHECK_EQ(rename(w.p.writer.vault->keepers[1].url, away), 0);
     repair(&w, &done);

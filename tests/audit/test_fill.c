@@ -85,17 +85,17 @@ static void fill__makes_the_very_shards_and_sends_nothing_twice(void)
     begin(&p);
     CHECK_EQ(fill(&p, true, &f), SL_OK);
     CHECK_EQ(f.shards, PACKS);
-    CHECK_EQ(f.slips, ENTRIES);
+    CHECK_EQ(f.entries, ENTRIES);
     CHECK(access(packs_path(&p, ADDED, 0, ADDED), F_OK) != 0);
     CHECK_EQ(fill(&p, false, &f), SL_OK);
     CHECK_EQ(f.shards, PACKS);
-    CHECK_EQ(f.slips, ENTRIES);
+    CHECK_EQ(f.entries, ENTRIES);
     CHECK(has_all(&p));
     packs_read(&p);
     CHECK_EQ(fill(&p, false, &f), SL_OK);
-    CHECK_EQ(f.shards + f.slips, 0);
+    CHECK_EQ(f.shards + f.entries, 0);
     CHECK_EQ(f.had_shards, PACKS);
-    CHECK_EQ(f.had_slips, ENTRIES);
+    CHECK_EQ(f.had_entries, ENTRIES);
     packs_end(&p);
 }
 
@@ -114,10 +114,10 @@ static void fill__gives_nothing_twice_to_who_could_not_be_asked(void)
     packs_read(&p);
     CHECK_EQ(rename(away, url), 0);
     CHECK_EQ(fill(&p, false, &f), SL_E_RETRY);
-    CHECK_EQ(f.slips, 0);
+    CHECK_EQ(f.entries, 0);
     packs_read(&p);
     CHECK_EQ(fill(&p, false, &f), SL_OK);
-    CHECK_EQ(f.had_slips, ENTRIES);
+    CHECK_EQ(f.had_entries, ENTRIES);
     packs_end(&p);
 }
 
@@ -136,8 +136,8 @@ static void fill__gives_nothing_twice_after_one_bad_reading(void)
     p.os.fault.at = 1;
     CHECK_EQ(fill(&p, false, &f), SL_OK);
     CHECK(os_fault_hit(&p.os.fault));
-    CHECK_EQ(f.slips, 0);
-    CHECK_EQ(f.had_slips, ENTRIES);
+    CHECK_EQ(f.entries, 0);
+    CHECK_EQ(f.had_entries, ENTRIES);
     packs_end(&p);
 }
 
@@ -152,7 +152,7 @@ static void fill__says_what_it_cannot_rebuild_and_gives_the_rest(void)
     CHECK_EQ(fill(&p, false, &f), SL_E_BROKEN);
     CHECK_EQ(f.unbuilt, 1);
     CHECK_EQ(f.shards, PACKS - 1);
-    CHECK_EQ(f.slips, ENTRIES);
+    CHECK_EQ(f.entries, ENTRIES);
     packs_end(&p);
 }
 
@@ -218,7 +218,7 @@ static void fill__killed_at_any_call_goes_on(void)
         CHECK_EQ(p.journal->keepers[ADDED].lied, 0);
         CHECK_EQ(fill(&p, false, &f), SL_OK);
         CHECK_EQ(f.shards + f.had_shards, PACKS);
-        CHECK_EQ(f.slips + f.had_slips, ENTRIES);
+        CHECK_EQ(f.entries + f.had_entries, ENTRIES);
         CHECK(has_all(&p));
         CHECK_EQ(half_written(&p), 0);
         if (check_failures > 0)

@@ -136,10 +136,10 @@ static void declarations__are_repeated(void)
 {
     packs_new(&p, SL_VERDICT_ALL);
     p.os.fault.os.disk_names = own_disk;
-    CHECK(check() == SL_OK && checked.verdict.said_disks == 0 && !has_remark("--deleted"));
+    CHECK(check() == SL_OK && checked.verdict.declared_disks == 0 && !has_remark("--deleted"));
     qualify(p.writer.maker, SL_QUALIFIED_CARD | SL_QUALIFIED_DELETED, 1, WRITER_ALL);
     judge(p.writer.maker, SL_VERDICT_ALL);
-    CHECK(check() == SL_OK && checked.verdict.said_disks > 0);
+    CHECK(check() == SL_OK && checked.verdict.declared_disks > 0);
     CHECK(has_remark("--deleted") && has_remark("on the card's own disk (1)"));
     packs_end(&p);
 }
@@ -154,7 +154,7 @@ static void guided_offload__counts_only_with_its_qualification_and_until_it_is_s
     CHECK_EQ(check(), SL_E_UNSAFE);
     qualify(p.writer.maker, guided, 0, WRITER_ALL);
     judge(p.writer.maker, seen);
-    CHECK(check() == SL_OK && checked.unplugged.card && checked.verdict.said_disks > 0);
+    CHECK(check() == SL_OK && checked.unplugged.card && checked.verdict.declared_disks > 0);
     judge(p.writer.maker, seen);
     CHECK_EQ(check(), SL_E_UNSAFE);
     qualify(p.writer.maker, guided, 0, WRITER_ALL);

@@ -62,9 +62,9 @@ static void shell(const char *command)
 static struct sl *sl;
 static struct sl_err err;
 
-static struct sl_home_at home(const char *path)
+static struct sl_key_location home(const char *path)
 {
-    return (struct sl_home_at){ .home = path, .from.fd = -1, .no_passphrase = true };
+    return (struct sl_key_location){ .key_folder = path, .from.fd = -1, .no_passphrase = true };
 }
 
 static void step(struct sl_checklist_job job)
@@ -90,7 +90,7 @@ static sl_rc make_kit(bool before_acceptance)
                                      .before_acceptance = before_acceptance };
     struct sl_kit_made made;
 
-    return sl_kit_make_one(sl, &job, &made, &err);
+    return sl_kit_make(sl, &job, &made, &err);
 }
 
 static void add_person(const char *name, const char *role)
@@ -98,7 +98,7 @@ static void add_person(const char *name, const char *role)
     const struct sl_person_new job = { .at = home(name), .name = name, .out = "contact" };
     struct sl_contact_shown shown;
 
-    CHECK_EQ(sl_contact_make(sl, &job, &shown, &err), SL_OK);
+    CHECK_EQ(sl_contact_make_file(sl, &job, &shown, &err), SL_OK);
     STEP(PERSON, .subject = name, .role = role);
     STEP(TAKE, .subject = "contact");
     CHECK_EQ(unlink("contact"), 0);
@@ -124,8 +124,8 @@ static void invite_and_call(const char *name, bool trustee)
     struct sl_accepted seen;
 
     STEP(MESSAGE, .subject = name, .out = "letter");
-    CHECK_EQ(sl_accept_by_mail(sl, &job, NULL, &seen, &err), SL_OK);
-    STEP(CONFIRM, .subject = name, .code = seen.words);
+    CHECK_EQ(sl_accept_invitation(sl, &job, NULL, &seen, &err), SL_OK);
+    STEP(CONFIRM, .subject = name, .code = seen.code);
     CHECK_EQ(unlink("letter"), 0);
 }
 
@@ -189,7 +189,7 @@ int main(void)
     os.fsync = os.syncfs = no_sync;
     changes_left = -1;
     if (mkdtemp(work) == NULL || chdir(work) != 0 ||
-        sl_library_start_with_os(&os, &(struct sl_talk){ 0 }, &sl, &err) != SL_OK)
+        sl_library_start_with_os(&os, &(struct sl_callbacks){ 0 }, &sl, &err) != SL_OK)
         return EXIT_FAILURE;
     const int status = check_run(cases, sizeof cases / sizeof *cases);
     shell("rm -rf ./*");

@@ -226,7 +226,7 @@ static void words__have_files_and_who_is_away(void)
 {
     struct sl_cli_bar b = { 0 };
     const struct sl_progress_keeper keepers[] = { { .alias = "a" },
-                                                  { .alias = "b", .away = true } };
+                                                  { .alias = "b", .unreachable = true } };
     struct sl_progress p = { .task = "offload",
                              .roll = "A001",
                              .done_bytes = 1,

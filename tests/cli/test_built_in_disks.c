@@ -92,11 +92,12 @@ static void begin(const char *drives)
         plugged_add(path, "disk");
     }
     (void)snprintf(home, sizeof home, "%s/home", top);
-    cli = (struct sl_cli){ .at = { .home = home, .from.fd = -1, .no_passphrase = true } };
+    cli = (struct sl_cli){ .at = { .key_folder = home, .from.fd = -1, .no_passphrase = true } };
     sl_cli_out_init(&cli.out, &os, false);
     cli.out.columns = 200;
     shown[0] = '\0';
-    CHECK_EQ(sl_library_start_with_os(&os, &(struct sl_talk){ .say = show_message }, &cli.sl, NULL),
+    CHECK_EQ(sl_library_start_with_os(&os, &(struct sl_callbacks){ .message = show_message },
+                                      &cli.sl, NULL),
              SL_OK);
 }
 

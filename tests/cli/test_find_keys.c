@@ -55,10 +55,10 @@ static void begin(void)
     plugged_begin(&os, top);
     plugged_make("/mnt/home");
     plugged_add("/media/STICK", "vfat");
-    cli = (struct sl_cli){ .at = { .home = "/mnt/home" } };
+    cli = (struct sl_cli){ .at = { .key_folder = "/mnt/home" } };
     sl_cli_out_init(&cli.out, &os, false);
     shown[0] = '\0';
-    CHECK_EQ(sl_library_start_with_os(&os, &(struct sl_talk){ 0 }, &cli.sl, NULL), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(&os, &(struct sl_callbacks){ 0 }, &cli.sl, NULL), SL_OK);
 }
 
 static void end(void)

@@ -51,7 +51,7 @@ static void out__keeps_results_and_talk_apart(void)
     struct sl_cli_out o = begin();
 
     sl_cli_print(&o, "%d clips\n", 3);
-    sl_cli_report_message(&o, SL_SAY_INFO, "looking", &(struct sl_meaning){ 0 });
+    sl_cli_report_message(&o, SL_LEVEL_INFO, "looking", &(struct sl_meaning){ 0 });
     CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
     CHECK(strcmp(caught.text[1], "3 clips\n") == 0);
     CHECK(strcmp(caught.text[2], "safelight: looking\n") == 0);
@@ -65,9 +65,9 @@ static void out__says_as_much_as_was_asked_for(void)
 
         o.quiet = mode == 1;
         o.verbose = mode == 2;
-        sl_cli_report_message(&o, SL_SAY_DETAIL, "a", &(struct sl_meaning){ 0 });
-        sl_cli_report_message(&o, SL_SAY_INFO, "b", &(struct sl_meaning){ 0 });
-        sl_cli_report_message(&o, SL_SAY_WARNING, "c", &(struct sl_meaning){ 0 });
+        sl_cli_report_message(&o, SL_LEVEL_DETAIL, "a", &(struct sl_meaning){ 0 });
+        sl_cli_report_message(&o, SL_LEVEL_INFO, "b", &(struct sl_meaning){ 0 });
+        sl_cli_report_message(&o, SL_LEVEL_WARNING, "c", &(struct sl_meaning){ 0 });
         CHECK_EQ(strstr(caught.text[2], ": a\n") != NULL, mode == 2);
         CHECK_EQ(strstr(caught.text[2], ": b\n") != NULL, mode != 1);
         CHECK(strstr(caught.text[2], ": c\n") != NULL);
@@ -93,12 +93,12 @@ static void warning__is_said_once_in_a_run(void)
 
         o.progress = json ? SL_CLI_PROGRESS_JSON : SL_CLI_PROGRESS_AUTO;
         for (int roll = 0; roll < 17; roll++) {
-            sl_cli_report_message(&o, SL_SAY_WARNING, "keeper 'c' is away",
+            sl_cli_report_message(&o, SL_LEVEL_WARNING, "keeper 'c' is away",
                                   &(struct sl_meaning){ 0 });
-            sl_cli_report_message(&o, SL_SAY_WARNING,
+            sl_cli_report_message(&o, SL_LEVEL_WARNING,
                                   roll % 2 ? "keeper 'c'" : "keeper 'b' is away",
                                   &(struct sl_meaning){ 0 });
-            sl_cli_report_message(&o, SL_SAY_INFO, "a roll", &(struct sl_meaning){ 0 });
+            sl_cli_report_message(&o, SL_LEVEL_INFO, "a roll", &(struct sl_meaning){ 0 });
         }
         CHECK_EQ(times(caught.text[2], "'c' is away"), 1);
         CHECK_EQ(times(caught.text[2], "'b' is away"), 1);
@@ -242,7 +242,7 @@ static void progress__leaves_no_trace_of_the_bar_before_a_message(void)
     o.progress = SL_CLI_PROGRESS_BAR;
     o.columns = 40;
     sl_cli_report_progress(&o, &p);
-    sl_cli_report_message(&o, SL_SAY_INFO, "hello", &(struct sl_meaning){ 0 });
+    sl_cli_report_message(&o, SL_LEVEL_INFO, "hello", &(struct sl_meaning){ 0 });
     const char *message = strstr(caught.text[2], "\rsafelight: hello\n");
     CHECK(message != NULL);
     CHECK(message != NULL && message - caught.text[2] >= 2 * (long)strlen("seal  50%  1 B of 2 B"));
@@ -255,7 +255,7 @@ static void progress__as_json_makes_messages_json_too(void)
     struct sl_cli_out o = begin();
 
     o.progress = SL_CLI_PROGRESS_JSON;
-    sl_cli_report_message(&o, SL_SAY_WARNING, "a \"b\"", &(struct sl_meaning){ 0 });
+    sl_cli_report_message(&o, SL_LEVEL_WARNING, "a \"b\"", &(struct sl_meaning){ 0 });
     CHECK(strcmp(caught.text[2], "{\"say\":\"warning\",\"text\":\"a \\\"b\\\"\"}\n") == 0);
     sl_cli_out_clear(&o);
 }

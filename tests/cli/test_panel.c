@@ -123,8 +123,8 @@ static void panel__shows_the_card_its_stages_and_each_keeper(void)
     memset(&screen, 0, sizeof screen);
     keepers[1].done_bytes = 10;
     keepers[1].waiting_bytes = 4000000;
-    keepers[1].away = true;
-    keepers[2].unproved = true;
+    keepers[1].unreachable = true;
+    keepers[2].unverified = true;
     draw(&p, 80, 24);
     CHECK(strcmp(screen.at[0], "offload A001 [##########..........]  50%  50 B of 100 B") == 0);
     CHECK(strcmp(screen.at[1], "  files 3 of 9") == 0);
@@ -175,7 +175,7 @@ static void panel__without_room_for_all_shows_who_is_behind(void)
     struct sl_progress p = at_work(32);
 
     memset(&screen, 0, sizeof screen);
-    keepers[30].away = true;
+    keepers[30].unreachable = true;
     keepers[17].waiting_bytes = 9;
     draw(&p, 80, 10);
     CHECK(shows("keeper-30") && shows("keeper-17") && shows("keeper-0"));

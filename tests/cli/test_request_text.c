@@ -9,8 +9,8 @@
 static struct sl_request_line plain(void)
 {
     return (struct sl_request_line){ .id = "0123456789abcdef0123456789abcdef",
-                                     .who = "Editor",
-                                     .words = "abandon ability able about above zoo",
+                                     .requester = "Editor",
+                                     .code = "abandon ability able about above zoo",
                                      .locker = "camera",
                                      .reason = "the cut",
                                      .epoch = 7,
@@ -60,10 +60,10 @@ static void request_text__says_what_was_answered(void)
     struct sl_request_line line = plain();
 
     CHECK(!says(&line, "you have approved") && !says(&line, "you have refused"));
-    line.said_yes = true;
+    line.approved = true;
     CHECK(says(&line, "you have approved this request\n"));
-    line.said_yes = false;
-    line.said_no = true;
+    line.approved = false;
+    line.refused = true;
     CHECK(says(&line, "you have refused this request\n"));
 }
 
@@ -71,7 +71,7 @@ static void request_text__names_nobody_whom_the_home_does_not_know(void)
 {
     struct sl_request_line line = plain();
 
-    line.who[0] = '\0';
+    line.requester[0] = '\0';
     CHECK(says(&line, "someone whose key is unknown here asks"));
 }
 
@@ -81,7 +81,7 @@ static void request_text__begins_with_a_second_key_of_that_name(void)
     static struct sl_cli_request_text text;
 
     CHECK(!says(&line, "ANOTHER KEY"));
-    line.namesakes = 1;
+    line.same_name_keys = 1;
     line.named = 1700000000;
     sl_cli_describe_unlock_request(&line, &(struct sl_request_subject){ 0 }, &text);
     CHECK(strncmp(text.text, "ANOTHER KEY IS ALSO CALLED 'Editor'", 35) == 0);
@@ -108,7 +108,7 @@ static void request_text__repeats_no_control_character(void)
     CHECK(!says(&line, "\r"));
     CHECK(!says(&line, "\xff"));
     CHECK(!says(&line, "\xe2\x80\xae"));
-    (void)snprintf(line.who, sizeof line.who, "Ed\033[1m");
+    (void)snprintf(line.requester, sizeof line.requester, "Ed\033[1m");
     line.locker = "cam\nera";
     CHECK(!says(&line, "\033"));
     CHECK(!says(&line, "cam\nera"));
@@ -123,11 +123,11 @@ static void request_text__the_longest_reason_pushes_nothing_out(void)
     reason[600] = '\0';
     memset(locker, '\001', 64);
     locker[64] = '\0';
-    memset(line.who, '\001', 64);
+    memset(line.requester, '\001', 64);
     line.reason = reason;
     line.locker = locker;
     line.others = UINT32_MAX;
-    line.expired = line.said_yes = line.said_no = true;
+    line.expired = line.approved = line.refused = true;
     line.claimed = line.expires = INT64_MAX;
     CHECK(says(&line, "you have refused this request\n"));
     reason[599] = 'z';

@@ -27,7 +27,7 @@ _Noreturn static void be_stopped_twice(int number, bool unread)
     struct sl *sl = NULL;
 
     (void)signal(number, SIG_DFL); /* also under nohup */
-    if (sl_start(&(struct sl_talk){ 0 }, &sl, NULL) != SL_OK)
+    if (sl_start(&(struct sl_callbacks){ 0 }, &sl, NULL) != SL_OK)
         _exit(1);
     sl_cli_out_init(&o, sl_os_real(), false);
     sl_cli_signals_install(sl, sl_os_real());

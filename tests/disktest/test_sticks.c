@@ -243,7 +243,7 @@ static void begin(enum fault fault)
     folder_new("/var/tmp", world.top);
     plugged_begin(&os, world.top);
     plugged_add(STICK, "vfat");
-    CHECK_EQ(sl_library_start_with_os(&os, &(struct sl_talk){ 0 }, &world.sl, NULL), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(&os, &(struct sl_callbacks){ 0 }, &world.sl, NULL), SL_OK);
 }
 
 static sl_rc run(void)

@@ -19,12 +19,7 @@
 #pragma once
 
 #include <malloc.h>
-#include <safelight/cut.h>
-#include <safelight/key_work.h>
-#include <safelight/lost.h>
-#include <safelight/plugged.h>
-#include <safelight/report_set.h>
-#include <safelight/rotation.h>
+#include <safelight.h>
 #include <sys/wait.h>
 
 #include "check.h"
@@ -347,7 +342,7 @@ static inline bool world_said(const struct world *w, const char *text)
 static inline struct sl *world_start(struct world *w, const struct sl_os *os)
 {
     static struct world_os disk;
-    struct sl_talk talk = { .who = w, .say = world_hear };
+    struct sl_callbacks talk = { .ctx = w, .message = world_hear };
     struct sl *sl = NULL;
 
     if (os == NULL)
@@ -368,14 +363,14 @@ static inline sl_rc world_finish(struct world *w, struct sl *sl, sl_rc rc)
     return rc;
 }
 
-static inline struct sl_home_at world_at(const struct world *w, const char *home)
+static inline struct sl_key_location world_at(const struct world *w, const char *home)
 {
-    return (struct sl_home_at){ .home = world_path(w, home),
-                                .from.fd = -1,
-                                .no_passphrase = true,
-                                .connections = w->threads ? 0 : 1,
-                                .one_thread = !w->threads,
-                                .low_memory = w->low_memory };
+    return (struct sl_key_location){ .key_folder = world_path(w, home),
+                                     .from.fd = -1,
+                                     .no_passphrase = true,
+                                     .connections = w->threads ? 0 : 1,
+                                     .one_thread = !w->threads,
+                                     .low_memory = w->low_memory };
 }
 
 /* `beyond`: what it has besides keepers and lockers. */
@@ -408,17 +403,17 @@ static inline sl_rc world_found_as(struct world *w, const struct sl_os *os,
     return world_finish(w, sl, sl_init_production(sl, &job, NULL, &w->err));
 }
 
-static inline sl_rc world_home(struct world *w, const struct sl_os *os, enum sl_home_kind kind,
-                               const char *name)
+static inline sl_rc world_home(struct world *w, const struct sl_os *os,
+                               enum sl_key_folder_kind kind, const char *name)
 {
     struct sl *sl = world_start(w, os);
-    struct sl_home_make job = { .at = world_at(w, "abroad"),
-                                .kind = kind,
-                                .out = world_path(w, name),
-                                .new_from.fd = -1,
-                                .new_no_passphrase = true };
+    struct sl_key_folder_make job = { .at = world_at(w, "abroad"),
+                                      .kind = kind,
+                                      .out = world_path(w, name),
+                                      .new_from.fd = -1,
+                                      .new_no_passphrase = true };
 
-    return sl == NULL ? w->rc : world_finish(w, sl, sl_home_make_one(sl, &job, &w->err));
+    return sl == NULL ? w->rc : world_finish(w, sl, sl_key_folder_make(sl, &job, &w->err));
 }
 
 /* A production whose only key has no copy, so that it makes no kit and calls no card safe. */
@@ -430,7 +425,7 @@ static inline sl_rc world_found_only_key(struct world *w, const struct sl_os *os
 static inline sl_rc world_found(struct world *w, const struct sl_os *os)
 {
     if (world_found_only_key(w, os) == SL_OK)
-        (void)world_home(w, os, SL_HOME_ABROAD, "spare-key");
+        (void)world_home(w, os, SL_KEY_FOLDER_ABROAD, "spare-key");
     folder_remove(world_path(w, "spare-key"));
     return w->rc;
 }
@@ -452,7 +447,7 @@ static inline void world_new(struct world *w, unsigned keepers, unsigned need)
 {
     world_bare(w, keepers, need);
     CHECK_EQ(world_found(w, NULL), SL_OK);
-    CHECK_EQ(world_home(w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
+    CHECK_EQ(world_home(w, NULL, SL_KEY_FOLDER_ON_SET, "on-set"), SL_OK);
     if (w->rc != SL_OK)
         printf("# %s\n", w->err.text);
 }
@@ -463,9 +458,9 @@ static inline void world_end(struct world *w)
 }
 
 /* The home that offloads and sends. */
-static inline struct sl_home_at world_on_set(const struct world *w)
+static inline struct sl_key_location world_on_set(const struct world *w)
 {
-    struct sl_home_at at = world_at(w, w->home != NULL ? w->home : "on-set");
+    struct sl_key_location at = world_at(w, w->home != NULL ? w->home : "on-set");
 
     at.kit = w->kit != NULL ? world_path(w, w->kit) : NULL;
     return at;
@@ -502,7 +497,7 @@ static inline sl_rc world_offload_card(struct sl *sl, const struct sl_offload *j
 
     one_roll.no_proxy_roll = true;
     *v = (struct sl_verdict){ 0 };
-    return sl_offload_queue(sl, &one_roll, &card, 1, world_keep_verdict, v, err);
+    return sl_offload_cards(sl, &one_roll, &card, 1, world_keep_verdict, v, err);
 }
 
 static inline sl_rc world_offload_from(struct world *w, const struct sl_os *os,
@@ -519,9 +514,9 @@ static inline sl_rc world_offload_from(struct world *w, const struct sl_os *os,
     sl_rc rc = world_finish(w, sl, world_offload_card(sl, job, card, v, &w->err));
     CHECK_EQ(v->safe, rc == SL_OK && !job->dry_run); /* the word and the code never disagree */
     for (unsigned i = 0; i < v->reason_count; i++)
-        world_hear(w, SL_SAY_INFO, v->reasons[i]);
+        world_hear(w, SL_LEVEL_INFO, v->reasons[i]);
     for (unsigned i = 0; i < v->remark_count; i++)
-        world_hear(w, SL_SAY_INFO, v->remarks[i]);
+        world_hear(w, SL_LEVEL_INFO, v->remarks[i]);
     return rc;
 }
 
@@ -543,22 +538,23 @@ static inline sl_rc world_offload(struct world *w, const struct sl_os *os, const
 static inline sl_rc world_send(struct world *w, const struct sl_os *os, struct sl_sent *sent)
 {
     static struct sl_sent unread;
-    struct sl_home_at at = world_on_set(w);
+    struct sl_key_location at = world_on_set(w);
     struct sl *sl = world_start(w, os);
 
     sent = sent != NULL ? sent : &unread;
     const struct sl_send send_job = { .at = at };
-    return sl == NULL ? w->rc : world_finish(w, sl, sl_send_as(sl, &send_job, sent, &w->err));
+    return sl == NULL ? w->rc
+                      : world_finish(w, sl, sl_send_waiting_data(sl, &send_job, sent, &w->err));
 }
 
 /* Sets the arguments of a struct sl_restore or sl_hand_over to one path. */
-#define WORLD_ONE_PATH(path) .words = (const char *const[]){ path }, .word_count = 1
+#define WORLD_ONE_PATH(path) .paths = (const char *const[]){ path }, .path_count = 1
 
 static inline sl_rc world_restore_job(struct sl *sl, const struct sl_restore *job,
                                       struct sl_restored *ret, struct sl_err *err)
 {
     struct sl_cut_report report;
-    const sl_rc rc = sl_restore_cut(sl, job, ret, &report, err);
+    const sl_rc rc = sl_restore_files(sl, job, ret, &report, err);
 
     sl_cut_report_clear(&report);
     return rc;
@@ -570,8 +566,8 @@ static inline sl_rc world_restore(struct world *w, const struct sl_os *os, const
     static struct sl_restored unread;
     struct sl *sl = world_start(w, os);
     struct sl_restore job = { .at = world_at(w, w->reader != NULL ? w->reader : "abroad"),
-                              .words = &what,
-                              .word_count = what != NULL ? 1 : 0,
+                              .paths = &what,
+                              .path_count = what != NULL ? 1 : 0,
                               .dest = world_path(w, dest),
                               .one_thread = !w->threads,
                               .revoked = w->revoked };
@@ -584,16 +580,16 @@ static inline sl_rc world_restore(struct world *w, const struct sl_os *os, const
 /* Take back the key of the home on set, as one does with a kit. */
 static inline sl_rc world_revoke(struct world *w, const struct sl_os *os)
 {
-    struct sl_home_at at = world_at(w, "abroad");
+    struct sl_key_location at = world_at(w, "abroad");
     struct sl_member_revoked ret;
     struct sl *sl = world_start(w, os);
     const struct sl_key_revoke job = { .at = at, .name = "on-set", .kit = true };
 
-    return sl == NULL ? w->rc : world_finish(w, sl, sl_key_revoke_one(sl, &job, &ret, &w->err));
+    return sl == NULL ? w->rc : world_finish(w, sl, sl_key_revoke(sl, &job, &ret, &w->err));
 }
 
 /* Records the administrator's decision on one item, or with `id` NULL on none in particular. */
-static inline sl_rc world_decide(struct sl *sl, const struct sl_home_at *at, const char *id,
+static inline sl_rc world_decide(struct sl *sl, const struct sl_key_location *at, const char *id,
                                  enum sl_decision decision, struct sl_err *err)
 {
     const struct sl_work_decide job = {
@@ -606,22 +602,22 @@ static inline sl_rc world_decide(struct sl *sl, const struct sl_home_at *at, con
     return rc;
 }
 
-static inline sl_rc world_list(struct sl *sl, const struct sl_home_at *at, const char *what,
+static inline sl_rc world_list(struct sl *sl, const struct sl_key_location *at, const char *what,
                                bool recursive, sl_list_each *each, void *who, struct sl_err *err)
 {
     const struct sl_list_job job = {
-        .at = *at, .what = &what, .count = 1, .recursive = recursive, .each = each, .who = who
+        .at = *at, .what = &what, .count = 1, .recursive = recursive, .each = each, .ctx = who
     };
 
-    return sl_list_with_trust(sl, &job, err);
+    return sl_list_contents(sl, &job, err);
 }
 
-static inline sl_rc world_fetch_report(struct sl *sl, const struct sl_report_get *job,
-                                       const char *roll, struct sl_report_got *ret,
+static inline sl_rc world_fetch_report(struct sl *sl, const struct sl_report_output *job,
+                                       const char *roll, struct sl_report_files *ret,
                                        struct sl_err *err)
 {
     const struct sl_report_rolls rolls = { .get = *job, .names = &roll, .name_count = 1 };
-    static struct sl_report_rolls_got result;
+    static struct sl_report_result result;
     const sl_rc rc = sl_report_fetch_rolls(sl, &rolls, &result, err);
 
     *ret = result.got;
@@ -656,7 +652,7 @@ static inline sl_rc world_keep_status(void *who, const struct sl_status *s,
 }
 
 /* Fills *ret and world_shown. */
-static inline sl_rc world_get_status(struct sl *sl, const struct sl_home_at *at,
+static inline sl_rc world_get_status(struct sl *sl, const struct sl_key_location *at,
                                      enum sl_status_depth depth, struct sl_status *ret,
                                      struct sl_err *err)
 {
@@ -666,7 +662,7 @@ static inline sl_rc world_get_status(struct sl *sl, const struct sl_home_at *at,
 
 static inline sl_rc world_status(struct world *w, const struct sl_os *os, struct sl_status *ret)
 {
-    struct sl_home_at at = world_at(w, w->reader != NULL ? w->reader : "abroad");
+    struct sl_key_location at = world_at(w, w->reader != NULL ? w->reader : "abroad");
     struct sl *sl = world_start(w, os);
 
     return sl == NULL

@@ -20,7 +20,7 @@ static void note(void *who, enum sl_level level, const char *text, const struct 
     struct scene *s = who;
     size_t at = strlen(s->said);
 
-    CHECK_EQ(level, SL_SAY_WARNING);
+    CHECK_EQ(level, SL_LEVEL_WARNING);
     (void)snprintf(s->said + at, sizeof s->said - at, "%s\n", text);
 }
 

@@ -241,7 +241,7 @@ static void card__is_unsafe_for_each_fact_alone(void)
 
     scene_new(&s);
     sl_offload_make_verdict(&s.o, &s.v);
-    CHECK(s.v.safe && s.v.proved == KEEPERS);
+    CHECK(s.v.safe && s.v.verified == KEEPERS);
     CHECK_EQ(sl_offload_verdict_flags(&s.o), SL_VERDICT_ALL);
     scene_end(&s);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -388,7 +388,7 @@ static void dry_run__says_what_each_keeper_would_be_given(void)
     for (; s.o.slot_count < SL_KEEPERS_MAX; s.o.slot_count++)
         s.o.slots[s.o.slot_count] = s.o.slots[0];
     sl_offload_make_dry_run_verdict(&s.o, 4000000, &s.v);
-    CHECK(!s.v.safe && s.v.proved == 0 && s.v.reason_count == 0);
+    CHECK(!s.v.safe && s.v.verified == 0 && s.v.reason_count == 0);
     CHECK(
         is(s.v.margin, "nothing was offloaded: each of the 32 keepers would receive about 4.0 MB"));
     s.in.send_all = s.o.state.complete = false; /* earlier rolls may hold some of it */

@@ -17,7 +17,7 @@ static struct sl *sl;
 static sl_rc check(struct sl_release_checked *ret)
 {
     char voice[FOLDER_TEXT + 16];
-    struct sl_release_check job = { .folder = folder, .voice = voice };
+    struct sl_release_check job = { .folder = folder, .signers_file = voice };
 
     released_file(folder, voice);
     sl_rc rc = sl_check_release(sl, &job, ret, NULL);
@@ -122,7 +122,7 @@ int main(void)
         CASE(changed_byte__of_list_and_signature_is_refused_by_ssh_keygen_and_here),
         CASE(changed_byte__of_the_voice_is_refused_here_and_has_other_digits),
     };
-    struct sl_talk quiet = { 0 };
+    struct sl_callbacks quiet = { 0 };
 
     speakers_start();
     folder_new(NULL, folder);

@@ -53,11 +53,11 @@ static ssize_t preadv_gone(void *self, int fd, const struct iovec *to, int count
 static sl_rc check(unsigned after, bool hides, struct sl_release_checked *ret)
 {
     struct sl_os os = *sl_os_real();
-    struct sl_talk quiet = { 0 };
+    struct sl_callbacks quiet = { 0 };
     struct sl_err err = { 0 };
     struct sl *sl = NULL;
     char voice[FOLDER_TEXT + 16];
-    struct sl_release_check job = { .folder = folder, .voice = voice };
+    struct sl_release_check job = { .folder = folder, .signers_file = voice };
 
     released_file(folder, voice);
     os.open = open_gone;

@@ -89,15 +89,15 @@ static const char *const scene_proved[] = { "attic", "lab", "@arc", "sea" };
 
 static inline struct sl_verdict scene_verdict(bool safe)
 {
-    struct sl_verdict v = { .safe = safe, .need = 3, .may_be_lost = safe, .far = 3 };
+    struct sl_verdict v = { .safe = safe, .need = 3, .may_be_lost = safe, .remote = 3 };
 
     (void)snprintf(v.margin, sizeof v.margin, "%s",
                    safe ? "any 1 of the 4 keepers that proved may be lost"
                         : "held by 2 of 5 keepers, not yet safe");
-    (void)snprintf(v.place, sizeof v.place, "%s",
+    (void)snprintf(v.raid_note, sizeof v.raid_note, "%s",
                    safe ? "3 of them are out of this machine's reach" : "");
     (void)snprintf(v.sentence, sizeof v.sentence, "%s%s%s%s", safe ? "safe to format: " : "",
-                   v.margin, safe ? "; " : ": do not format this card", v.place);
+                   v.margin, safe ? "; " : ": do not format this card", v.raid_note);
     (void)snprintf(v.remarks[v.remark_count++], sizeof v.remarks[0], "%s", scene_remarks[0]);
     (void)snprintf(v.remarks[v.remark_count++], sizeof v.remarks[0],
                    "keeper 'lab' lies on the disk that you named");

@@ -368,9 +368,9 @@ static void full_set__is_updated_and_stored_before_the_next_begins(void)
     CHECK_EQ(r.take | r.store, 3);
     CHECK_EQ(r.update_there, 4);
     CHECK_EQ(count(r.bring & 070), 2);
-    CHECK_EQ(r.disks[3].place, SL_DISK_SPARE);
+    CHECK_EQ(r.disks[3].location, SL_DISK_SPARE);
     CHECK_EQ(look(r.bring).set, 2);
-    CHECK_EQ(look(r.bring).disks[0].place, SL_DISK_STORED);
+    CHECK_EQ(look(r.bring).disks[0].location, SL_DISK_STORED);
 }
 
 int main(void)

@@ -33,7 +33,7 @@ static void as_proof(struct sl_view bin, const struct sl_view *entry)
     struct sl_verify_proof proof;
 
     if (sl_verify_parse_proof(bin, entry, &proof) &&
-        (strspn(proof.statement, "0123456789abcdef") != SL_RECORD_ID_TEXT - 1 ||
+        (strspn(proof.statement, "0123456789abcdef") != SL_TESTIMONY_HEX_TEXT - 1 ||
          (memcmp(proof.hash, proof.line, sizeof proof.line) == 0) != (entry == NULL)))
         abort();
 }

@@ -2,16 +2,16 @@
  *
  * Days as people write them, in two calendars.
  */
-#include <safelight/record.h>
+#include <safelight.h>
 
 #include "check.h"
 
 static void is(const char *typed, const char *first, const char *last)
 {
-    char from[SL_RECORD_DAY] = "", to[SL_RECORD_DAY] = "";
+    char from[SL_DAY_TEXT] = "", to[SL_DAY_TEXT] = "";
     struct sl_err err = { 0 };
 
-    if (sl_record_days(typed, from, to, &err) != SL_OK || strcmp(from, first) != 0 ||
+    if (sl_parse_date_range(typed, from, to, &err) != SL_OK || strcmp(from, first) != 0 ||
         strcmp(to, last) != 0) {
         printf("# '%s' is %s to %s: %s\n", typed, from, to, err.text);
         check_that(0, typed, __FILE__, __LINE__);
@@ -41,14 +41,14 @@ static void both_calendars__agree(void)
         { "1404-01-01", "2025-03-21" }, { "1401-06-25", "2022-09-16" },
         { "1300-01-01", "1921-03-21" }, { "1348-10-11", "1970-01-01" },
     };
-    char solar[SL_RECORD_DAY];
+    char solar[SL_DAY_TEXT];
 
     for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
         is(pairs[i][0], pairs[i][1], pairs[i][1]);
-        sl_record_solar(pairs[i][1], solar);
+        sl_day_to_solar_hijri(pairs[i][1], solar);
         check_that(strcmp(solar, pairs[i][0]) == 0, solar, __FILE__, __LINE__);
     }
-    sl_record_solar("", solar);
+    sl_day_to_solar_hijri("", solar);
     CHECK(solar[0] == '\0');
 }
 
@@ -59,26 +59,26 @@ static void what_is_no_day__is_refused(void)
         "1404-12-30", "1405-00-01", "2026-5-14-1", "26-05-14", "2026-05-",
         "1200-01-01", "2026--5",    "2026-05-144", "\xff"
     };
-    char from[SL_RECORD_DAY], to[SL_RECORD_DAY];
+    char from[SL_DAY_TEXT], to[SL_DAY_TEXT];
     struct sl_err err = { 0 };
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
-        if (sl_record_days(bad[i], from, to, &err) != SL_E_USAGE)
+        if (sl_parse_date_range(bad[i], from, to, &err) != SL_E_USAGE)
             check_that(0, bad[i], __FILE__, __LINE__);
     CHECK(strstr(err.text, "year, month and day") != NULL);
 }
 
 static void acts__have_a_word_each(void)
 {
-    struct sl_record_act a, b;
+    struct sl_abuse_type a, b;
     size_t count = 0;
 
-    for (; sl_record_act_at(count, &a); count++) {
-        CHECK(a.word[0] != '\0' && a.says[0] != '\0');
+    for (; sl_abuse_type_at(count, &a); count++) {
+        CHECK(a.id[0] != '\0' && a.description[0] != '\0');
         for (size_t i = 0; i < count; i++)
-            CHECK(sl_record_act_at(i, &b) && strcmp(a.word, b.word) != 0);
+            CHECK(sl_abuse_type_at(i, &b) && strcmp(a.id, b.id) != 0);
     }
-    CHECK(count > 20 && !sl_record_act_at(count + 1, &a));
+    CHECK(count > 20 && !sl_abuse_type_at(count + 1, &a));
 }
 
 int main(void)

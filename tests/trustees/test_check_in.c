@@ -100,7 +100,7 @@ struct world {
 
 static void look(struct world *w, struct trustee *t, int day)
 {
-    struct sl_text_line line = { .who = "maker", .wait_days = WAIT };
+    struct sl_text_line line = { .requester = "maker", .wait_days = WAIT };
     static struct sight sight;
     unsigned away = draw(&w->seed, 8) == 0 ? KEEPERS - draw(&w->seed, 3) : draw(&w->seed, 2);
     unsigned shown = w->wrote;

@@ -10,7 +10,7 @@
 #include "check.h"
 
 static const struct sl_verdict safe = { .safe = true }, unsafe = { .safe = false },
-                               by_word = { .safe = true, .said_disks = 3 },
+                               by_word = { .safe = true, .declared_disks = 3 },
                                looked = { .safe = true, .left_out = true };
 
 static const struct sl_clear_facts good = { .removable = true,

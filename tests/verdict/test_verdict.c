@@ -207,7 +207,7 @@ static void keeper__counts_only_where_it_has_proved(void)
             sl_verdict_decide(&f, &v);
             bool safe = others == 3 && !(rows[row].hinders && speaker == SL_BASIS_OFFLOAD);
             CHECK_EQ(v.safe, safe);
-            CHECK_EQ(v.proved, others);
+            CHECK_EQ(v.verified, others);
             CHECK_EQ(sl_verdict_verified_keepers(&f) & 1, 0);
             CHECK(says(v.remarks, v.remark_count, rows[row].piece) == safe);
             CHECK(says(v.reasons, v.reason_count, rows[row].piece) == !safe);
@@ -374,7 +374,7 @@ static void keeper__counts_only_where_it_outlives_the_card(void)
 
     f.keepers[0].card_relation = SL_DOMAIN_ON_CARD;
     sl_verdict_decide(&f, &v);
-    CHECK(v.safe && v.proved == 2 &&
+    CHECK(v.safe && v.verified == 2 &&
           says(v.remarks, v.remark_count, "on the same disk as the card"));
     CHECK(!says(v.remarks, v.remark_count, "label")); /* on a disk that stays device= helps */
     f.keepers[1].card_relation = SL_DOMAIN_DECLARED_SEPARATE;
@@ -387,12 +387,12 @@ static void keeper__counts_only_where_it_outlives_the_card(void)
     (void)snprintf(where[1].disk, sizeof where[1].disk, "%s", where[0].disk);
     f.keepers[2].left_out = true;
     sl_verdict_decide(&f, &v);
-    CHECK(!v.safe && v.keepers == 2 && v.proved == 2 && v.may_be_lost == 0);
+    CHECK(!v.safe && v.keepers == 2 && v.verified == 2 && v.may_be_lost == 0);
     CHECK(says(v.remarks, v.remark_count, "left out, as you requested"));
     f = facts_of(1, 3, 3);
     sl_verdict_flag_unsafe_reason(&f, SL_UNSAFE_HOME_UNAVAILABLE);
     sl_verdict_decide(&f, &v);
-    CHECK(!v.safe && v.proved == 0 && strcmp(v.reason_kinds[0], "home-away") == 0);
+    CHECK(!v.safe && v.verified == 0 && strcmp(v.reason_kinds[0], "home-away") == 0);
 }
 
 /* Three keepers, two of them far, one on the disk that the person says: what each adds. */
@@ -405,7 +405,7 @@ static void margin__counts_places_and_says_whose_word_it_is(void)
     where[1] = (struct sl_keeper_location){ .disk = "net:one.example", .is_remote = true };
     where[2] = (struct sl_keeper_location){ .disk = "net:two.example", .is_remote = true };
     sl_verdict_decide(&f, &v);
-    CHECK(v.safe && v.proved == 3 && v.far == 2 && v.may_be_lost == 2);
+    CHECK(v.safe && v.verified == 3 && v.remote == 2 && v.may_be_lost == 2);
     CHECK_EQ(v.remark_count, 1);
     CHECK(
         strcmp(
@@ -444,13 +444,13 @@ static void margin__rests_on_a_word_only_where_it_is_needed(void)
         where[0].declared_uncached = rows[i].cache;
         sl_verdict_decide(&f, &v);
         CHECK(v.safe);
-        CHECK_EQ(v.said_disks, rows[i].said);
+        CHECK_EQ(v.declared_disks, rows[i].said);
         CHECK_EQ(says(v.remarks, v.remark_count,
                       "ZFS really does not cache the files of 1 keeper in memory"),
                  rows[i].cache);
         sl_verdict_flag_unsafe_reason(&f, SL_UNSAFE_UNFINISHED);
         sl_verdict_decide(&f, &v);
-        CHECK_EQ(v.said_disks, 0);
+        CHECK_EQ(v.declared_disks, 0);
     }
 }
 
@@ -559,7 +559,7 @@ static void verdict__counts_no_keeper_whose_state_was_never_set(void)
 
     f.keepers[1] = (struct sl_keeper_facts){ .keeper = f.keepers[1].keeper };
     sl_verdict_decide(&f, &v);
-    CHECK(!v.safe && v.proved == 1 && v.reason_count > 0);
+    CHECK(!v.safe && v.verified == 1 && v.reason_count > 0);
 }
 
 /* Mostly good, so that "safe" is said often enough to be caught. */

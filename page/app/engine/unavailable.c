@@ -82,12 +82,12 @@ const char *sl_media_sandbox_problem_text(enum sl_media_sandbox_status)
 
 /* No browser page can ever lock memory, so this is reported as information and not as a warning.
  * The threat model also states this limit. */
-void sl_warn_unlocked(struct sl *sl)
+void sl_warn_if_memory_unlocked(struct sl *sl)
 {
     static bool reported;
 
     if (!reported && !sl_secret_memory_is_locked())
-        sl_log(sl, SL_SAY_INFO, "a browser cannot lock memory: keys may be swapped to disk");
+        sl_log(sl, SL_LEVEL_INFO, "a browser cannot lock memory: keys may be swapped to disk");
     reported = reported || !sl_secret_memory_is_locked();
 }
 

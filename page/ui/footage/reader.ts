@@ -15,7 +15,7 @@ import { type ReadBytes } from "./boxes";
 
 const REQUEST_BYTES = 256 << 10;
 const BLOCK_BYTES = 8 << 10;
-const TOP_FOLDER = 1; // SL_LOOK_TOP
+const TOP_FOLDER = 1; // SL_TREE_ROOT
 
 export interface StoredFile {
     /** With the locker and the roll, as bytes (paths.ts). */

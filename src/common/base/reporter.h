@@ -23,7 +23,7 @@ struct sl_reporter {
 /* Reports one message, unless `reporter` is NULL. Names in it must already be escaped. */
 void sl_reporter_say(const struct sl_reporter *reporter, enum sl_level level,
                      const struct sl_tag *tag, const char *fmt, ...) SL_PRINTF(4, 5);
-#define sl_reporter_warn(reporter, ...) sl_reporter_say(reporter, SL_SAY_WARNING, __VA_ARGS__)
+#define sl_reporter_warn(reporter, ...) sl_reporter_say(reporter, SL_LEVEL_WARNING, __VA_ARGS__)
 
 /* Returns SL_E_CANCELLED once a stop has been requested. */
 static inline sl_rc sl_reporter_check_cancelled(const struct sl_reporter *reporter,

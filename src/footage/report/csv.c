@@ -266,7 +266,7 @@ static void put_verdict_rows(struct table t, const struct sl_report_verdict *ver
     for (size_t i = 0; i < verdict_info->verified_count; i++)
         put_text_row(&t, "proved", verdict_info->verified_keepers[i]);
     put_count_row(&t, "may_be_lost", v->may_be_lost);
-    put_count_row(&t, "far", v->far);
+    put_count_row(&t, "far", v->remote);
 }
 
 static void put_verdict_as_csv(struct report_writer *w, struct sl_view header,

@@ -287,7 +287,7 @@ static void put_verdict_as_html(struct report_writer *w, struct sl_view header,
     (void)header;
     (v->kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&line, verdict_info->roll,
                                                                       v->safe || v->kept);
-    sl_verdict_line_add_conditions(&line, v->said_disks, &verdict_info->unplugged);
+    sl_verdict_line_add_conditions(&line, v->declared_disks, &verdict_info->unplugged);
     /* The verdict declares its own language, because the stored page may be in another language
      * than the user's. */
     report_put_raw(w, v->safe ? "<section class=\"said verdict safe\" lang=\""
@@ -300,8 +300,8 @@ static void put_verdict_as_html(struct report_writer *w, struct sl_view header,
         report_html_put_between(w, "", v->number, "</bdi></p>\n");
     }
     report_html_put_between(w, "<p>", v->margin, "</p>\n");
-    if (v->place[0] != '\0')
-        report_html_put_between(w, "<p>", v->place, "</p>\n");
+    if (v->raid_note[0] != '\0')
+        report_html_put_between(w, "<p>", v->raid_note, "</p>\n");
     if (v->reason_count > 0)
         report_html_put_between(w, "<h3>", _("Why the card is not safe"), "</h3>\n<ul>\n");
     for (unsigned i = 0; i < v->reason_count; i++)

@@ -164,7 +164,7 @@ static void put_verdict_as_json(struct report_writer *w, struct sl_view header,
     put_reason_array(&j, "remarks", v->remarks, v->remark_count);
     sl_json_put_u64(&j, "need", v->need);
     sl_json_put_u64(&j, "may_be_lost", v->may_be_lost);
-    sl_json_put_u64(&j, "far", v->far);
+    sl_json_put_u64(&j, "far", v->remote);
     sl_json_put_u64(&j, "proved", verdict_info->verified_count);
     put_keeper_array(&j, "proved_keepers", verdict_info->verified_keepers,
                      verdict_info->verified_count);
@@ -239,7 +239,7 @@ static void begin_roll_object_with_verdict(struct report_writer *w, const struct
     }
     if (roll->verdict != NULL) {
         sl_json_put_bool(&j, "kept", roll->verdict->kept);
-        sl_json_put_u64(&j, "said_disks", roll->verdict->said_disks);
+        sl_json_put_u64(&j, "said_disks", roll->verdict->declared_disks);
         sl_json_put_bool(&j, "pulled_card", roll->unplugged.card);
     }
     sl_json_end(&j);

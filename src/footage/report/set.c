@@ -191,7 +191,7 @@ static struct sl_verdict_line_text format_verdict_line(const struct sl_report_ro
     (v != NULL && v->kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(
         &line, roll->path, v != NULL && (v->safe || v->kept));
     if (v != NULL)
-        sl_verdict_line_add_conditions(&line, v->said_disks, &roll->unplugged);
+        sl_verdict_line_add_conditions(&line, v->declared_disks, &roll->unplugged);
     return sl_verdict_line_build_text(&line, true);
 }
 

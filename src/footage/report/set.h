@@ -7,7 +7,7 @@
  */
 #pragma once
 
-#include <safelight/report_set.h>
+#include <safelight.h>
 
 #include "base/paged.h"
 #include "report/report.h"

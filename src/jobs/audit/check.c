@@ -28,12 +28,12 @@ static void count_pack_results(struct audit *audit, const struct pack_check *che
         /* This keeper has no result for the pack. The pack itself was counted above. */
         if (!result->finished)
             continue;
-        k->proved_shards += result->state == SL_COPY_VERIFIED ? 1 : 0;
+        k->verified_shards += result->state == SL_COPY_VERIFIED ? 1 : 0;
         k->weak_shards += result->state == SL_COPY_CACHED ? 1 : 0;
         k->lied_shards += result->state == SL_COPY_ALTERED ? 1 : 0;
-        k->away |= result->state == SL_COPY_UNREACHABLE;
+        k->unreachable |= result->state == SL_COPY_UNREACHABLE;
         if (result->state == SL_COPY_MISSING)
-            *(result->unfilled ? &k->unfilled : &k->lacks_shards) += 1;
+            *(result->unfilled ? &k->unfilled : &k->missing_shards) += 1;
     }
 }
 
@@ -121,12 +121,12 @@ static void count_entry_result(struct audit *audit, size_t i, const struct sl_jo
     if (sl_copy_matches(state) || sl_entry_copy_is_misplaced(audit->args->journal, e, keeper_index))
         sl_table_set_number(&audit->entry_found, i, true);
     switch (state) {
-    case SL_COPY_VERIFIED: k->proved_slips++; break;
-    case SL_COPY_CACHED: k->weak_slips++; break;
-    case SL_COPY_ALTERED: k->lied_slips++; break;
-    case SL_COPY_UNREACHABLE: k->away = true; break;
+    case SL_COPY_VERIFIED: k->verified_entries++; break;
+    case SL_COPY_CACHED: k->weak_entries++; break;
+    case SL_COPY_ALTERED: k->lied_entries++; break;
+    case SL_COPY_UNREACHABLE: k->unreachable = true; break;
     default:
-        *(was_assigned_to_keeper(audit, e, keeper_index) ? &k->lacks_slips : &k->unfilled) += 1;
+        *(was_assigned_to_keeper(audit, e, keeper_index) ? &k->missing_entries : &k->unfilled) += 1;
         break;
     }
 }
@@ -189,18 +189,18 @@ static void record_verified_keepers(struct audit *audit, const struct sl_roll *r
             memcpy(k->alias, audit->args->vault->keepers[i].alias, sizeof k->alias);
             continue;
         }
-        k->far = audit->locations[i].is_remote;
-        k->away |= audit->unreachable[i];
+        k->remote = audit->locations[i].is_remote;
+        k->unreachable |= audit->unreachable[i];
         k->on_card = (audit->on_card >> i & 1) != 0;
-        k->proved = !k->on_card && k->proved_shards == sl_audit_pack_count(audit) &&
-                    k->proved_slips == ret->entries;
-        if (k->proved && ((audit->unlocated & ~roll->verified_keepers) >> i & 1) != 0) {
+        k->verified = !k->on_card && k->verified_shards == sl_audit_pack_count(audit) &&
+                      k->verified_entries == ret->entries;
+        if (k->verified && ((audit->unlocated & ~roll->verified_keepers) >> i & 1) != 0) {
             /* The keeper became unreachable before we could rule out that it is on the card. */
-            k->proved = false;
-            k->away = true;
+            k->verified = false;
+            k->unreachable = true;
         }
         SL_SET_FIRST_LINE(k->first_trouble, &audit->first_error[i]);
-        if (k->proved && !audit->uses_past_results)
+        if (k->verified && !audit->uses_past_results)
             sl_ledger_mark_keeper_verified(audit->args->home, audit->args->vault,
                                            &audit->args->vault->keepers[i].id);
     }
@@ -215,12 +215,14 @@ static bool does_refusal_explain_unread_data(const struct sl_checked *checked, u
 
     for (unsigned i = 0; i < checked->keeper_count; i++) {
         const struct sl_check_keeper *k = &checked->keepers[i];
-        verified += k->proved ? 1 : 0;
+        verified += k->verified ? 1 : 0;
         if (k->lost || (checked->other_sets >> i & 1) != 0 ||
-            k->lied_shards + k->lacks_shards + k->lied_slips + k->lacks_slips + k->unfilled > 0)
+            k->lied_shards + k->missing_shards + k->lied_entries + k->missing_entries +
+                    k->unfilled >
+                0)
             continue;
         faultless++;
-        refused |= k->away && sl_meaning_is_refusal(&k->first_trouble_meaning);
+        refused |= k->unreachable && sl_meaning_is_refusal(&k->first_trouble_meaning);
     }
     return refused && faultless >= need && verified < need;
 }
@@ -235,9 +237,9 @@ static void save_roll_results_in_ledger(const struct audit *audit, const struct 
         const struct sl_check_keeper *k = &audit->checked->keepers[i];
         if ((audit->checked->other_sets >> i & 1) != 0)
             continue;
-        if (k->proved_shards == sl_audit_pack_count(audit))
+        if (k->verified_shards == sl_audit_pack_count(audit))
             update.verified |= 1u << i;
-        else if (k->lied_shards + k->lacks_shards + k->unfilled + audit->checked->disputed > 0)
+        else if (k->lied_shards + k->missing_shards + k->unfilled + audit->checked->disputed > 0)
             update.failed |= 1u << i;
     }
     sl_ledger_save_roll_keeper_states(audit->args->home, audit->args->vault, roll->last_part_hash,
@@ -256,7 +258,7 @@ static sl_rc read_roll(struct audit *audit, const struct sl_roll *roll, struct s
     sl_pack_runs_clear(&audit->packs);
     SL_TRY(sl_journal_list_roll_packs(audit->args->journal, roll, &audit->packs, err));
     init_check_result_from_roll(audit, roll, ret);
-    ret->said = roll->has_verdict;
+    ret->has_findings = roll->has_verdict;
     ret->unbuilt = audit->packs.lost;
 
     /* Verify the roll's entries at every keeper. */

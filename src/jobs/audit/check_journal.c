@@ -49,9 +49,9 @@ static sl_rc tally_entry_faults(struct audit *audit, void *ctx,
              possible_copies <= audit->args->vault->need)
         ret->weak++;
     for (unsigned i = 0; i < ret->keeper_count; i++) {
-        ret->keepers[i].away |= (copies->unreachable >> i & 1) != 0;
-        ret->keepers[i].lied_slips += copies->damaged >> i & 1;
-        ret->keepers[i].lacks_slips += copies->missing >> i & 1;
+        ret->keepers[i].unreachable |= (copies->unreachable >> i & 1) != 0;
+        ret->keepers[i].lied_entries += copies->damaged >> i & 1;
+        ret->keepers[i].missing_entries += copies->missing >> i & 1;
     }
     return SL_OK;
 }
@@ -75,8 +75,8 @@ static sl_rc verify_non_roll_entries(struct audit *audit, struct sl_checked_jour
         (void)snprintf(k->alias, sizeof k->alias, "%s", audit->args->vault->keepers[i].alias);
         SL_SET_FIRST_LINE(k->first_trouble, &audit->first_error[i]);
         k->lost = sl_vault_keeper_is_lost(audit->args->vault, i);
-        k->away |= j->keepers[i].unreachable;
-        all_answered &= k->lost || !k->away;
+        k->unreachable |= j->keepers[i].unreachable;
+        all_answered &= k->lost || !k->unreachable;
     }
     /* An entry that this home has never read is known only from the entries that refer to it. */
     if (all_answered && __builtin_add_overflow(ret->lost, j->missing, &ret->lost))

@@ -14,13 +14,13 @@
 
 static enum sl_copy_state keeper_copy_state(const struct sl_check_keeper *k)
 {
-    return k->proved                              ? SL_COPY_VERIFIED
-           : k->lied_shards + k->lied_slips > 0   ? SL_COPY_ALTERED
-           : k->lacks_shards + k->lacks_slips > 0 ? SL_COPY_MISSING
-           : k->away || k->unasked                ? SL_COPY_UNREACHABLE
-           : k->unfilled > 0                      ? SL_COPY_MISSING
-           : k->weak_shards + k->weak_slips > 0   ? SL_COPY_CACHED
-                                                  : SL_COPY_UNREACHABLE;
+    return k->verified                                  ? SL_COPY_VERIFIED
+           : k->lied_shards + k->lied_entries > 0       ? SL_COPY_ALTERED
+           : k->missing_shards + k->missing_entries > 0 ? SL_COPY_MISSING
+           : k->unreachable || k->unasked               ? SL_COPY_UNREACHABLE
+           : k->unfilled > 0                            ? SL_COPY_MISSING
+           : k->weak_shards + k->weak_entries > 0       ? SL_COPY_CACHED
+                                                        : SL_COPY_UNREACHABLE;
 }
 
 static void add_keeper_facts(const struct audit *audit, const struct sl_roll *roll,
@@ -31,7 +31,7 @@ static void add_keeper_facts(const struct audit *audit, const struct sl_roll *ro
     f->basis = audit->uses_past_results ? SL_BASIS_PAST_RESULTS : SL_BASIS_CHECK;
     for (size_t i = 0; i < checked->keeper_count; i++) {
         const struct sl_check_keeper *k = &checked->keepers[i];
-        bool lied = k->lied_shards + k->lied_slips > 0;
+        bool lied = k->lied_shards + k->lied_entries > 0;
         const enum sl_domain_overlap overlap = (roll->declared_separate >> i & 1) != 0
                                                    ? SL_DOMAIN_DECLARED_SEPARATE
                                                    : SL_DOMAIN_SEPARATE;
@@ -44,10 +44,10 @@ static void add_keeper_facts(const struct audit *audit, const struct sl_roll *ro
                                       .state = keeper_copy_state(k),
                                       /* `state` covers reused packs too. */
                                       .reused_state = SL_COPY_VERIFIED,
-                                      .shards = lied ? k->lied_shards : k->lacks_shards,
-                                      .entries = lied ? k->lied_slips : k->lacks_slips,
+                                      .shards = lied ? k->lied_shards : k->missing_shards,
+                                      .entries = lied ? k->lied_entries : k->missing_entries,
                                       .counterfeit = (counterfeit >> i & 1) != 0,
-                                      .unreachable = k->away };
+                                      .unreachable = k->unreachable };
     }
 }
 
@@ -195,7 +195,7 @@ static bool is_set_put_away(const struct audit *audit, const struct sl_checked *
     unsigned verified = 0;
 
     for (size_t i = 0; i < checked->keeper_count; i++)
-        verified += checked->keepers[i].proved ? 1 : 0;
+        verified += checked->keepers[i].verified ? 1 : 0;
     return verified < audit->args->vault->need &&
            (sl_disk_sets_put_away(audit->args->journal) & ~checked->other_sets &
             ~audit->args->vault->lost) != 0;
@@ -252,14 +252,14 @@ void sl_audit_sum_up_copies(const struct audit *audit, const struct sl_roll *rol
         struct sl_keeper_facts *facts = &f.keepers[n];
         const size_t i = (size_t)(facts->keeper.info - v->keepers);
         const struct sl_check_keeper *k = &checked->keepers[i];
-        const uint64_t shards = k->proved_shards + k->weak_shards;
-        const bool is_whole = !k->away && shards == checked->packs &&
-                              k->proved_slips + k->weak_slips == checked->entries;
+        const uint64_t shards = k->verified_shards + k->weak_shards;
+        const bool is_whole = !k->unreachable && shards == checked->packs &&
+                              k->verified_entries + k->weak_entries == checked->entries;
         ret->whole |= is_whole ? 1u << i : 0;
-        ret->incomplete |= !is_whole && !k->away ? 1u << i : 0;
+        ret->incomplete |= !is_whole && !k->unreachable ? 1u << i : 0;
         ret->rebuilt_packs = shards > ret->rebuilt_packs ? shards : ret->rebuilt_packs;
         if (unplugged != NULL && is_whole &&
-            ((unplugged->returned >> i & 1) != 0 || (k->far && k->proved))) {
+            ((unplugged->returned >> i & 1) != 0 || (k->remote && k->verified))) {
             facts->state = SL_COPY_VERIFIED;
             facts->pull = SL_PULL_RETURNED;
         }

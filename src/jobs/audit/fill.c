@@ -282,13 +282,13 @@ static sl_rc mark_entry_if_new_keeper_lacks_it(struct audit *audit,
                           _("cannot find out what keeper '%s' already has: %s"),
                           audit->args->vault->keepers[audit->fill_index].alias, cause.text);
     if (lookup_rc == SL_OK) {
-        audit->filled->had_slips++;
+        audit->filled->had_entries++;
         /* Another key folder may have repaired it. Only a proof ends the damage (REPAIR-7). */
         if (!audit->dry_run && was_entry_found_damaged(audit, e))
             (void)sl_audit_verify_entry_copy(audit, e, audit->fill_index, &j->buffers,
                                              &(struct sl_entry_copy){ 0 });
     } else if (audit->dry_run) {
-        audit->filled->slips++;
+        audit->filled->entries++;
         audit->filled->bytes += SL_STORED_ENTRY_BYTES;
     } else {
         sl_table_set_number(&audit->entry_missing, e->index, 1);
@@ -310,7 +310,7 @@ static sl_rc copy_entry_to_keeper(struct audit *audit, void *ctx,
     (void)ctx;
     /* Only trusted entries count, so that a stolen key cannot make every fill fail. */
     if (copies->disputed) {
-        audit->filled->disputed_slips += copies->trusted ? 1 : 0;
+        audit->filled->disputed_entries += copies->trusted ? 1 : 0;
         return SL_OK;
     }
     const sl_rc rc = sl_journal_reencrypt_entry(audit->args->journal, &copies->entry,
@@ -329,7 +329,7 @@ static sl_rc copy_entry_to_keeper(struct audit *audit, void *ctx,
     }
     if (!audit->args->entries_only)
         sl_entry_copy_mark_stored(audit->args->journal, copies->entry.index, audit->fill_index);
-    audit->filled->slips++;
+    audit->filled->entries++;
     audit->filled->bytes += SL_STORED_ENTRY_BYTES;
     return SL_OK;
 }
@@ -388,7 +388,7 @@ static sl_rc record_roll_if_whole(const struct audit *audit, const struct sl_rol
                 !sl_survey_runs_overlap(&audit->not_rebuilt, run);
     }
     SL_TRY(sl_journal_io_status(args->journal, err));
-    if (whole && !audit->worn_out && audit->filled->lost + audit->filled->disputed_slips == 0)
+    if (whole && !audit->worn_out && audit->filled->lost + audit->filled->disputed_entries == 0)
         sl_ledger_seen_save_whole(args->home, args->vault, roll->last_part_hash, added.read);
     /* A quick fill has skipped what an earlier one read from a cache. */
     const bool is_cached =
@@ -424,12 +424,12 @@ static sl_rc fail_if_not_all_copied(const struct audit *audit, struct sl_err *er
 {
     const struct sl_filled *f = audit->filled;
 
-    if (f->disputed + f->disputed_slips > 0)
+    if (f->disputed + f->disputed_entries > 0)
         return sl_fail_as(err, SL_E_BROKEN, SL_TAG("copy-forged"),
                           _("the keepers disagree about %s, so a copy is forged; only the rest was "
                             "sent\n"
                             "  to find the roll and the next step, run: safelight repair"),
-                          sl_amount_format_items(f->disputed, f->disputed_slips).text);
+                          sl_amount_format_items(f->disputed, f->disputed_entries).text);
     if (audit->worn_out)
         return fail_as_worn_out(audit, err);
     for (size_t i = 0; f->unbuilt + f->lost > 0 && i < audit->args->vault->keeper_count; i++)
@@ -521,7 +521,7 @@ static sl_rc copy_untrusted_work(const struct sl_audit_args *args, size_t keeper
                                      .verifies = !args->quick };
 
     SL_TRY(sl_audit_copy_untrusted(args, &job, err));
-    ret->slips += job.entries[keeper_index];
+    ret->entries += job.entries[keeper_index];
     ret->shards += job.shards[keeper_index];
     ret->bytes += job.entries[keeper_index] * SL_STORED_ENTRY_BYTES +
                   job.shards[keeper_index] * SL_SHARD_BYTES;

@@ -98,7 +98,7 @@ sl_rc sl_audit_summarize_roll(struct sl_audit_overview *overview, const struct s
     const sl_rc rc = sl_audit_assess_roll(&overview->audit, roll, &overview->checked, &cause);
     *ret = (struct sl_audit_roll_summary){ .passed = rc == SL_OK };
     ret->kept = ret->passed && overview->checked.verdict.kept;
-    ret->declared_disks = ret->passed ? overview->checked.verdict.said_disks : 0;
+    ret->declared_disks = ret->passed ? overview->checked.verdict.declared_disks : 0;
     if (ret->passed)
         ret->unplugged = overview->checked.unplugged;
     return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN ? SL_OK

@@ -95,7 +95,7 @@ void sl_audit_apply_past_verifications(struct audit *audit, const struct sl_roll
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         struct sl_check_keeper *k = &audit->checked->keepers[i];
         bool verified = ((local.verified | (by_offload & ~local.failed)) & ~doubted) >> i & 1;
-        k->proved_shards = verified ? sl_audit_pack_count(audit) : 0;
+        k->verified_shards = verified ? sl_audit_pack_count(audit) : 0;
         k->unasked = !verified;
     }
     audit->relies_on_offload = (by_offload & ~local.verified & ~local.failed) != 0;

@@ -151,10 +151,10 @@ static void fill_repair_result_totals(const struct repair *r)
             k->missing_shards + k->damaged_shards + k->missing_entries + k->damaged_entries;
         const bool has_second_copy =
             sl_journal_keeper_has_duplicate_folder(r->audit.args->journal, i);
-        k->away = sl_keeper_in_set(r->unreachable & r->active, i) && !has_second_copy;
+        k->unreachable = sl_keeper_in_set(r->unreachable & r->active, i) && !has_second_copy;
         k->cached = sl_keeper_in_set(r->cached, i) && !has_second_copy;
         k->reached = r->cursors[i].round.reached;
-        if (k->away && k->trouble[0] == '\0')
+        if (k->unreachable && k->trouble[0] == '\0')
             SL_SET_FIRST_LINE(k->trouble, &r->audit.first_error[i]);
         if (sl_keeper_in_set(r->out_of_names, i))
             k->obstacle = SL_OBSTACLE_NAMES;

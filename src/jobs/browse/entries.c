@@ -24,15 +24,15 @@
 #define EXPORT_VERSION_KEY "safelight_entry"
 #define EXPORT_VERSION     1
 
-static const enum sl_entry_belief PUBLIC_TRUST[] = {
-    [SL_TRUST_UNKNOWN] = SL_BELIEF_UNKNOWN_AUTHOR,
-    [SL_TRUST_YES] = SL_BELIEF_YES,
-    [SL_TRUST_UNKNOWN_AUTHOR] = SL_BELIEF_UNKNOWN_AUTHOR,
-    [SL_TRUST_REVOKED] = SL_BELIEF_REVOKED,
-    [SL_TRUST_NOT_ALLOWED] = SL_BELIEF_NOT_ALLOWED,
-    [SL_TRUST_CONVICTED] = SL_BELIEF_CONVICTED,
-    [SL_TRUST_MALFORMED] = SL_BELIEF_MALFORMED,
-    [SL_TRUST_UNKNOWN_KIND] = SL_BELIEF_UNKNOWN_KIND,
+static const enum sl_entry_trust PUBLIC_TRUST[] = {
+    [SL_TRUST_UNKNOWN] = SL_ENTRY_TRUST_UNKNOWN_AUTHOR,
+    [SL_TRUST_YES] = SL_ENTRY_TRUST_YES,
+    [SL_TRUST_UNKNOWN_AUTHOR] = SL_ENTRY_TRUST_UNKNOWN_AUTHOR,
+    [SL_TRUST_REVOKED] = SL_ENTRY_TRUST_REVOKED,
+    [SL_TRUST_NOT_ALLOWED] = SL_ENTRY_TRUST_NOT_ALLOWED,
+    [SL_TRUST_CONVICTED] = SL_ENTRY_TRUST_CONVICTED,
+    [SL_TRUST_MALFORMED] = SL_ENTRY_TRUST_MALFORMED,
+    [SL_TRUST_UNKNOWN_KIND] = SL_ENTRY_TRUST_UNKNOWN_KIND,
 };
 
 static const char *const KIND_NAMES[SL_ENTRY_KIND_LAST + 1] = {
@@ -121,12 +121,12 @@ static sl_rc report_entry(const struct sl_journal *j, size_t entry, sl_entry_eac
     const struct sl_journal_entry e = sl_journal_entry_at(j, entry);
     const struct sl_journal_session s = sl_journal_session_at(j, e.session);
     struct sl_entry_line line = { .kind = e.kind,
-                                  .kind_word = entry_kind_name(e.kind),
+                                  .kind_name = entry_kind_name(e.kind),
                                   .author = s.author,
                                   .number = e.number,
                                   .claimed = e.claimed_time,
                                   .keepers = (unsigned)__builtin_popcount(e.held_by),
-                                  .belief = PUBLIC_TRUST[e.trust] };
+                                  .trust = PUBLIC_TRUST[e.trust] };
 
     SL_TRY(format_entry_id(j, &e, line.id, err));
     memcpy(line.session, s.summary.session, sizeof line.session);
@@ -154,8 +154,8 @@ static sl_rc list_entries_oldest_first(const struct sl_journal *j, sl_entry_each
     return SL_OK;
 }
 
-sl_rc sl_entry_list(struct sl *sl, const struct sl_home_at *at, sl_entry_each *callback, void *ctx,
-                    struct sl_err *err)
+sl_rc sl_entry_list(struct sl *sl, const struct sl_key_location *at, sl_entry_each *callback,
+                    void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -244,7 +244,7 @@ static void write_authorship_proof(struct sl_json_writer *json,
 }
 
 static sl_rc export_entry_as_json(struct sl *sl, const struct sl_vault *v,
-                                  const struct sl_entry_show *job,
+                                  const struct sl_entry_export *job,
                                   const struct sl_stored_entry *stored,
                                   const struct sl_session *session, char *base64_buffer,
                                   struct sl_err *err)
@@ -262,7 +262,7 @@ static sl_rc export_entry_as_json(struct sl *sl, const struct sl_vault *v,
     write_authorship_proof(&json, stored, session, base64_buffer);
     if (body.len > 0)
         write_base64_field(&json, "body", sl_buf_view(&body), base64_buffer);
-    if (job->care && !job->bare && stored->journal_body.len > 0)
+    if (job->journal_body && !job->bare && stored->journal_body.len > 0)
         write_base64_field(&json, "care_body", stored->journal_body, base64_buffer);
     sl_json_end(&json);
     SL_TRY(sl_json_finish(&json));
@@ -270,7 +270,7 @@ static sl_rc export_entry_as_json(struct sl *sl, const struct sl_vault *v,
 }
 
 /* Exports one journal entry as a JSON file that sl_entry_verify() can check without other data. */
-sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct sl_err *err)
+sl_rc sl_entry_export(struct sl *sl, const struct sl_entry_export *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -422,18 +422,18 @@ static void describe_verified_entry(const struct sl_exported_entry *exported,
     format_hex(exported->author, sizeof exported->author, ret->author);
     format_hex(r->session, sizeof r->session, ret->session);
     sl_verification_code_compute(
-        "key", (struct sl_view){ exported->author, sizeof exported->author }, ret->author_words);
+        "key", (struct sl_view){ exported->author, sizeof exported->author }, ret->author_code);
     ret->number = r->number;
     ret->kind = r->kind;
-    ret->kind_word = entry_kind_name(r->kind);
+    ret->kind_name = entry_kind_name(r->kind);
     ret->claimed = r->claimed_time;
     ret->has_body = !sl_view_is_all_zero((struct sl_view){ r->body, sizeof r->body });
-    ret->has_care =
+    ret->has_journal_body =
         !sl_view_is_all_zero((struct sl_view){ r->journal_body, sizeof r->journal_body });
     ret->shows_body = exported->body.len > 0;
-    ret->shows_care = exported->journal_body.len > 0;
+    ret->shows_journal_body = exported->journal_body.len > 0;
     ret->body_bytes = exported->body.len > 0 ? exported->body.len - SL_SALT_BYTES : 0;
-    ret->care_bytes =
+    ret->journal_body_bytes =
         exported->journal_body.len > 0 ? exported->journal_body.len - SL_SALT_BYTES : 0;
 }
 
@@ -462,7 +462,7 @@ sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *contact_path,
     SL_AUTO_CLEAR(exported_entry) exported = { 0 };
     struct sl_entry_record r;
 
-    *ret = (struct sl_entry_verified){ .kind_word = "unknown" };
+    *ret = (struct sl_entry_verified){ .kind_name = "unknown" };
     if (path == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("missing argument: the file with the journal entry to verify, written by "

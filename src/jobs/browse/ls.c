@@ -287,7 +287,7 @@ static sl_rc list_all_lockers(struct sl *sl, struct listing_state *listing, stru
             SL_TRY(listing->callback(listing->ctx, &locked, err));
     }
     if (sl_production_count_locked_parts(j) > 0)
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("some files are not listed, because this key folder lacks the keys to their "
                  "lockers (parts of rolls left out: %ju)"),
                (uintmax_t)sl_production_count_locked_parts(j));
@@ -304,7 +304,7 @@ static sl_rc mention_latest_version(struct sl *sl, const struct sl_journal *j,
     if (versions.trusted < 2)
         return SL_OK;
     const struct sl_roll latest = sl_journal_roll_at(j, versions.rolls[versions.trusted - 1]);
-    sl_log(sl, SL_SAY_INFO, _("this is the oldest roll called '%s'; the latest is %s/%s"),
+    sl_log(sl, SL_LEVEL_INFO, _("this is the oldest roll called '%s'; the latest is %s/%s"),
            roll->name, j->vault->lockers[latest.locker].alias, latest.name);
     return SL_OK;
 }
@@ -402,7 +402,7 @@ static sl_rc reduce_to_proxy_rolls(struct sl *sl, const struct sl_production *pr
                                  : sl_fail_from(err, n.failure.rc, &n.failure);
 }
 
-sl_rc sl_list_with_trust(struct sl *sl, const struct sl_list_job *job, struct sl_err *err)
+sl_rc sl_list_contents(struct sl *sl, const struct sl_list_job *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -423,7 +423,7 @@ sl_rc sl_list_with_trust(struct sl *sl, const struct sl_list_job *job, struct sl
                                          .recursive = job->recursive,
                                          .proxies = job->proxies,
                                          .callback = job->each,
-                                         .ctx = job->who };
+                                         .ctx = job->ctx };
         struct sl_err cause = { 0 };
         sl_rc rc =
             (job->proxies ? list_proxy_clips : list_query)(sl, &listing, j, job->what[i], &cause);

@@ -17,7 +17,7 @@
 /* minimum time between two warnings about failed reads */
 #define WARNING_INTERVAL_NS UINT64_C(10000000000)
 
-struct sl_look {
+struct sl_tree {
     struct sl *sl;
     struct sl_production prod;
     struct sl_journal *journal;
@@ -42,8 +42,8 @@ static sl_rc warn_of_doubtful_rolls(struct sl *sl, const struct sl_journal *j, s
     return SL_OK;
 }
 
-static sl_rc open_production_for_reading(struct sl *sl, const struct sl_look_job *job,
-                                         struct sl_look *handle, struct sl_err *err)
+static sl_rc open_production_for_reading(struct sl *sl, const struct sl_tree_job *job,
+                                         struct sl_tree *handle, struct sl_err *err)
 {
     SL_TRY(sl_production_open(sl, &job->at, &handle->prod, err));
     sl_received_allow_reading_copies(sl, &handle->prod, SL_RECEIVED_ALWAYS);
@@ -62,23 +62,23 @@ static sl_rc open_production_for_reading(struct sl *sl, const struct sl_look_job
     return sl_reader_new(&args, &handle->reader, err);
 }
 
-/* Opens a production for random access. The caller frees *ret with sl_look_close(). */
-sl_rc sl_look_open(struct sl *sl, const struct sl_look_job *job, struct sl_look **ret,
+/* Opens a production for random access. The caller frees *ret with sl_tree_close(). */
+sl_rc sl_tree_open(struct sl *sl, const struct sl_tree_job *job, struct sl_tree **ret,
                    struct sl_err *err)
 {
-    struct sl_look *handle = calloc(1, sizeof *handle);
+    struct sl_tree *handle = calloc(1, sizeof *handle);
 
     SL_TRY(sl_check_alloc(handle, err));
     handle->sl = sl;
     sl_rc rc = open_production_for_reading(sl, job, handle, err);
     if (rc != SL_OK)
-        sl_look_close(handle);
+        sl_tree_close(handle);
     else
         *ret = handle;
     return rc;
 }
 
-void sl_look_close(struct sl_look *handle)
+void sl_tree_close(struct sl_tree *handle)
 {
     if (handle == NULL)
         return;
@@ -89,32 +89,33 @@ void sl_look_close(struct sl_look *handle)
 }
 
 /* Returns the name, size and time of the file or folder `id`, like stat(). */
-sl_rc sl_look_at(struct sl_look *handle, uint64_t id, struct sl_look_thing *ret, struct sl_err *err)
+sl_rc sl_tree_get_item(struct sl_tree *handle, uint64_t id, struct sl_tree_item *ret,
+                       struct sl_err *err)
 {
     return sl_reader_stat(handle->reader, id, ret, err);
 }
 
 /* Looks up `name` in a folder. */
-sl_rc sl_look_find(struct sl_look *handle, uint64_t folder, const char *name,
-                   struct sl_look_thing *ret, struct sl_err *err)
+sl_rc sl_tree_find_item(struct sl_tree *handle, uint64_t folder, const char *name,
+                        struct sl_tree_item *ret, struct sl_err *err)
 {
     return sl_reader_lookup_name(handle->reader, folder, sl_view_of(name), ret, err);
 }
 
 /* Lists the content of a folder from position `from` on, like readdir(). */
-sl_rc sl_look_names(struct sl_look *handle, uint64_t folder, uint64_t from, sl_look_each *callback,
-                    void *ctx, struct sl_err *err)
+sl_rc sl_tree_list_folder(struct sl_tree *handle, uint64_t folder, uint64_t from,
+                          sl_tree_each *callback, void *ctx, struct sl_err *err)
 {
     return sl_reader_list_folder(handle->reader, folder, from, callback, ctx, err);
 }
 
 /* A media player sees only "Input/output error", so this warning gives the user the reason. */
-static void warn_of_read_failure(struct sl_look *handle, uint64_t file, const struct sl_err *cause)
+static void warn_of_read_failure(struct sl_tree *handle, uint64_t file, const struct sl_err *cause)
 {
     const struct sl_os *os = sl_context_os(handle->sl);
     uint64_t now = os->monotonic_ns(os->self);
     uint64_t previous_ns = __atomic_load_n(&handle->last_warning_ns, __ATOMIC_RELAXED);
-    struct sl_look_thing info;
+    struct sl_tree_item info;
 
     if (cause->rc == SL_E_CANCELLED ||
         (previous_ns != 0 && now - previous_ns < WARNING_INTERVAL_NS) ||
@@ -128,8 +129,9 @@ static void warn_of_read_failure(struct sl_look *handle, uint64_t file, const st
 }
 
 /* Reads `count` bytes of a file at the offset `from`, like pread(). */
-sl_rc sl_look_read(struct sl_look *handle, uint64_t file, struct sl_look_pace *read_ahead,
-                   uint64_t from, size_t count, void *to, size_t *got, struct sl_err *err)
+sl_rc sl_tree_read_file(struct sl_tree *handle, uint64_t file,
+                        struct sl_tree_read_ahead *read_ahead, uint64_t from, size_t count,
+                        void *to, size_t *got, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
     sl_rc rc = sl_reader_read_file(handle->reader, file, read_ahead, from, count, to, got, &cause);

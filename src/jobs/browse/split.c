@@ -3,7 +3,7 @@
  * `safelight split`: restores one piece of a clip, and verifies saved pieces against the manifest.
  * A browser that can only download from memory gets a large clip this way.
  */
-#include <safelight/split.h>
+#include <safelight.h>
 
 #include <stdlib.h>
 #include <string.h>
@@ -32,12 +32,12 @@ static void report_progress(struct sl *sl, uint64_t done, uint64_t total)
 
 /* ---- restoring one piece of a clip ---- */
 
-static sl_rc find_clip_by_path(struct sl_look *reader, const char *path, struct sl_look_thing *ret,
+static sl_rc find_clip_by_path(struct sl_tree *reader, const char *path, struct sl_tree_item *ret,
                                struct sl_err *err)
 {
     char name[SL_PATH_MAX + 1];
 
-    *ret = (struct sl_look_thing){ .id = SL_LOOK_TOP, .folder = true };
+    *ret = (struct sl_tree_item){ .id = SL_TREE_ROOT, .folder = true };
     for (const char *at = path; *at != '\0'; at += strspn(at, "/")) {
         const size_t len = strcspn(at, "/");
         if (len >= sizeof name || !ret->folder)
@@ -45,7 +45,7 @@ static sl_rc find_clip_by_path(struct sl_look *reader, const char *path, struct 
         memcpy(name, at, len);
         name[len] = '\0';
         at += len;
-        sl_rc rc = sl_look_find(reader, ret->id, name, ret, err);
+        sl_rc rc = sl_tree_find_item(reader, ret->id, name, ret, err);
         if (rc != SL_OK)
             return rc == SL_E_MISSING ? fail_no_such_file(path, err) : rc;
     }
@@ -53,8 +53,8 @@ static sl_rc find_clip_by_path(struct sl_look *reader, const char *path, struct 
 }
 
 struct piece_state {
-    struct sl_look *reader;
-    struct sl_look_pace read_ahead;
+    struct sl_tree *reader;
+    struct sl_tree_read_ahead read_ahead;
     struct sl_stream_out *out;
     uint8_t *block;
 };
@@ -62,7 +62,7 @@ struct piece_state {
 static sl_rc write_piece_of_clip(struct sl *sl, const struct sl_split *job, struct piece_state *p,
                                  struct sl_split_done *ret, struct sl_err *err)
 {
-    struct sl_look_thing clip;
+    struct sl_tree_item clip;
 
     SL_TRY(find_clip_by_path(p->reader, job->what, &clip, err));
     const uint64_t pieces = clip.bytes == 0 ? 1 : (clip.bytes - 1) / job->piece_bytes + 1;
@@ -76,8 +76,8 @@ static sl_rc write_piece_of_clip(struct sl *sl, const struct sl_split *job, stru
         const size_t count = bytes - done < BLOCK_BYTES ? (size_t)(bytes - done) : BLOCK_BYTES;
         size_t got = 0;
         SL_TRY(sl_check_cancelled(sl, err));
-        SL_TRY(sl_look_read(p->reader, clip.id, &p->read_ahead, from + done, count, p->block, &got,
-                            err));
+        SL_TRY(sl_tree_read_file(p->reader, clip.id, &p->read_ahead, from + done, count, p->block,
+                                 &got, err));
         if (got != count)
             return sl_fail(err, SL_E_BROKEN, _("the end of this file is missing"));
         SL_TRY(sl_stream_out_write(sl, p->out, (struct sl_view){ p->block, got }, err));
@@ -93,7 +93,7 @@ sl_rc sl_split_piece(struct sl *sl, const struct sl_split *job, struct sl_split_
                      struct sl_err *err)
 {
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
-    const struct sl_look_job reader_args = { .at = job->at };
+    const struct sl_tree_job reader_args = { .at = job->at };
     struct piece_state p = { .out = &out };
 
     if (job->piece_bytes == 0 || job->piece == 0 || job->out == NULL)
@@ -101,12 +101,12 @@ sl_rc sl_split_piece(struct sl *sl, const struct sl_split *job, struct sl_split_
                        "--size BYTES --piece N --out FILE");
     SL_TRY(sl_private_path_check(sl, job->out, err));
     SL_TRY(sl_stream_out_prepare(sl, job->out, false, &out, err));
-    SL_TRY(sl_look_open(sl, &reader_args, &p.reader, err));
+    SL_TRY(sl_tree_open(sl, &reader_args, &p.reader, err));
     p.block = calloc(1, BLOCK_BYTES);
     sl_rc rc = sl_check_alloc(p.block, err);
     if (rc == SL_OK)
         rc = write_piece_of_clip(sl, job, &p, ret, err);
-    sl_look_close(p.reader);
+    sl_tree_close(p.reader);
     free(p.block);
     return rc;
 }
@@ -163,10 +163,10 @@ sl_rc sl_split_verify(struct sl *sl, const struct sl_split *job, struct sl_split
                                          .what = &job->what,
                                          .count = 1,
                                          .each = record_expected_hash,
-                                         .who = &expected };
+                                         .ctx = &expected };
     uint8_t sha256[SL_SHA256_BYTES];
 
-    SL_TRY(sl_list_with_trust(sl, &listing, err));
+    SL_TRY(sl_list_contents(sl, &listing, err));
     if (!expected.found)
         return fail_no_such_file(job->what, err);
     SL_TRY(sl_sha256_new(&hash, err));

@@ -26,11 +26,11 @@ sl_rc sl_clear_ask_user(const struct sl_clear_args *args, const struct sl_clear_
     const struct sl_clear_about about = {
         .card = args->card,
         .roll = args->roll,
-        .maker = snapshot->camera.display_name,
+        .vendor = snapshot->camera.display_name,
         .clips = snapshot->camera.clips,
         .bytes = snapshot->bytes,
-        .least_min = estimate_minutes(snapshot->bytes, FAST_BYTES_PER_MINUTE),
-        .most_min = estimate_minutes(snapshot->bytes, SLOW_BYTES_PER_MINUTE),
+        .min_minutes = estimate_minutes(snapshot->bytes, FAST_BYTES_PER_MINUTE),
+        .max_minutes = estimate_minutes(snapshot->bytes, SLOW_BYTES_PER_MINUTE),
         .offered = offered
     };
 

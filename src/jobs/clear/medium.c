@@ -95,7 +95,7 @@ static const char *find_remounted_card(struct clear_state *c)
         return before;
     memcpy(c->moved_to, folder, strlen(folder) + 1);
     char shown[300];
-    sl_reporter_say(c->args->reporter, SL_SAY_INFO, NULL,
+    sl_reporter_say(c->args->reporter, SL_LEVEL_INFO, NULL,
                     _("the card is now at '%s': use this path if you repeat the command"),
                     sl_message_escape(sl_view_of(folder), shown, sizeof shown));
     return c->moved_to;

@@ -7,4 +7,4 @@
 #include <safelight.h>
 
 /* Installs `callbacks`, and returns the previous ones. No operation may be running. */
-struct sl_talk sl_callbacks_replace(struct sl *sl, const struct sl_talk *callbacks);
+struct sl_callbacks sl_callbacks_replace(struct sl *sl, const struct sl_callbacks *callbacks);

@@ -81,7 +81,7 @@ static void update_marks(struct sl *sl, struct sl_production *prod,
                 !trusted->entry->fields->author.revoked)
                 continue;
             *changed = true;
-            sl_log(sl, SL_SAY_INFO, _("keeper '%s' is trusted again"), k->alias);
+            sl_log(sl, SL_LEVEL_INFO, _("keeper '%s' is trusted again"), k->alias);
         } else if (!sl_vault_keeper_is_cancelled(v, i) && trusted == NULL && r->complete &&
                    sl_keeper_records_find_addition(r, k, false) != NULL) {
             cancelled |= 1u << i;

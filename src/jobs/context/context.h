@@ -36,7 +36,7 @@ void sl_context_end_dry_run(const struct sl_dry_run_scope *scope);
 void sl_log_as(const struct sl *sl, enum sl_level level, const struct sl_tag *tag, const char *fmt,
                ...) SL_PRINTF(4, 5);
 #define sl_log(sl, level, ...) sl_log_as(sl, level, NULL, __VA_ARGS__)
-#define sl_warn(sl, ...)       sl_log_as(sl, SL_SAY_WARNING, __VA_ARGS__)
+#define sl_warn(sl, ...)       sl_log_as(sl, SL_LEVEL_WARNING, __VA_ARGS__)
 /* Passes on a message that is already formatted. */
 void sl_log_message(const struct sl *sl, enum sl_level level, const char *text,
                     const struct sl_meaning *meaning);

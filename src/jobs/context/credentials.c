@@ -169,8 +169,8 @@ sl_rc sl_credentials_load_file(struct sl *sl, struct sl_vault *v, size_t keeper_
     return SL_OK;
 }
 
-sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v,
-                                  size_t keeper_index, struct sl_err *err)
+sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_key_location *at,
+                                  struct sl_vault *v, size_t keeper_index, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(KNOWN_HOSTS_MAX);
     struct sl_keeper_info *k = &v->keepers[keeper_index];
@@ -188,18 +188,19 @@ sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_home_at *at, st
     SL_TRY(sl_keeper_pin_key_from_known_hosts(k, v->credentials[keeper_index], sl_buf_view(&text),
                                               err));
     sl_keeper_get_label(k->labels, "host-key", pin, sizeof pin);
-    sl_log(sl, SL_SAY_INFO, _("keeper '%s': only this server key will be accepted from now on: %s"),
-           k->alias, pin);
+    sl_log(sl, SL_LEVEL_INFO,
+           _("keeper '%s': only this server key will be accepted from now on: %s"), k->alias, pin);
     return SL_OK;
 }
 
-sl_rc sl_credentials_reject_keeper_in_home(struct sl *sl, const struct sl_home_at *at,
+sl_rc sl_credentials_reject_keeper_in_home(struct sl *sl, const struct sl_key_location *at,
                                            const struct sl_keeper_info *k, struct sl_err *err)
 {
     bool is_within = false;
 
-    if (at->home != NULL && !sl_keeper_is_server_url(k->url))
-        SL_TRY(sl_file_is_within_folder(sl_context_os(sl), k->url, at->home, &is_within, err));
+    if (at->key_folder != NULL && !sl_keeper_is_server_url(k->url))
+        SL_TRY(
+            sl_file_is_within_folder(sl_context_os(sl), k->url, at->key_folder, &is_within, err));
     if (!is_within)
         return SL_OK;
     return sl_fail_as(err, SL_E_USAGE, SL_TAG("place-taken"),

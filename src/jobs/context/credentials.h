@@ -29,11 +29,11 @@ sl_rc sl_credentials_load_file(struct sl *sl, struct sl_vault *v, size_t keeper_
 /* Pins the keeper's host key if it uses SSH and has no host-key label. The key is taken from
  * at->known_hosts once, and then applies on every machine. Returns SL_E_REFUSED if the key is
  * unknown. */
-sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v,
-                                  size_t keeper_index, struct sl_err *err);
+sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_key_location *at,
+                                  struct sl_vault *v, size_t keeper_index, struct sl_err *err);
 
 /* Returns SL_E_USAGE for a keeper inside the home, because anyone who takes one has both. */
-sl_rc sl_credentials_reject_keeper_in_home(struct sl *sl, const struct sl_home_at *at,
+sl_rc sl_credentials_reject_keeper_in_home(struct sl *sl, const struct sl_key_location *at,
                                            const struct sl_keeper_info *k, struct sl_err *err);
 
 /* Warns if this keeper is a folder on an unsuitable file system, such as NTFS. */

@@ -431,7 +431,7 @@ static void report_unreachable(const struct sl *sl, enum sl_level level, const c
 void sl_entry_writer_warn_unreachable(const struct sl *sl, const struct sl_vault *v,
                                       size_t keeper_index, const struct sl_err *cause)
 {
-    report_unreachable(sl, SL_SAY_WARNING, v->keepers[keeper_index].alias, cause);
+    report_unreachable(sl, SL_LEVEL_WARNING, v->keepers[keeper_index].alias, cause);
 }
 
 static enum sl_level level_for_keeper_that_lacks_entries(const struct sl_entry_writer *writer,
@@ -441,19 +441,19 @@ static enum sl_level level_for_keeper_that_lacks_entries(const struct sl_entry_w
     const struct sl_vault *v = writer->vault;
 
     if (rc != SL_E_RETRY)
-        return SL_SAY_WARNING;
+        return SL_LEVEL_WARNING;
     /* A keeper is being filled from parcels, so the old keepers are in another country. */
     if (sl_received_copy_read_policy(v) == SL_RECEIVED_ALWAYS &&
         sl_received_settings_of(v)->announced)
-        return SL_SAY_DETAIL;
+        return SL_LEVEL_DETAIL;
     if (sl_keeper_is_server_url(v->keepers[keeper].url))
-        return SL_SAY_WARNING;
+        return SL_LEVEL_WARNING;
     /* Readers of the disks ask the servers too (AWAY-3), unless they do not know of one yet. */
     if ((writer->stored & sl_news_count_servers(v)) != 0 && !writer->adds_keeper &&
         sl_meaning_has_kind(&cause->meaning, "disk-gone"))
-        return SL_SAY_DETAIL;
+        return SL_LEVEL_DETAIL;
     /* During a shoot, one disk is always elsewhere (SHOOT-4). */
-    return __builtin_popcount(writer->stored) > v->need ? SL_SAY_INFO : SL_SAY_WARNING;
+    return __builtin_popcount(writer->stored) > v->need ? SL_LEVEL_INFO : SL_LEVEL_WARNING;
 }
 
 /* Sends to all keepers in parallel, or one after another if all are local folders, which never

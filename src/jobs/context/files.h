@@ -50,7 +50,7 @@ struct sl_contact_file {
     bool ignore_file_name;
     char path[SL_PATH_MAX + 1];
     struct sl_contact_info contact;
-    char code[SL_WORDS_TEXT];
+    char code[SL_CODE_TEXT];
 };
 sl_rc sl_file_read_contact(struct sl *sl, const char *spec, struct sl_contact_file *ret,
                            struct sl_err *err);

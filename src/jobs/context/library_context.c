@@ -3,8 +3,7 @@
  * Creates and destroys the library context, passes messages and progress to the calling program,
  * and records its request to stop.
  */
-#include <safelight/dry_run.h>
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <assert.h>
 #include <stdarg.h>
@@ -20,7 +19,7 @@
 
 static_assert(ATOMIC_BOOL_LOCK_FREE == 2, "sl_stop() is called by signal handlers");
 
-sl_rc sl_library_start_with_os(const struct sl_os *os, const struct sl_talk *callbacks,
+sl_rc sl_library_start_with_os(const struct sl_os *os, const struct sl_callbacks *callbacks,
                                struct sl **ret, struct sl_err *err)
 {
     SL_TRY(sl_crypto_init(os, err));
@@ -41,7 +40,7 @@ sl_rc sl_library_start_with_os(const struct sl_os *os, const struct sl_talk *cal
 }
 
 /* Creates a library context that uses the real operating system. */
-sl_rc sl_start(const struct sl_talk *callbacks, struct sl **ret, struct sl_err *err)
+sl_rc sl_start(const struct sl_callbacks *callbacks, struct sl **ret, struct sl_err *err)
 {
     return sl_library_start_with_os(sl_os_real(), callbacks, ret, err);
 }
@@ -58,9 +57,9 @@ void sl_end(struct sl *sl)
     free(sl);
 }
 
-struct sl_talk sl_callbacks_replace(struct sl *sl, const struct sl_talk *callbacks)
+struct sl_callbacks sl_callbacks_replace(struct sl *sl, const struct sl_callbacks *callbacks)
 {
-    struct sl_talk previous = sl->callbacks;
+    struct sl_callbacks previous = sl->callbacks;
 
     sl->callbacks = *callbacks;
     return previous;
@@ -90,7 +89,7 @@ void sl_context_end_dry_run(const struct sl_dry_run_scope *scope)
         scope->started->dry_run = false;
 }
 
-void sl_keep_passphrase(struct sl *sl)
+void sl_remember_passphrase(struct sl *sl)
 {
     sl->caches_passphrase = true;
 }
@@ -135,11 +134,11 @@ static void acquire_callback_lock(const struct sl *sl)
 void sl_log_message(const struct sl *sl, enum sl_level level, const char *text,
                     const struct sl_meaning *meaning)
 {
-    if (sl->callbacks.say == NULL)
+    if (sl->callbacks.message == NULL)
         return;
     acquire_callback_lock(sl);
     sl->callback->meaning = meaning;
-    sl->callbacks.say(sl->callbacks.who, level, text);
+    sl->callbacks.message(sl->callbacks.ctx, level, text);
     sl->callback->meaning = NULL;
     atomic_flag_clear(&sl->callback->lock);
 }
@@ -167,7 +166,7 @@ void sl_log_progress(const struct sl *sl, const struct sl_progress *p)
     if (sl->callbacks.progress == NULL)
         return;
     acquire_callback_lock(sl);
-    sl->callbacks.progress(sl->callbacks.who, p);
+    sl->callbacks.progress(sl->callbacks.ctx, p);
     atomic_flag_clear(&sl->callback->lock);
 }
 

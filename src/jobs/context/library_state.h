@@ -19,7 +19,7 @@
 
 struct sl {
     const struct sl_os *os;
-    struct sl_talk callbacks;
+    struct sl_callbacks callbacks;
     atomic_bool stop; /* set by sl_stop(), never cleared; lock-free, so a signal may set it */
     struct sl_running_callback {
         atomic_flag lock; /* serialises messages from several threads */
@@ -35,7 +35,7 @@ struct sl {
     /* held from an offload until sl_offload_done(); may be NULL */
     struct sl_offload_cleanup *offload_cleanup;
     bool dry_run;                 /* set by sl_set_dry_run() and SL_DRY_RUN_IF() */
-    bool caches_passphrase;       /* set by sl_keep_passphrase() */
+    bool caches_passphrase;       /* set by sl_remember_passphrase() */
     struct sl_secret *passphrase; /* the last passphrase that unlocked a home, or NULL */
     struct sl_deferred_removal held_files;
     /* not in the vault, which is copied while threads write this */
@@ -44,10 +44,10 @@ struct sl {
     const struct sl_memory_file *memory_files; /* see memory_files.h; or NULL */
 };
 
-/* Remembers a passphrase (NULL: none) for the next home, if sl_keep_passphrase() was called. */
+/* Remembers a passphrase (NULL: none) for the next home, if sl_remember_passphrase() was called. */
 void sl_library_cache_passphrase(struct sl *sl, const struct sl_secret *passphrase);
 
 /* Works like sl_start() with a custom OS abstraction, for tests and the simulator. `os` must
  * outlive the process's last use of the crypto module. Both callbacks may be NULL. */
-sl_rc sl_library_start_with_os(const struct sl_os *os, const struct sl_talk *callbacks,
+sl_rc sl_library_start_with_os(const struct sl_os *os, const struct sl_callbacks *callbacks,
                                struct sl **ret, struct sl_err *err);

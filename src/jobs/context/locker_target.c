@@ -193,7 +193,7 @@ static void report_if_locker_replaced(struct sl *sl, const struct sl_vault *v, c
                                       int target)
 {
     if (sl_vault_find_locker(v, name) != target)
-        sl_log(sl, SL_SAY_INFO, _("locker '%s' was replaced: writing to '%s'"), name,
+        sl_log(sl, SL_LEVEL_INFO, _("locker '%s' was replaced: writing to '%s'"), name,
                v->lockers[target].alias);
 }
 
@@ -263,7 +263,7 @@ static sl_rc add_kit_locker(struct sl *sl, const struct sl_production_state *s, 
         return sl_fail_from(err, rc, &cause);
     }
     if (v->later[locker].depth > 0)
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("locker '%s' was replaced: this kit writes to '%s', but the people who use the "
                  "kit still type the old name: --to %s"),
                v->later[locker].root_name, target,

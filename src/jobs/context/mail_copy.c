@@ -224,7 +224,7 @@ static void report_using_mailed_journal(struct sl *sl, const struct sl_journal *
     (void)os->clock(os->self, &now);
     sl_sign_get_public_key(&j->vault->sign_key, own_key);
     (void)sl_utc_from_unix(sl_journal_newest_entry_time(j, own_key, now.tv_sec), &day);
-    sl_log(sl, SL_SAY_INFO,
+    sl_log(sl, SL_LEVEL_INFO,
            _("no keeper is reachable, so the journal that came by mail is used: its newest entry "
              "is from %04u-%02u-%02u\n"
              "  a key may have been revoked, or a motion passed, since then: ask before you "

@@ -8,7 +8,7 @@
 #include "context/library_state.h"
 #include "crypto/secret.h"
 
-void sl_warn_unlocked(struct sl *sl)
+void sl_warn_if_memory_unlocked(struct sl *sl)
 {
     if (sl->warned_of_memory_lock || sl_secret_memory_is_locked())
         return;

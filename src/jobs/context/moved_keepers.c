@@ -271,12 +271,12 @@ static bool adopt_address_if_keeper_answers(struct sl *sl, struct sl_production 
         if (sl_moved_keeper_save_address(prod, keeper_index, &cause) != SL_OK)
             sl_warn(sl, SL_TAG("key-not-updated", .cause = &cause),
                     _("cannot record a keeper's new address in this key folder: %s"), cause.text);
-        sl_log(sl, SL_SAY_INFO, _("keeper '%s' answers at its new address: %s"), k->alias,
+        sl_log(sl, SL_LEVEL_INFO, _("keeper '%s' answers at its new address: %s"), k->alias,
                sl_printable(k->url).text);
         return true;
     }
     *k = previous;
-    sl_log(sl, SL_SAY_DETAIL,
+    sl_log(sl, SL_LEVEL_DETAIL,
            _("keeper '%s' cannot be used at its new address, so the old address is kept: %s"),
            k->alias, cause.text);
     return false;

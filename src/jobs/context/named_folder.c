@@ -313,13 +313,14 @@ sl_rc sl_named_folder_save_as_keeper_path(struct sl *sl, struct sl_production *p
     if (strcmp(previous.url, k->url) == 0)
         return SL_OK;
     if (!force)
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("keeper '%s' does not answer at its old location, so it will be read from where "
                  "you found it: %s"),
                k->alias, sl_printable(k->url).text);
     else
-        sl_log(sl, SL_SAY_INFO, _("this key folder now looks for keeper '%s' in '%s', not at '%s'"),
-               k->alias, sl_printable(k->url).text, sl_printable(previous.url).text);
+        sl_log(sl, SL_LEVEL_INFO,
+               _("this key folder now looks for keeper '%s' in '%s', not at '%s'"), k->alias,
+               sl_printable(k->url).text, sl_printable(previous.url).text);
     return SL_OK;
 }
 

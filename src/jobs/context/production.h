@@ -41,17 +41,17 @@ struct sl_production { /* an unlocked production in its home */
 
 /* Opens the home and the production (or kit) named by `at`, with every locker that was unlocked or
  * granted here. The caller clears *ret, even after a failure. */
-sl_rc sl_production_open(struct sl *sl, const struct sl_home_at *at, struct sl_production *ret,
+sl_rc sl_production_open(struct sl *sl, const struct sl_key_location *at, struct sl_production *ret,
                          struct sl_err *err);
 void sl_production_clear(struct sl_production *prod);
 /* Does the same, but first tries the `passphrase` (NULL: none) of another production in this home,
  * so that the user is not asked again. */
-sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at *at,
+sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_key_location *at,
                                          const struct sl_secret *passphrase,
                                          struct sl_production *ret, struct sl_err *err);
 /* Works like sl_production_open(), but returns SL_E_REFUSED unless the home belongs to a person,
  * who can request, grant or invite, with this role. A `role` of 0 accepts any. */
-sl_rc sl_production_open_requiring_role(struct sl *sl, const struct sl_home_at *at,
+sl_rc sl_production_open_requiring_role(struct sl *sl, const struct sl_key_location *at,
                                         enum sl_role role, struct sl_production *ret,
                                         struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice on the alternatives, unless this is the administrator's
@@ -95,11 +95,12 @@ sl_rc sl_production_save_locker_key(struct sl_production *prod, int locker,
 
 /* Copies the home's path. Returns SL_E_USAGE if none is given; finding a default is the calling
  * program's job. */
-sl_rc sl_production_home_path(const struct sl_home_at *at, char *ret, size_t capacity,
+sl_rc sl_production_home_path(const struct sl_key_location *at, char *ret, size_t capacity,
                               struct sl_err *err);
 /* Sets the vault's network options for this run: the user's limits, and cancellation of waits by
  * Ctrl-C. The vault's network proxy is unchanged. `sl` must outlive the vault. */
-void sl_production_set_net_options(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v);
+void sl_production_set_net_options(struct sl *sl, const struct sl_key_location *at,
+                                   struct sl_vault *v);
 struct sl_reporter sl_production_reporter(struct sl *sl);
 /* Warns that a keeper has stalled. It is the stall callback of sl_net_settings, and `ctx` is the
  * vault. */

@@ -226,7 +226,7 @@ void sl_received_report_copy_in_use(struct sl *sl, const struct sl_journal *j)
     if (folder == NULL || sl_received_settings_of(j->vault)->announced)
         return;
     sl_received_settings_of(j->vault)->announced = true;
-    sl_log(sl, SL_SAY_INFO,
+    sl_log(sl, SL_LEVEL_INFO,
            _("reading the copy from parcels in '%s'; these keepers do not answer, and may have "
              "newer data: %s"),
            folder, sl_production_list_keeper_names(j->vault, silent).text);

@@ -31,7 +31,7 @@ static void save_own_role_as_admin(struct sl *sl, struct sl_production *prod)
                 cause.text);
         return;
     }
-    sl_log(sl, prod->asks_questions ? SL_SAY_DETAIL : SL_SAY_INFO,
+    sl_log(sl, prod->asks_questions ? SL_LEVEL_DETAIL : SL_LEVEL_INFO,
            _("the trustees have made you the administrator of '%s'\n"
              "  to take office, and block the previous key: safelight motion settle"),
            prod->vault->alias);
@@ -58,7 +58,8 @@ static void save_new_trustees(struct sl *sl, struct sl_production *prod,
         sl_warn(sl, SL_TAG("key-not-updated", .cause = &cause),
                 _("cannot save the new trustees in this key folder yet: %s"), cause.text);
     else
-        sl_log(sl, SL_SAY_INFO, _("'%s' has new trustees: any %u of the %u can unlock its lockers"),
+        sl_log(sl, SL_LEVEL_INFO,
+               _("'%s' has new trustees: any %u of the %u can unlock its lockers"),
                prod->vault->alias, q->block.need, q->block.count);
 }
 

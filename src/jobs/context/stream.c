@@ -219,7 +219,7 @@ static sl_rc claim_part_file(const struct sl *sl, struct sl_stream_out *out, str
                             "  wait until that command ends, or choose another output file"),
                           out->display_name.text);
     if (st.st_size > 0)
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("replacing the unfinished output '%s.part', left by an earlier run"),
                out->display_name.text);
     if (os->ftruncate(os->self, out->fd, 0) != 0)

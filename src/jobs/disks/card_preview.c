@@ -3,7 +3,7 @@
  * Warns of a card's deleted files and placeholders without starting an offload, so that the user
  * can be asked about every card of a queue before anything is stored.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include "card/notices.h"
 #include "context/production.h"

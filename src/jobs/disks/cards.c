@@ -4,7 +4,7 @@
  * names alone. A disk with a keeper's folder belongs to a production and is not a card. Nor is the
  * system's disk. On any other disk, only enough names are read to decide whether a camera wrote it.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <dirent.h>
 #include <errno.h>
@@ -236,7 +236,7 @@ static sl_rc describe_card(struct sl *sl, struct sl_card *card, struct sl_notice
         return SL_OK;
     }
     (void)snprintf(ret->card_type, sizeof ret->card_type, "%s", scan.report.id);
-    (void)snprintf(ret->maker, sizeof ret->maker, "%s", scan.report.display_name);
+    (void)snprintf(ret->vendor, sizeof ret->vendor, "%s", scan.report.display_name);
     ret->clips = scan.report.clips;
     ret->files = scan.totals.files;
     return SL_OK;

@@ -3,7 +3,7 @@
  * Lists disks that are connected but not mounted, and runs a write test on a disk that is about to
  * become a keeper. cards.c lists the mounted disks.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <string.h>
 

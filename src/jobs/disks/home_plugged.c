@@ -4,7 +4,7 @@
  * machine. It looks only at names and opens no file. A user is shown the path of the home that is
  * used, because a USB stick may be a stranger's.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <dirent.h>
 #include <errno.h>
@@ -24,7 +24,7 @@
 struct home_search {
     struct sl *sl;
     const struct sl_os *os;
-    sl_plugged_home_each *callback;
+    sl_plugged_key_folder_each *callback;
     void *ctx;
     const char *path;
     struct sl_home *home; /* the key folder that is being inspected */
@@ -57,7 +57,7 @@ static sl_rc report_production_once(void *ctx, const char *alias, struct sl_err 
         (void)snprintf(search->reported[search->count++].production,
                        sizeof search->reported[0].production, "%s", alias);
     }
-    struct sl_plugged_home found = { .path = search->path, .production = alias };
+    struct sl_plugged_key_folder found = { .path = search->path, .production = alias };
     (void)sl_home_is_vault_encrypted(search->home, alias, &found.has_passphrase, NULL);
     return search->callback(search->ctx, &found, err);
 }
@@ -112,7 +112,8 @@ static sl_rc search_disk_for_homes(void *ctx, const char *folder, struct sl_err 
     return SL_OK;
 }
 
-sl_rc sl_plugged_homes(struct sl *sl, sl_plugged_home_each *callback, void *ctx, struct sl_err *err)
+sl_rc sl_plugged_key_folders(struct sl *sl, sl_plugged_key_folder_each *callback, void *ctx,
+                             struct sl_err *err)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
     struct home_search search = {

@@ -4,7 +4,7 @@
  * and finds it there or on a USB stick. The search looks only at names, and the user is shown the
  * path, because a USB stick may be a stranger's.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <errno.h>
 #include <fcntl.h>
@@ -65,7 +65,7 @@ static sl_rc search_folder_for_kits(void *ctx, const char *folder, struct sl_err
 }
 
 /* Lists the kit files in the key folder and in the root of each connected disk, except `card`. */
-sl_rc sl_kit_list_near(struct sl *sl, const struct sl_home_at *at, const char *card,
+sl_rc sl_kit_list_near(struct sl *sl, const struct sl_key_location *at, const char *card,
                        sl_kit_each *callback, void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
@@ -130,7 +130,7 @@ static sl_rc count_productions(const struct sl_os *os, const char *path, unsigne
     return sl_home_list_productions(home, increment_production_count, count, err);
 }
 
-sl_rc sl_kit_find(struct sl *sl, const struct sl_home_at *at, const char *card,
+sl_rc sl_kit_find(struct sl *sl, const struct sl_key_location *at, const char *card,
                   char ret[SL_KIT_PATH_BYTES], struct sl_err *err)
 {
     char home[SL_KIT_PATH_BYTES];

@@ -157,7 +157,7 @@ static sl_rc add_recipients_from_file(const struct sl *sl, const char *path,
     return SL_OK;
 }
 
-sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_seal *job,
+sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_encrypt *job,
                                   const struct sl_stream_out *out,
                                   struct sl_age_keys_recipients *ret, struct sl_err *err)
 {
@@ -249,7 +249,7 @@ static sl_rc decrypt_key_file_with_passphrase(void *ctx, const struct sl_secret 
                                           SL_AGE_WORK_MAX, decrypt->text, err);
 }
 
-static sl_rc add_encrypted_identities(const struct sl *sl, const struct sl_unseal *job,
+static sl_rc add_encrypted_identities(const struct sl *sl, const struct sl_decrypt *job,
                                       struct sl_view file, const char *file_name,
                                       struct sl_age_keys_identities *ids, struct sl_err *err)
 {
@@ -289,7 +289,7 @@ static bool has_plain_private_key(struct sl_view file)
            memmem(file.at, file.len, "T\0-\0K\0E\0Y\0-", 11) != NULL;
 }
 
-static sl_rc add_identities_from_file(const struct sl *sl, const struct sl_unseal *job,
+static sl_rc add_identities_from_file(const struct sl *sl, const struct sl_decrypt *job,
                                       const char *path, const struct sl_stream_out *out,
                                       struct sl_age_keys_identities *ids, struct sl_err *err)
 {
@@ -327,7 +327,7 @@ static sl_rc add_identities_from_file(const struct sl *sl, const struct sl_unsea
                : sl_note(err, rc, _("decrypting the private key file '%s'"), in.display_name.text);
 }
 
-sl_rc sl_age_keys_read_identities(const struct sl *sl, const struct sl_unseal *job,
+sl_rc sl_age_keys_read_identities(const struct sl *sl, const struct sl_decrypt *job,
                                   const struct sl_stream_out *out,
                                   struct sl_age_keys_identities *ret, struct sl_err *err)
 {

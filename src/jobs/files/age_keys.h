@@ -20,7 +20,7 @@ void sl_age_keys_recipients_clear(struct sl_age_keys_recipients *recipients);
  * that start with '#' are skipped. SSH keys and plugins give SL_E_USAGE, with a message that names
  * them. This also checks that `out` is not one of the files. The caller clears *ret, even after a
  * failure. */
-sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_seal *job,
+sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_encrypt *job,
                                   const struct sl_stream_out *out,
                                   struct sl_age_keys_recipients *ret, struct sl_err *err);
 
@@ -33,6 +33,6 @@ void sl_age_keys_identities_clear(struct sl_age_keys_identities *ids);
 /* Read every identity file of `job`. A file has one identity per line, with comments as above, as
  * age-keygen writes it. It may also be an age file (armored or not) encrypted with a passphrase,
  * which is then asked for. The caller clears *ret, even after a failure. */
-sl_rc sl_age_keys_read_identities(const struct sl *sl, const struct sl_unseal *job,
+sl_rc sl_age_keys_read_identities(const struct sl *sl, const struct sl_decrypt *job,
                                   const struct sl_stream_out *out,
                                   struct sl_age_keys_identities *ret, struct sl_err *err);

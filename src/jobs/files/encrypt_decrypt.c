@@ -96,7 +96,7 @@ static sl_rc read_next_chunk(struct file_stream *stream, uint8_t *chunk, size_t 
 
 /* ---- Encrypting a file in the age format ---- */
 
-static sl_rc create_age_header(const struct sl *sl, const struct sl_seal *job,
+static sl_rc create_age_header(const struct sl *sl, const struct sl_encrypt *job,
                                const struct sl_stream_out *out, struct sl_buf *header,
                                struct sl_age_key *key, struct sl_err *err)
 {
@@ -149,7 +149,7 @@ static void wiped_buffer_clear(struct sl_buf *b)
 #define AUTO_WIPED_BUFFER __attribute__((cleanup(wiped_buffer_clear))) struct sl_buf
 
 /* Encrypts a file in the age format. */
-sl_rc sl_seal_file(struct sl *sl, const struct sl_seal *job, struct sl_err *err)
+sl_rc sl_encrypt_file(struct sl *sl, const struct sl_encrypt *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
@@ -190,7 +190,7 @@ sl_rc sl_seal_file(struct sl *sl, const struct sl_seal *job, struct sl_err *err)
 
 struct unlock_state {
     const struct sl *sl;
-    const struct sl_unseal *job;
+    const struct sl_decrypt *job;
     const struct sl_stream_out *out;
     bool unlocked; /* The header is valid and was decrypted, so the output may be created. */
 };
@@ -396,7 +396,7 @@ static sl_rc keep_partial_output(struct sl_stream_out *out, sl_rc rc, struct sl_
 }
 
 /* Decrypts an age file. */
-sl_rc sl_unseal_file(struct sl *sl, const struct sl_unseal *job, struct sl_err *err)
+sl_rc sl_decrypt_file(struct sl *sl, const struct sl_decrypt *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };

@@ -50,7 +50,7 @@ static sl_rc report_mhl_finding(void *ctx, enum sl_mhl_finding finding, struct s
 {
     struct verifier *v = ctx;
     struct sl_mhl_finding_line line = { .what = sl_mhl_finding_name(finding),
-                                        .words = sl_mhl_finding_text(finding),
+                                        .description = sl_mhl_finding_text(finding),
                                         .path = (const char *)path.at,
                                         .path_bytes = path.len,
                                         .detail = detail };

@@ -55,8 +55,9 @@ static sl_rc find_mhl_chain_head(struct sl *sl, struct sl_production *prod, stru
     return SL_OK;
 }
 
-sl_rc sl_mhl_roll_get_chain_head(struct sl *sl, const struct sl_home_at *at, const char *roll_path,
-                                 struct sl_mhl_chain_head *ret, struct sl_err *err)
+sl_rc sl_mhl_roll_get_chain_head(struct sl *sl, const struct sl_key_location *at,
+                                 const char *roll_path, struct sl_mhl_chain_head *ret,
+                                 struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;

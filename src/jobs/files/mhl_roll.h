@@ -9,5 +9,6 @@
 
 /* Get the head of the MHL chain that was stored with the roll `roll_path` ("camera/A001").
  * SL_E_MISSING: there is none. */
-sl_rc sl_mhl_roll_get_chain_head(struct sl *sl, const struct sl_home_at *at, const char *roll_path,
-                                 struct sl_mhl_chain_head *ret, struct sl_err *err);
+sl_rc sl_mhl_roll_get_chain_head(struct sl *sl, const struct sl_key_location *at,
+                                 const char *roll_path, struct sl_mhl_chain_head *ret,
+                                 struct sl_err *err);

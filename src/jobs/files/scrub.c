@@ -5,7 +5,7 @@
  */
 #include <errno.h>
 #include <fcntl.h>
-#include <safelight/scrub.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -119,10 +119,11 @@ static sl_rc open_output_for_clip(void *ctx, uint64_t bytes, struct sl_err *err)
 
     output->ret->files = 1;
     output->ret->bytes = output->total_bytes = bytes;
-    output->ret->sealed_bytes = sl_hand_over_output_encrypted_size(output, bytes);
-    output->ret->page_opens = bytes <= SL_PAGE_CLIP_MAX;
-    return output->job->dry_run ? SL_OK
-                                : sl_hand_over_output_open(output, output->ret->sealed_bytes, err);
+    output->ret->encrypted_bytes = sl_hand_over_output_encrypted_size(output, bytes);
+    output->ret->page_decrypts = bytes <= SL_PAGE_CLIP_MAX;
+    return output->job->dry_run
+               ? SL_OK
+               : sl_hand_over_output_open(output, output->ret->encrypted_bytes, err);
 }
 
 static sl_rc encrypt_clip_data(void *ctx, struct sl_view bytes, struct sl_err *err)
@@ -153,8 +154,8 @@ static sl_rc refuse_locker_arguments(const struct sl_production *prod,
                                      const struct sl_restore *restore_job,
                                      const struct sl_journal *j, struct sl_err *err)
 {
-    for (size_t i = 0; i < restore_job->word_count; i++) {
-        const char *arg = restore_job->words[i];
+    for (size_t i = 0; i < restore_job->path_count; i++) {
+        const char *arg = restore_job->paths[i];
         struct sl_production_path path;
         if (sl_production_resolve_path(prod, j, arg, &path, NULL) == SL_OK && path.roll == NULL)
             return sl_fail_as(
@@ -189,8 +190,8 @@ static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod
 {
     const struct sl_restore restore_job = {
         .at = job->at,
-        .words = job->words,
-        .word_count = job->word_count,
+        .paths = job->paths,
+        .path_count = job->path_count,
         .used_in = job->used_in,
         .used_in_count = job->used_in_count,
         .revoked = job->revoked,
@@ -201,8 +202,8 @@ static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod
 
     if (selection->journal != NULL && job->used_in_count == 0 && rc != SL_E_REFUSED)
         SL_TRY(refuse_locker_arguments(prod, &restore_job, selection->journal, err));
-    if (selection->journal != NULL && rc == SL_E_MISSING && restore_job.word_count == 1)
-        return fail_with_ls_hint(prod, selection->journal, restore_job.words[0], &cause, err);
+    if (selection->journal != NULL && rc == SL_E_MISSING && restore_job.path_count == 1)
+        return fail_with_ls_hint(prod, selection->journal, restore_job.paths[0], &cause, err);
     if (rc != SL_OK)
         return sl_fail_from(err, rc, &cause);
     if (lacks_key)
@@ -257,7 +258,7 @@ static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_o
     uint64_t start_ns = os->monotonic_ns(os->self);
 
     *ret = (struct sl_handed_over){ 0 };
-    if (job->word_count > 0 ? job->words[0][0] == '\0' : job->used_in_count == 0)
+    if (job->path_count > 0 ? job->paths[0][0] == '\0' : job->used_in_count == 0)
         return sl_fail(err, SL_E_USAGE, _("missing argument: the clip, such as camera/A001/CLIP"));
     if (job->to == NULL)
         return sl_fail(err, SL_E_USAGE, _("give the recipient's contact file: --to CONTACT"));
@@ -301,8 +302,8 @@ static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_o
     return rc == SL_OK ? sl_selection_require_all_parts(&selection, err) : rc;
 }
 
-sl_rc sl_hand_over_cut(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,
-                       struct sl_cut_report *report, struct sl_err *err)
+sl_rc sl_hand_over_files(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,
+                         struct sl_cut_report *report, struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     size_t unconfirmed = 0;

@@ -354,7 +354,7 @@ static sl_rc write_tar_volume(struct archive *archive, size_t volume, uint64_t n
 /* ---- writing all tar files ---- */
 
 /* Builds the name of output file `number`, counted from 0: "a.age", "a-2.age" and so on. */
-void sl_handed_name(const char *out, unsigned number, char *ret, size_t capacity)
+void sl_hand_over_file_name(const char *out, unsigned number, char *ret, size_t capacity)
 {
     const char *slash = strrchr(out, '/'), *name = slash != NULL ? slash + 1 : out;
     const char *dot = strrchr(name, '.');
@@ -371,7 +371,7 @@ static sl_rc write_all_volumes(struct archive *archive, struct sl_stream_out *ou
 {
     struct sl_hand_over_output *output = archive->output;
     /* The free space is checked before each volume, and must hold only what is not yet written. */
-    uint64_t bytes_left = output->ret->sealed_bytes;
+    uint64_t bytes_left = output->ret->encrypted_bytes;
 
     for (size_t i = 0; i < archive->volume_count; i++) {
         uint64_t encrypted_bytes =
@@ -398,7 +398,7 @@ static sl_rc create_tar_volumes(struct archive *archive, struct sl_err *err)
     SL_TRY(sl_check_alloc(outs, err));
     for (size_t i = 1; rc == SL_OK && i < archive->volume_count; i++) {
         char name[SL_PATH_MAX + 1];
-        sl_handed_name(output->job->out, (unsigned)i, name, sizeof name);
+        sl_hand_over_file_name(output->job->out, (unsigned)i, name, sizeof name);
         outs[i - 1].fd = -1;
         rc = sl_stream_out_prepare(output->sl, name, false, &outs[prepared++], err);
     }
@@ -429,7 +429,8 @@ sl_rc sl_hand_over_write_archives(struct sl_hand_over_output *output,
                              .items.pager = selection->pager,
                              .paths.pager = selection->pager,
                              .files = sl_name_index_new(selection->pager, 0) };
-    const uint64_t tar_bytes_max = output->job->most > 0 ? output->job->most : SL_PAGE_CLIP_MAX;
+    const uint64_t tar_bytes_max =
+        output->job->max_bytes > 0 ? output->job->max_bytes : SL_PAGE_CLIP_MAX;
     struct sl_handed_over *ret = output->ret;
 
     SL_TRY(collect_tar_items(&archive, err));
@@ -437,10 +438,10 @@ sl_rc sl_hand_over_write_archives(struct sl_hand_over_output *output,
     archive.tar_bytes_max = sl_stream_is_stdio_path(output->job->out) ? UINT64_MAX : tar_bytes_max;
     SL_TRY(split_into_volumes(&archive, err));
     ret->tars = (unsigned)archive.volume_count;
-    ret->page_opens = archive.volume_bytes[0] <= SL_PAGE_CLIP_MAX;
+    ret->page_decrypts = archive.volume_bytes[0] <= SL_PAGE_CLIP_MAX;
     for (size_t i = 0; i < archive.volume_count; i++) {
         output->total_bytes += archive.volume_bytes[i];
-        ret->sealed_bytes += sl_hand_over_output_encrypted_size(output, archive.volume_bytes[i]);
+        ret->encrypted_bytes += sl_hand_over_output_encrypted_size(output, archive.volume_bytes[i]);
     }
     return output->job->dry_run ? SL_OK : create_tar_volumes(&archive, err);
 }

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/page.h>
+#include <safelight.h>
 
 #include "context/production.h"
 #include "context/stream.h"

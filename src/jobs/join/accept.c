@@ -6,7 +6,7 @@
  */
 #include "join/accept.h"
 
-#include <safelight/mail.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -77,7 +77,7 @@ static void acceptance_free(struct acceptance *a)
  * the identity and the invitation. It is kept in *file, because a pipe is read only once. */
 static sl_rc unlock_identity(struct acceptance *a, struct sl_incoming *file, struct sl_err *err)
 {
-    const struct sl_home_at *at = &a->job->at;
+    const struct sl_key_location *at = &a->job->at;
     struct sl_err cause = { 0 };
 
     sl_rc rc = sl_identity_open_home(a->sl, at, false, &a->home, &cause);
@@ -150,10 +150,10 @@ static sl_rc load_own_invitation(struct acceptance *a, struct sl_accepted *ret, 
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other"),
                           _("this invitation is not for the owner of this key folder\n"
                             "  ask the administrator for your own invitation"));
-    sl_verification_code_compute("invitation", sl_secret_expose(a->plain), ret->words);
+    sl_verification_code_compute("invitation", sl_secret_expose(a->plain), ret->code);
     sl_verification_code_compute(
         "key", (struct sl_view){ a->invitation.signer, sizeof a->invitation.signer },
-        ret->maker_words);
+        ret->admin_code);
     ret->handed_on = a->invitation.forwarded;
     a->self_written = a->invitation.forwarded &&
                       sl_constant_time_equal(own_key, a->invitation.signer, sizeof own_key);
@@ -518,7 +518,7 @@ static sl_rc merge_invitation_keepers(struct acceptance *a, struct sl_production
                                       struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) existing = { 0 };
-    struct sl_home_at at = a->job->at;
+    struct sl_key_location at = a->job->at;
     const enum sl_inviter_check check = a->mail_path != NULL  ? SL_INVITER_BY_MAIL
                                         : a->job->out != NULL ? SL_INVITER_UNCHECKED
                                         : a->self_written     ? SL_INVITER_SELF
@@ -553,7 +553,7 @@ static sl_rc accept_invitation(struct acceptance *a, struct sl_accepted *ret, st
     prod.passphrase = a->me.passphrase;
     prod.low_memory = a->job->at.low_memory;
     if (a->job->confirm != NULL)
-        SL_TRY(a->job->confirm(a->job->who, ret, err));
+        SL_TRY(a->job->confirm(a->job->ctx, ret, err));
     SL_TRY(check_invitation_in_journal(a, &q, ret, err));
     SL_TRY(save_imported_identity(a, err));
     prod.home = a->home;
@@ -635,8 +635,8 @@ static sl_rc resume_trustee_acceptance(struct sl *sl, const struct sl_accept *jo
     return rc;
 }
 
-sl_rc sl_accept_by_mail(struct sl *sl, const struct sl_accept *job, const char *mail,
-                        struct sl_accepted *ret, struct sl_err *err)
+sl_rc sl_accept_invitation(struct sl *sl, const struct sl_accept *job, const char *mail,
+                           struct sl_accepted *ret, struct sl_err *err)
 {
     *ret = (struct sl_accepted){ 0 };
     if (mail != NULL && job->invitation == NULL)

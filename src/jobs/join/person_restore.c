@@ -21,7 +21,7 @@
 /* The state of one `person restore` command. */
 struct recovery {
     struct sl *sl;
-    const struct sl_back *job;
+    const struct sl_person_restore *job;
     struct sl_home *home;
     struct sl_identity me;
     char name[SL_PERSON_NAME_MAX + 1]; /* for the contact file */
@@ -61,7 +61,7 @@ static sl_rc check_home_is_own(struct recovery *recovery, struct sl_err *err)
 
 static sl_rc install_identity(struct recovery *recovery, struct sl_err *err)
 {
-    const struct sl_home_at *at = &recovery->job->at;
+    const struct sl_key_location *at = &recovery->job->at;
 
     SL_TRY(sl_identity_open_home(recovery->sl, at, true, &recovery->home, err));
     if (sl_home_has_identity(recovery->home))
@@ -82,8 +82,8 @@ static sl_rc choose_contact_name(struct recovery *recovery, struct sl_err *err)
     struct sl_contact_shown contact = { 0 };
     char file_stem[SL_PATH_MAX + 1];
 
-    if (name == NULL && recovery->job->words.card != NULL) {
-        SL_TRY(sl_contact_look(recovery->sl, recovery->job->words.card, &contact, err));
+    if (name == NULL && recovery->job->phrase.contact != NULL) {
+        SL_TRY(sl_contact_read_file(recovery->sl, recovery->job->phrase.contact, &contact, err));
         name = contact.person.name;
     }
     if (name == NULL && recovery->job->out == NULL)
@@ -148,7 +148,7 @@ static sl_rc find_recovery_records(struct recovery *recovery, struct sl_err *err
 }
 
 /* A name given with --production applies only to the first production that is recovered. */
-static sl_rc rejoin_productions(struct recovery *recovery, struct sl_back_come *ret,
+static sl_rc rejoin_productions(struct recovery *recovery, struct sl_person_restored *ret,
                                 struct sl_err *err)
 {
     struct sl_accept job = { .at = recovery->job->at, .proxy = recovery->job->proxy };
@@ -160,19 +160,19 @@ static sl_rc rejoin_productions(struct recovery *recovery, struct sl_back_come *
         job.at.production = NULL;
         ret->films++;
         if (recovery->job->film != NULL)
-            SL_TRY(recovery->job->film(recovery->job->who, &accepted, err));
+            SL_TRY(recovery->job->film(recovery->job->ctx, &accepted, err));
     }
     return SL_OK;
 }
 
 /* Runs `person restore`: recreates a person's identity from the recovery phrase, and rejoins the
  * productions that have a recovery record. */
-sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_come *ret,
-                     struct sl_err *err)
+sl_rc sl_person_restore(struct sl *sl, const struct sl_person_restore *job,
+                        struct sl_person_restored *ret, struct sl_err *err)
 {
     AUTO_RECOVERY recovery = { .sl = sl, .job = job };
 
-    *ret = (struct sl_back_come){ 0 };
+    *ret = (struct sl_person_restored){ 0 };
     if (job->out == NULL && job->keeper == NULL)
         return sl_fail(
             err, SL_E_USAGE,
@@ -185,9 +185,9 @@ sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_co
     /* Nothing is saved until the phrase has been checked and the recovery records have been
      * found. */
     SL_TRY(
-        sl_recovery_phrase_read_identity(sl, &job->words, job->keeper, &recovery.me.person, err));
+        sl_recovery_phrase_read_identity(sl, &job->phrase, job->keeper, &recovery.me.person, err));
     SL_TRY(find_recovery_records(&recovery, err));
     SL_TRY(install_identity(&recovery, err));
     SL_TRY(rejoin_productions(&recovery, ret, err));
-    return job->out != NULL ? write_contact_file(&recovery, &ret->card, err) : SL_OK;
+    return job->out != NULL ? write_contact_file(&recovery, &ret->contact, err) : SL_OK;
 }

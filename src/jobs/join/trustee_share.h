@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/people.h>
+#include <safelight.h>
 
 #include "context/production.h"
 #include "context/quorum.h"

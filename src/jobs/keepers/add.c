@@ -4,7 +4,7 @@
  * interruption loses nothing and the same command resumes: create the keeper's folder, save it in
  * the administrator's home, write a KEEPER entry to the journal, and fill it (audit/fill.c).
  */
-#include <safelight/sets.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -116,12 +116,12 @@ static sl_rc estimate_data_for_new_keeper(const struct sl_journal *j,
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         const struct sl_journal_session s = sl_journal_session_at(j, e.session);
-        ret->slips += s.role != 0 && sl_disk_sets_takes_entries(k, &s.summary) ? 1 : 0;
+        ret->entries += s.role != 0 && sl_disk_sets_takes_entries(k, &s.summary) ? 1 : 0;
         if (e.kind == SL_ENTRY_PART && e.trust == SL_TRUST_YES &&
             sl_sets_share_session(k, &s.summary))
             ret->shards += e.pack_count;
     }
-    ret->bytes = ret->shards * SL_SHARD_BYTES + ret->slips * SL_STORED_ENTRY_BYTES;
+    ret->bytes = ret->shards * SL_SHARD_BYTES + ret->entries * SL_STORED_ENTRY_BYTES;
     return sl_journal_io_status(j, err);
 }
 
@@ -148,13 +148,13 @@ static sl_rc confirm_free_space(struct sl *sl, const struct sl_keeper_add *job,
     struct sl_os_space space;
 
     if (set != SL_SET_EVERY && sl_sets_newest(v->keepers, v->keeper_count) > 1)
-        sl_log(sl, SL_SAY_INFO, _("keeper '%s' joins set %u of disks"), k->alias, set);
+        sl_log(sl, SL_LEVEL_INFO, _("keeper '%s' joins set %u of disks"), k->alias, set);
     if (card_bytes == 0 || !sl_new_keeper_measure_disk(sl_context_os(sl), k, &space) ||
         space.total_bytes == 0)
         return SL_OK;
     const uint64_t used = bytes + sl_room_reserve_bytes(space.total_bytes);
     const uint64_t left = space.free_bytes > used ? space.free_bytes - used : 0;
-    sl_log(sl, SL_SAY_INFO,
+    sl_log(sl, SL_LEVEL_INFO,
            _("keeper '%s' gets %s of earlier rolls, which leaves %s for new cards"), k->alias,
            sl_amount_format_bytes(bytes).text, sl_amount_format_bytes(left).text);
     if (left >= card_bytes || job->replaces != NULL || (v->full_sets >> set & 1) != 0)
@@ -248,20 +248,20 @@ static sl_rc mark_replaced_keeper_lost(struct sl *sl, struct sl_production *prod
         return SL_OK;
     SL_TRY(sl_lost_news_note_loss(prod, old, err));
     SL_TRY(sl_lost_keepers_mark(prod->home, prod->vault, old, true, err));
-    sl_log(sl, SL_SAY_INFO,
+    sl_log(sl, SL_LEVEL_INFO,
            _("keeper '%s' is marked as lost, and no longer counts as a copy\n"
              "  to undo this: safelight keeper fill %s"),
            alias, sl_shell_quoted(alias).text);
     /* The entry of a keeper that was added earlier has no label. */
     if (sl_replaced_keepers_named_by(prod->vault, successor) != 1u << old)
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("other key folders still count it; run in each: safelight keeper lost %s"),
                sl_shell_quoted(alias).text);
     if (sl_keeper_is_server_url(prod->vault->keepers[old].url))
-        sl_log(sl, SL_SAY_INFO, "%s",
+        sl_log(sl, SL_LEVEL_INFO, "%s",
                _("existing kits still count it: replace each one (safelight kit)"));
     else
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("existing kits still count it: replace each one (safelight kit)\n"
                  "  until then, the crew runs: safelight keeper lost %s --kit FILE"),
                sl_shell_quoted(alias).text);
@@ -320,7 +320,7 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
     if ((prod->vault->full_sets >> sl_sets_number_of(&prod->vault->keepers[keeper_index]) & 1) ==
             0 &&
         !sl_journal_has_received_copy(j))
-        SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
+        SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->ctx, err));
     const sl_rc rc = sl_keepers_fill(sl, prod, j, keeper_index, false, ret, err);
     warn_of_unseen_rolls(sl, j, keeper_index, absent);
     warn_if_server_is_unannounced(sl, j, keeper_index);
@@ -355,8 +355,8 @@ static sl_rc reuse_cancelled_name(struct sl_production *prod, const struct sl_jo
     return dry_run ? SL_OK : sl_moved_keeper_save_address(prod, i, err);
 }
 
-sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
-                        struct sl_absent_disks *absent, struct sl_err *err)
+sl_rc sl_keeper_add(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
+                    struct sl_absent_disks *absent, struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -395,7 +395,7 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
         SL_TRY(sl_free_space_require_at_place(sl, added, estimate.bytes, err));
         SL_TRY(confirm_free_space(sl, job, j, added, estimate.bytes, err));
         if (job->dry_run && sl_keeper_is_server_url(added->url))
-            sl_log(sl, SL_SAY_INFO, "%s",
+            sl_log(sl, SL_LEVEL_INFO, "%s",
                    _("a dry run does not contact the server; the real run checks its free space "
                      "before it copies"));
     }

@@ -86,7 +86,8 @@ static sl_rc copy_object_if_missing(void *ctx, const struct sl_object *name, uin
                          "  delete the incomplete file, or choose the other copy"),
                        path, merge->chosen->display_name);
     if (!merge->announced)
-        sl_log(merge->sl, SL_SAY_INFO, _("copying the files that only the other copy has to '%s'"),
+        sl_log(merge->sl, SL_LEVEL_INFO,
+               _("copying the files that only the other copy has to '%s'"),
                merge->chosen->display_name);
     merge->announced = true;
     SL_TRY(sl_keeper_get(merge->all, name, 0, content.len, merge->buffer, err));
@@ -133,7 +134,7 @@ static sl_rc consolidate_keeper_copies(struct sl *sl, struct sl_production *prod
     SL_TRY(sl_note(err, merge_into_chosen_copy(sl, &config, root, err),
                    _("completing the chosen copy; nothing was renamed")));
     SL_TRY(sl_keeper_rename_duplicate_folders(&config, root, other_copies, err));
-    sl_log(sl, SL_SAY_INFO, "%s",
+    sl_log(sl, SL_LEVEL_INFO, "%s",
            _("keep the renamed copy until a member has verified the chosen one: safelight repair"));
     return SL_OK;
 }
@@ -178,7 +179,7 @@ static sl_rc choose_received_folder(struct sl *sl, struct sl_production *prod, c
     size_t keeper_index = 0;
 
     SL_TRY(sl_received_register_folder(sl, prod, root, err));
-    sl_log(sl, SL_SAY_INFO,
+    sl_log(sl, SL_LEVEL_INFO,
            _("'%s' has a copy from parcels: this key folder now reads from it, but it does not "
              "count as a keeper"),
            sl_printable(root).text);
@@ -187,8 +188,8 @@ static sl_rc choose_received_folder(struct sl *sl, struct sl_production *prod, c
                : sl_production_find_keeper(prod->vault, alias, &keeper_index, err);
 }
 
-sl_rc sl_keeper_choose_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
-                           const char *folder, unsigned *other_copies, struct sl_err *err)
+sl_rc sl_keeper_choose_disk(struct sl *sl, const struct sl_key_location *at, const char *alias,
+                            const char *folder, unsigned *other_copies, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     struct sl_named_folder named;

@@ -75,7 +75,7 @@ sl_rc sl_close_set_copy_entries(struct sl_set_run *run, struct sl_err *err)
         struct sl_filled filled = { 0 };
         const sl_rc rc =
             sl_audit_fill_keeper(&args, (size_t)__builtin_ctz(left), false, &filled, err);
-        run->report->entries += filled.slips;
+        run->report->entries += filled.entries;
         run->report->bytes += filled.bytes;
         SL_TRY(rc);
     }
@@ -164,7 +164,7 @@ static sl_rc record_full_disks(const struct sl_set_run *run, uint32_t old_disks,
     for (size_t i = 0; i < run->prod.vault->keeper_count; i++)
         full &= ~sources[i];
     full &= ~find_redirecting_keepers(run);
-    run->report->no_room = full;
+    run->report->no_space = full;
     return full == before ? SL_OK : sl_keeper_notes_save(&run->prod, NO_ROOM_NOTE, full, err);
 }
 
@@ -189,7 +189,7 @@ static bool assess_copying(const struct sl_set_run *run, uint32_t open,
 {
     const struct sl_vault *v = run->prod.vault;
     struct sl_set_report *r = run->report;
-    const uint32_t failing = sl_unread_keepers(run->journal), unusable = failing | r->no_room;
+    const uint32_t failing = sl_unread_keepers(run->journal), unusable = failing | r->no_space;
     uint32_t complete = 0, collector = 0, needed = 0;
     int best = -1;
 
@@ -217,7 +217,7 @@ static bool assess_copying(const struct sl_set_run *run, uint32_t open,
                       "  if it is damaged and no other disk will do: safelight keeper lost %s"),
                     r->names[i], sl_shell_quoted(r->names[i]).text);
     /* No other disk helps if too many are full. */
-    if (complete == 0 && find_keepers_still_needed(v, open, ~r->no_room) != 0)
+    if (complete == 0 && find_keepers_still_needed(v, open, ~r->no_space) != 0)
         return false;
     needed = ((complete & collector) != 0 ? unfilled : needed) & ~unusable;
     r->replaceable = needed & (~needed + 1);
@@ -264,7 +264,7 @@ sl_rc sl_close_set_advance(struct sl_set_run *run, struct sl_err *err)
     SL_TRY(record_full_disks(run, old_disks, sources, err));
     if (!assess_copying(run, open, sources))
         return SL_OK;
-    run->report->no_room = 0; /* The other disks were enough. */
+    run->report->no_space = 0; /* The other disks were enough. */
     if (warn_if_news_may_be_lost(run))
         return SL_OK;
     SL_TRY(publish_stage(run, SL_CLOSING_DONE, err));
@@ -272,7 +272,7 @@ sl_rc sl_close_set_advance(struct sl_set_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_set_close(struct sl *sl, const struct sl_home_at *at, struct sl_set_report *ret,
+sl_rc sl_set_close(struct sl *sl, const struct sl_key_location *at, struct sl_set_report *ret,
                    struct sl_err *err)
 {
     SL_AUTO_CLEAR(set_run) run = { .sl = sl, .report = ret };

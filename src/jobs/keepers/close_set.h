@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/sets.h>
+#include <safelight.h>
 
 #include "context/production.h"
 

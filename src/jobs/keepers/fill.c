@@ -118,7 +118,7 @@ static sl_rc copy_if_missing(void *ctx, const struct sl_object *name, uint64_t, 
     if (name->kind == SL_OBJECT_SHARD)
         merge->copied->shards++;
     else
-        merge->copied->slips++;
+        merge->copied->entries++;
     merge->copied->bytes += content.len;
     return SL_OK;
 }
@@ -157,14 +157,15 @@ static sl_rc fill_keeper_from_its_received_copy(struct sl *sl, const struct sl_v
 static void count_as_copied(const struct sl_filled *copied, struct sl_filled *result)
 {
     result->shards += copied->shards;
-    result->slips += copied->slips;
+    result->entries += copied->entries;
     result->bytes += copied->bytes;
     result->had_shards -= copied->shards < result->had_shards ? copied->shards : result->had_shards;
-    result->had_slips -= copied->slips < result->had_slips ? copied->slips : result->had_slips;
+    result->had_entries -=
+        copied->entries < result->had_entries ? copied->entries : result->had_entries;
 }
 
-sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_keeper_fill *job, struct sl_filled *ret,
-                         struct sl_err *err)
+sl_rc sl_keeper_fill(struct sl *sl, const struct sl_keeper_fill *job, struct sl_filled *ret,
+                     struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     struct fill_options options = { job->dry_run, job->quick };

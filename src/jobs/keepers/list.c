@@ -38,7 +38,7 @@ void sl_keepers_describe_location(struct sl_keeper *k, struct sl_keeper_line *li
                                   struct sl_keeper_location *ret)
 {
     sl_keeper_get_location(k, ret);
-    line->far = ret->is_remote;
+    line->remote = ret->is_remote;
     memcpy(line->disk, ret->disk, sizeof line->disk);
     struct sl_keeper_note note;
     if (sl_keeper_get_status_note(k, &note, NULL) == SL_OK)
@@ -50,12 +50,12 @@ static void count_entries(struct sl_keeper *k, struct sl_keeper_line *line)
     struct sl_err cause = { 0 };
 
     const sl_rc rc =
-        sl_keeper_list(k, SL_OBJECT_ENTRY, increment_object_count, &line->slips, NULL, &cause);
+        sl_keeper_list(k, SL_OBJECT_ENTRY, increment_object_count, &line->entries, NULL, &cause);
     /* Write-only credentials cannot list, so an error here is only noted and does not fail the
      * command. */
     if (rc != SL_OK)
         SL_SET_FIRST_LINE(line->trouble, &cause);
-    line->away = rc == SL_E_RETRY;
+    line->unreachable = rc == SL_E_RETRY;
 }
 
 void sl_keepers_describe(const struct sl_production *prod, size_t keeper_index,
@@ -68,13 +68,13 @@ void sl_keepers_describe(const struct sl_production *prod, size_t keeper_index,
                                         sl_vault_keeper_is_cancelled(prod->vault, keeper_index),
                                     .lost = sl_vault_keeper_is_lost(prod->vault, keeper_index) };
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", info->alias);
-    (void)snprintf(ret->place, sizeof ret->place, "%s", info->url);
+    (void)snprintf(ret->address, sizeof ret->address, "%s", info->url);
     keeper_kind_from_url(info->url, ret->kind);
     sl_keeper_get_label(info->labels, "device", ret->device, sizeof ret->device);
     sl_keeper_get_label(info->labels, "operator", ret->operator_, sizeof ret->operator_);
     sl_keeper_get_label(info->labels, "country", ret->country, sizeof ret->country);
     (void)sl_keeper_kind_lets_account_erase(info->url, &ret->account_empties, NULL);
-    ret->proved = sl_ledger_keeper_verified_time(prod->home, prod->vault, &info->id);
+    ret->verified_at = sl_ledger_keeper_verified_time(prod->home, prod->vault, &info->id);
 }
 
 struct inspection {
@@ -95,7 +95,8 @@ static sl_rc survey_keeper(void *ctx, size_t keeper_index, unsigned worker, stru
     sl_keepers_describe_location(k, line, &inspection->locations[keeper_index]);
     if (inspection->with_counts)
         count_entries(k, line);
-    return line->away ? sl_fail_from(err, SL_E_RETRY, SL_MESSAGE_AS_ERROR(line->trouble)) : SL_OK;
+    return line->unreachable ? sl_fail_from(err, SL_E_RETRY, SL_MESSAGE_AS_ERROR(line->trouble))
+                             : SL_OK;
 }
 
 void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, bool with_counts,
@@ -124,7 +125,7 @@ void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, boo
     for (size_t i = 0; i < prod->vault->keeper_count; i++) {
         if (results.rc[i] == SL_OK)
             continue;
-        ret[i].away = true;
+        ret[i].unreachable = true;
         SL_SET_FIRST_LINE(ret[i].trouble, &results.cause[i]);
     }
 }

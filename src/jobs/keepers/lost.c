@@ -3,7 +3,7 @@
  * `safelight keeper lost`: marks a keeper as lost in this key folder, and records that the user has
  * asked for the news that was lost with it (ARREST-7).
  */
-#include <safelight/lost.h>
+#include <safelight.h>
 #include <stdio.h>
 
 #include "base/message.h"
@@ -79,7 +79,7 @@ static sl_rc mark_lost(struct sl *sl, struct sl_production *prod, const char *al
     return SL_OK;
 }
 
-sl_rc sl_keeper_undo_loss(struct sl *sl, const struct sl_home_at *at, const char *alias,
+sl_rc sl_keeper_undo_loss(struct sl *sl, const struct sl_key_location *at, const char *alias,
                           struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -92,8 +92,8 @@ sl_rc sl_keeper_undo_loss(struct sl *sl, const struct sl_home_at *at, const char
     return sl_lost_keepers_mark(prod.home, prod.vault, keeper_index, false, err);
 }
 
-sl_rc sl_keeper_loss_record(struct sl *sl, const struct sl_keeper_loss *job,
-                            struct sl_keeper_doubt *ret, struct sl_err *err)
+sl_rc sl_keeper_mark_lost(struct sl *sl, const struct sl_keeper_loss *job,
+                          struct sl_keeper_doubt *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(production_state) state = { 0 };
@@ -120,7 +120,7 @@ sl_rc sl_keeper_loss_record(struct sl *sl, const struct sl_keeper_loss *job,
      * their news still say so. */
     if (!job->asked && (job->ask != NULL || !sl_received_is_any_copy_available(sl, &prod)))
         sl_lost_news_warn(sl, &prod, state.known);
-    if (unread != 0 && (job->asked || (news.must_ask && job->ask != NULL && job->ask(job->who)))) {
+    if (unread != 0 && (job->asked || (news.must_ask && job->ask != NULL && job->ask(job->ctx)))) {
         SL_TRY(sl_lost_news_confirm(&prod, unread, err));
         doubt = (struct sl_keeper_doubt){ .confirmed = true };
     }

@@ -5,7 +5,7 @@
  * MOVED entry to the journal, and save it in the administrator's home. The command also changes a
  * keeper's credentials, which each home must do for itself. --country changes only a label.
  */
-#include <safelight/country.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -28,7 +28,7 @@
 
 /* A renamed SFTP server keeps its pinned host key. A different server has its own key, which comes
  * from the user's known SSH hosts or from a label. */
-static sl_rc pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v,
+static sl_rc pin_host_key(struct sl *sl, const struct sl_key_location *at, struct sl_vault *v,
                           size_t keeper_index, bool labels_given, struct sl_err *err)
 {
     struct sl_keeper_info *k = &v->keepers[keeper_index], original = *k;
@@ -96,7 +96,7 @@ static sl_rc set_keeper_address_in_memory(struct sl *sl, const struct sl_keeper_
     const struct sl_keeper_kind *kind = NULL;
     const unsigned set = sl_sets_number_of(k);
 
-    int len = snprintf(text, sizeof text, "%s=%s", k->alias, job->place);
+    int len = snprintf(text, sizeof text, "%s=%s", k->alias, job->address);
     if (len < 0 || (size_t)len >= sizeof text)
         return sl_fail(err, SL_E_USAGE, _("the address of keeper '%s' is too long"), k->alias);
     SL_TRY(sl_keeper_parse_spec(text, &to, err));
@@ -206,7 +206,7 @@ static sl_rc list_who_needs_new_credentials(struct sl *sl, const struct sl_keepe
     if (job->due == NULL || prod->vault->role != SL_ROLE_ADMIN)
         return SL_OK;
     SL_TRY(sl_production_sync_journal(sl, prod, false, &j, err));
-    return sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->who, err);
+    return sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->ctx, err);
 }
 
 /* Changes the credentials in this home only. No journal entry is written for new credentials. */
@@ -235,14 +235,14 @@ static sl_rc move_keeper(struct sl *sl, const struct sl_keeper_move *job,
     unsigned affected = 0;
 
     SL_TRY(set_keeper_address_in_memory(sl, job, prod->vault, keeper_index, &affected, err));
-    bool has_credentials = job->access != NULL || job->place[0] == '@';
+    bool has_credentials = job->access != NULL || job->address[0] == '@';
     bool address_changes = strcmp(before.url, k->url) != 0;
     SL_TRY(check_keeper_at_new_address(sl, prod->vault, keeper_index, err));
     /* Check only a changed address, so that two keepers that already share a location can still get
      * new credentials or a new host key. */
     if (address_changes) {
         SL_TRY(sl_moved_keeper_reject_shared_folder(sl, prod->vault, keeper_index, err));
-        SL_TRY(sl_private_path_check_keeper_info(sl, k, job->at.home, err));
+        SL_TRY(sl_private_path_check_keeper_info(sl, k, job->at.key_folder, err));
         sl_credentials_warn_file_system(sl, k);
     }
     if (has_credentials) {
@@ -262,23 +262,23 @@ static sl_rc move_keeper(struct sl *sl, const struct sl_keeper_move *job,
     SL_TRY(sl_moved_keeper_save_address(prod, keeper_index, err));
     sl_journal_free(SL_TAKE(j));
     SL_TRY(sl_production_sync_journal(sl, prod, false, &j, err));
-    SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
+    SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->ctx, err));
     if (has_credentials)
-        SL_TRY(sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->who, err));
+        SL_TRY(sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->ctx, err));
     return publish_rc == SL_OK ? SL_OK : sl_fail_from(err, publish_rc, &cause);
 }
 
-sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct sl_err *err)
+sl_rc sl_keeper_move(struct sl *sl, const struct sl_keeper_move *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     size_t keeper_index = 0;
 
-    if (job->place == NULL && job->access == NULL)
+    if (job->address == NULL && job->access == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("give the new address of keeper '%s', or give its new credentials with "
                          "--access FILE"),
                        sl_printable(job->alias).text);
-    if (job->place != NULL)
+    if (job->address != NULL)
         SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
     else
         SL_TRY(sl_production_open(sl, &job->at, &prod, err));
@@ -286,8 +286,8 @@ sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct
     if (sl_vault_keeper_is_cancelled(prod.vault, keeper_index)) /* It may have a Yes by now. */
         SL_TRY(sl_keepers_update_from_journal(sl, &prod, SL_TIMEOUT_INTERACTIVE, err));
     SL_TRY(sl_cancelled_keepers_refuse(prod.vault, keeper_index, err));
-    return job->place != NULL ? move_keeper(sl, job, &prod, keeper_index, err)
-                              : change_credentials(sl, job, &prod, keeper_index, err);
+    return job->address != NULL ? move_keeper(sl, job, &prod, keeper_index, err)
+                                : change_credentials(sl, job, &prod, keeper_index, err);
 }
 
 /* ---- Running `keeper move --country` ---- */
@@ -305,7 +305,7 @@ static sl_rc set_country_label(struct sl_keeper_info *k, const char *country, st
     return SL_OK;
 }
 
-sl_rc sl_keeper_set_country(struct sl *sl, const struct sl_home_at *at, const char *alias,
+sl_rc sl_keeper_set_country(struct sl *sl, const struct sl_key_location *at, const char *alias,
                             const char *country, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };

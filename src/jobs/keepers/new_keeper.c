@@ -96,7 +96,8 @@ sl_rc sl_new_keeper_append(struct sl *sl, const struct sl_keeper_add *job, struc
     SL_TRY(read_credentials(sl, job, v, keeper_index, err));
     SL_TRY(sl_keeper_kind_of(v->keepers[keeper_index].url, &kind, err));
     SL_TRY(sl_credentials_reject_keeper_in_home(sl, &job->at, &v->keepers[keeper_index], err));
-    SL_TRY(sl_private_path_check_keeper_info(sl, &v->keepers[keeper_index], job->at.home, err));
+    SL_TRY(
+        sl_private_path_check_keeper_info(sl, &v->keepers[keeper_index], job->at.key_folder, err));
     SL_TRY(sl_credentials_pin_host_key(sl, &job->at, v, keeper_index, err));
     sl_credentials_warn_file_system(sl, &v->keepers[keeper_index]);
     sl_id_generate(&v->keepers[keeper_index].id);

@@ -42,7 +42,7 @@ static void add_keeper_to_loss_group(struct raid_list *r, const char *category, 
 bool sl_keepers_can_machine_erase(const struct sl_vault *v, size_t keeper_index,
                                   const struct sl_keeper_line *line)
 {
-    return (!line->far && !line->away) || strcmp(line->kind, "folder") == 0 ||
+    return (!line->remote && !line->unreachable) || strcmp(line->kind, "folder") == 0 ||
            (line->account_empties && v->credentials[keeper_index] != NULL);
 }
 
@@ -120,8 +120,8 @@ uint32_t sl_keepers_find_usable(const struct sl_status *status)
     uint32_t usable = 0;
 
     for (unsigned i = 0; i < status->keeper_count; i++)
-        if (!status->keepers[i].away && !status->lines[i].lost &&
-            status->keepers[i].lied_shards + status->keepers[i].lied_slips == 0)
+        if (!status->keepers[i].unreachable && !status->lines[i].lost &&
+            status->keepers[i].lied_shards + status->keepers[i].lied_entries == 0)
             usable |= 1u << i;
     return usable;
 }

@@ -145,13 +145,13 @@ static sl_rc test_open_keeper(const struct sl_os *os, struct sl_keeper *k,
     const enum sl_keeper_permission results[6] = { permissions.write,     permissions.read,
                                                    permissions.list,      permissions.verify,
                                                    permissions.overwrite, permissions.remove };
-    enum sl_power *const fields[6] = { &ret->write, &ret->read,      &ret->list,
-                                       &ret->prove, &ret->overwrite, &ret->remove };
+    enum sl_allowed *const fields[6] = { &ret->write,  &ret->read,      &ret->list,
+                                         &ret->verify, &ret->overwrite, &ret->remove };
     for (unsigned i = 0; i < 6; i++)
-        *fields[i] = results[i] == SL_PERMISSION_YES  ? SL_POWER_YES
-                     : results[i] == SL_PERMISSION_NO ? SL_POWER_NO
-                                                      : SL_POWER_UNKNOWN;
-    ret->empties = ret->overwrite == SL_POWER_YES || ret->remove == SL_POWER_YES;
+        *fields[i] = results[i] == SL_PERMISSION_YES  ? SL_ALLOWED_YES
+                     : results[i] == SL_PERMISSION_NO ? SL_ALLOWED_NO
+                                                      : SL_ALLOWED_UNKNOWN;
+    ret->empties = ret->overwrite == SL_ALLOWED_YES || ret->remove == SL_ALLOWED_YES;
     struct sl_keeper_note note;
     if (sl_keeper_get_status_note(k, &note, NULL) == SL_OK)
         SL_SET_FIRST_LINE(ret->note, SL_MESSAGE_AS_ERROR(note.text));
@@ -186,8 +186,8 @@ static sl_rc test_keeper(struct sl *sl, const struct sl_connector *connector, si
     (void)snprintf(result->alias, sizeof result->alias, "%s", info->alias);
     (void)sl_keeper_kind_lets_account_erase(info->url, &result->account_empties, NULL);
     sl_rc rc = sl_connector_open_keeper(connector, keeper_index, &k, &cause);
-    result->away = rc != SL_OK;
-    if (!result->away)
+    result->unreachable = rc != SL_OK;
+    if (!result->unreachable)
         return test_open_keeper(connector->os, k, result, err);
     SL_SET_FIRST_LINE(result->trouble, &cause);
     if (rc == SL_E_REFUSED)
@@ -195,8 +195,8 @@ static sl_rc test_keeper(struct sl *sl, const struct sl_connector *connector, si
     return SL_OK;
 }
 
-sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char *alias,
-                         sl_keeper_each_tested *each, void *ctx, struct sl_err *err)
+sl_rc sl_test_keepers(struct sl *sl, const struct sl_key_location *at, const char *alias,
+                      sl_keeper_each_tested *each, void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     struct sl_connector connector;
@@ -219,15 +219,16 @@ sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char 
         rc = sl_check_cancelled(sl, err);
         if (rc == SL_OK)
             rc = test_keeper(sl, &connector, i, &result, err);
-        if (rc == SL_OK && result.away && alias == NULL &&
+        if (rc == SL_OK && result.unreachable && alias == NULL &&
             (sl_set_state_resting_disks(prod.vault) >> i & 1) != 0) {
-            sl_log(sl, SL_SAY_INFO, _("keeper '%s' is not tested: its set of disks is not in use"),
-                   result.alias);
+            sl_log(sl, SL_LEVEL_INFO,
+                   _("keeper '%s' is not tested: its set of disks is not in use"), result.alias);
             continue;
         }
         if (rc == SL_OK)
             rc = each(ctx, &result, err);
-        any_unreachable |= rc == SL_OK && result.away && !sl_vault_keeper_is_lost(prod.vault, i);
+        any_unreachable |=
+            rc == SL_OK && result.unreachable && !sl_vault_keeper_is_lost(prod.vault, i);
     }
     sl_connector_clear(&connector);
     SL_TRY(rc);

@@ -93,7 +93,7 @@ static sl_rc describe_pasted_address(const struct sl_pasted_address *address,
     (void)snprintf(result->host, sizeof result->host, "%s", u->host);
     (void)snprintf(result->account, sizeof result->account, "%s", u->user);
     if (result->kind[0] != '\0')
-        (void)snprintf(result->place, sizeof result->place, "%s%s%s", info.url,
+        (void)snprintf(result->address, sizeof result->address, "%s%s%s", info.url,
                        info.labels[0] != '\0' ? "," : "", info.labels);
     return SL_OK;
 }

@@ -3,7 +3,7 @@
  * Carries a reply file to the keepers. Each keeper receives exactly the bytes that wait for it in
  * the author's spool, so the author, or a second carrier, can send them again without a conflict.
  */
-#include <safelight/mail.h>
+#include <safelight.h>
 
 #include <stdlib.h>
 #include <string.h>
@@ -158,7 +158,7 @@ static sl_rc store_new_entries(struct sl *sl, struct sl_mail_carrier *carrier, s
     return sl_entry_writer_check_delivered(carrier->writer, err);
 }
 
-sl_rc sl_mail_carry(struct sl *sl, const struct sl_home_at *at, const char *in,
+sl_rc sl_mail_carry(struct sl *sl, const struct sl_key_location *at, const char *in,
                     struct sl_mail_report *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(mail_carrier) carrier = { 0 };
@@ -173,8 +173,7 @@ sl_rc sl_mail_carry(struct sl *sl, const struct sl_home_at *at, const char *in,
     if (report.added > 0)
         SL_TRY(store_new_entries(sl, &carrier, err));
     sl_verification_code_compute(
-        "mail", (struct sl_view){ carrier.reply.digest, sizeof carrier.reply.digest },
-        report.words);
+        "mail", (struct sl_view){ carrier.reply.digest, sizeof carrier.reply.digest }, report.code);
     report.made = carrier.reply.header.created_at;
     report.entries = carrier.reply.count;
     *ret = report;

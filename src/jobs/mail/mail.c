@@ -3,7 +3,7 @@
  * Makes and opens journal files, and writes reply files. carry.c stores a reply at the
  * keepers.
  */
-#include <safelight/mail.h>
+#include <safelight.h>
 
 #include <assert.h>
 #include <string.h>
@@ -27,7 +27,7 @@
 
 static void set_verification_code(const uint8_t digest[SL_SHA256_BYTES], struct sl_mail_report *ret)
 {
-    sl_verification_code_compute("mail", (struct sl_view){ digest, SL_SHA256_BYTES }, ret->words);
+    sl_verification_code_compute("mail", (struct sl_view){ digest, SL_SHA256_BYTES }, ret->code);
 }
 
 static sl_rc write_mail_file(struct sl *sl, const struct sl_vault *v, const char *out,
@@ -63,7 +63,7 @@ static void count_reachable_keepers(struct sl *sl, const struct sl_journal *j,
                 ret->answered, ret->keepers);
 }
 
-sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
+sl_rc sl_mail_make(struct sl *sl, const struct sl_key_location *at, const char *out,
                    struct sl_mail_report *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -146,7 +146,7 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
     if (job->dry_run)
         return SL_OK;
     if (job->confirm != NULL)
-        SL_TRY(job->confirm(job->who, &report, err));
+        SL_TRY(job->confirm(job->ctx, &report, err));
     SL_TRY(sl_mail_copy_update(&prod, &file, j->missing, err));
     sl_remembered_save_control_entries(j, prod.home, &prod.reporter);
     SL_TRY(sl_cancelled_keepers_update(sl, &prod, j, NULL, err));
@@ -157,7 +157,7 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
 
 /* ---- writing a reply file ---- */
 
-sl_rc sl_mail_reply(struct sl *sl, const struct sl_home_at *at, const char *out,
+sl_rc sl_mail_reply(struct sl *sl, const struct sl_key_location *at, const char *out,
                     struct sl_mail_report *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -186,7 +186,8 @@ sl_rc sl_mail_reply(struct sl *sl, const struct sl_home_at *at, const char *out,
 
 /* ---- deleting the imported journal file, and reporting where the journal comes from ---- */
 
-sl_rc sl_mail_forget(struct sl *sl, const struct sl_home_at *at, bool *had_copy, struct sl_err *err)
+sl_rc sl_mail_forget(struct sl *sl, const struct sl_key_location *at, bool *had_copy,
+                     struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
 
@@ -249,8 +250,7 @@ static sl_rc describe_membership(const struct sl_vault *v, struct sl_mail_state 
                 : v->role == SL_ROLE_TRUSTEE ? "trustee"
                                              : "member";
     sl_sign_get_public_key(&v->sign_key, own_key);
-    sl_verification_code_compute("key", (struct sl_view){ own_key, sizeof own_key },
-                                 ret->key_words);
+    sl_verification_code_compute("key", (struct sl_view){ own_key, sizeof own_key }, ret->key_code);
     if (v->quorum_bytes == 0)
         return SL_OK;
     SL_TRY(sl_quorum_load_current(v, &q, err));
@@ -261,7 +261,7 @@ static sl_rc describe_membership(const struct sl_vault *v, struct sl_mail_state 
     return SL_OK;
 }
 
-sl_rc sl_mail_state(struct sl *sl, const struct sl_home_at *at, struct sl_mail_state *ret,
+sl_rc sl_mail_state(struct sl *sl, const struct sl_key_location *at, struct sl_mail_state *ret,
                     struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };

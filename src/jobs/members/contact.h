@@ -8,6 +8,6 @@
 
 #include "context/files.h"
 
-/* Works like sl_contact_look(), and also stores the keys in *contact. Defined in identity.c. */
+/* Works like sl_contact_read_file(), and also stores the keys in *contact. See identity.c. */
 sl_rc sl_contact_read(struct sl *sl, const char *path, struct sl_contact_info *contact,
                       struct sl_contact_shown *ret, struct sl_err *err);

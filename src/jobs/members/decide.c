@@ -214,7 +214,7 @@ static sl_rc confirm_plan(struct decision_run *run, bool closes,
     if (closes)
         SL_TRY(list_also_rejected(run, &also_rejected, err));
     plan.also_rejected = &also_rejected;
-    return run->job->confirm(run->job->who, &plan, err);
+    return run->job->confirm(run->job->ctx, &plan, err);
 }
 
 /* ---- recording the answer ---- */
@@ -369,7 +369,7 @@ sl_rc sl_work_decide_items(struct sl *sl, const struct sl_work_decide *job,
     return decide(sl, job, false, ret, err);
 }
 
-static sl_rc record_answer(struct sl *sl, const struct sl_home_at *at,
+static sl_rc record_answer(struct sl *sl, const struct sl_key_location *at,
                            const struct sl_work_list *list, enum sl_work_answer answer,
                            struct sl_err *err)
 {
@@ -392,8 +392,8 @@ static sl_rc record_answer(struct sl *sl, const struct sl_home_at *at,
 }
 
 /* Each Yes comes first, because it may open the only disks that can take a No. */
-sl_rc sl_work_record_replies(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *list,
-                             struct sl_err *err)
+sl_rc sl_work_record_replies(struct sl *sl, const struct sl_key_location *at,
+                             struct sl_work_list *list, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
 

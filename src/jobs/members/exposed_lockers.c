@@ -39,8 +39,8 @@ static sl_rc add_locker_if_revoked_can_read(struct sl_journal *j, const struct s
         return SL_OK;
     (void)snprintf(exposed.locker, sizeof exposed.locker, "%s", sl_journal_locker_name(j, id));
     (void)sl_journal_role_of(j, reader, exposed.reader);
-    SL_TRY(
-        sl_array_grow(&items, exposure->locker_count, &exposure->locker_room, sizeof exposed, err));
+    SL_TRY(sl_array_grow(&items, exposure->locker_count, &exposure->locker_capacity, sizeof exposed,
+                         err));
     exposure->lockers = items;
     exposure->lockers[exposure->locker_count++] = exposed;
     return sl_old_kits_collect_for_locker(j, exposed.locker, NULL, &exposure->writers, err);

@@ -5,7 +5,7 @@
  */
 #include "members/home_copies.h"
 
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -280,7 +280,7 @@ sl_rc sl_copies_save_notes(struct sl_home *home, struct sl_vault *copy, bool ori
     return original_in_ram ? SL_OK : sl_copies_note_home_copy(home, copy, true, err);
 }
 
-struct sl_home_held {
+struct sl_key_folder_held {
     struct sl *sl;
     struct sl_vault *original, *copy; /* identical except for their state keys */
     struct sl_secret *passphrase;
@@ -292,7 +292,7 @@ struct sl_home_held {
     char path[SL_PATH_MAX + 1u]; /* path of the original home */
 };
 
-void sl_home_held_free(struct sl_home_held *h)
+void sl_key_folder_held_free(struct sl_key_folder_held *h)
 {
     if (h == NULL)
         return;
@@ -303,18 +303,18 @@ void sl_home_held_free(struct sl_home_held *h)
 }
 
 /* Returns whether the loaded home is the only key to the footage. */
-enum sl_only_key sl_home_held_key(const struct sl_home_held *h)
+enum sl_only_key sl_key_folder_held_only_key(const struct sl_key_folder_held *h)
 {
     return h->key_status;
 }
 
 /* Returns whether the loaded home has stored a recovery record. */
-bool sl_home_held_way_back(const struct sl_home_held *h)
+bool sl_key_folder_held_has_recovery_record(const struct sl_key_folder_held *h)
 {
     return h->has_recovery_record;
 }
 
-static sl_rc load_home_for_copy(struct sl_home_held *h, const struct sl_home_at *at,
+static sl_rc load_home_for_copy(struct sl_key_folder_held *h, const struct sl_key_location *at,
                                 struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -342,16 +342,16 @@ static sl_rc load_home_for_copy(struct sl_home_held *h, const struct sl_home_at 
 
 /* Loads the administrator's home into memory, so that it can be copied after its disk is
  * unplugged. */
-sl_rc sl_home_hold(struct sl *sl, const struct sl_home_at *at, struct sl_home_held **ret,
-                   struct sl_err *err)
+sl_rc sl_key_folder_hold(struct sl *sl, const struct sl_key_location *at,
+                         struct sl_key_folder_held **ret, struct sl_err *err)
 {
-    struct sl_home_held *h = calloc(1, sizeof *h);
+    struct sl_key_folder_held *h = calloc(1, sizeof *h);
 
     SL_TRY(sl_check_alloc(h, err));
     h->sl = sl;
     sl_rc rc = load_home_for_copy(h, at, err);
     if (rc != SL_OK)
-        sl_home_held_free(h);
+        sl_key_folder_held_free(h);
     else
         *ret = h;
     return rc;
@@ -359,8 +359,8 @@ sl_rc sl_home_hold(struct sl *sl, const struct sl_home_at *at, struct sl_home_he
 
 /* Sets *ret if an earlier run already wrote the copy to `home`. Fails if `home` is the original
  * itself. */
-static sl_rc detect_existing_copy(const struct sl_home_held *h, struct sl_home *home, bool *ret,
-                                  struct sl_err *err)
+static sl_rc detect_existing_copy(const struct sl_key_folder_held *h, struct sl_home *home,
+                                  bool *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(vault) *existing = NULL;
 
@@ -378,7 +378,7 @@ static sl_rc detect_existing_copy(const struct sl_home_held *h, struct sl_home *
 }
 
 /* Finds the existing copy on `disk`, or else an unused folder for it. */
-static sl_rc open_or_create_folder_for_copy(const struct sl_home_held *h, const char *disk,
+static sl_rc open_or_create_folder_for_copy(const struct sl_key_folder_held *h, const char *disk,
                                             char ret[SL_KIT_PATH_BYTES], struct sl_home **home,
                                             bool *copied, struct sl_err *err)
 {
@@ -400,8 +400,8 @@ static sl_rc open_or_create_folder_for_copy(const struct sl_home_held *h, const 
 }
 
 /* Writes a copy of the loaded home to `disk`, and returns its path in `ret`. */
-sl_rc sl_home_held_copy(struct sl_home_held *h, const char *disk, char ret[SL_KIT_PATH_BYTES],
-                        struct sl_err *err)
+sl_rc sl_key_folder_held_copy(struct sl_key_folder_held *h, const char *disk,
+                              char ret[SL_KIT_PATH_BYTES], struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
     SL_AUTO_FREE(home) *original = NULL;

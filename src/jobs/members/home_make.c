@@ -29,7 +29,7 @@
 #include "members/identity.h"
 #include "members/new_passphrase.h"
 
-static sl_rc build_on_set_vault(struct sl *sl, const struct sl_home_make *job,
+static sl_rc build_on_set_vault(struct sl *sl, const struct sl_key_folder_make *job,
                                 struct sl_production *from, struct sl_vault *to, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production_state) state = { 0 };
@@ -76,7 +76,7 @@ static sl_rc copy_locker_states(struct sl_production *from, struct sl_home *home
 
 /* A spare key may share the passphrase of its original, if that is a generated one. `original` may
  * be NULL. */
-static sl_rc ask_passphrase_of_copy(const struct sl *sl, const struct sl_home_make *job,
+static sl_rc ask_passphrase_of_copy(const struct sl *sl, const struct sl_key_folder_make *job,
                                     struct sl_secret *original, struct sl_secret **ret,
                                     struct sl_err *err)
 {
@@ -119,14 +119,14 @@ static void note_copy_in_original(struct sl *sl, struct sl_production *from, str
                 cause.text);
 }
 
-sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_err *err)
+sl_rc sl_key_folder_make(struct sl *sl, const struct sl_key_folder_make *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(vault) *to = NULL;
     SL_AUTO_FREE(home) *home = NULL;
     SL_AUTO_FREE(secret) *passphrase = NULL;
     enum sl_setup_hold hold = SL_SETUP_HOLD_NONE;
-    bool on_set = job->kind == SL_HOME_ON_SET;
+    bool on_set = job->kind == SL_KEY_FOLDER_ON_SET;
     const char *alias = job->alias != NULL ? job->alias : on_set ? "on-set" : "abroad";
 
     if (job->out == NULL || job->out[0] == '\0')
@@ -190,7 +190,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
 struct cache_deletion {
     struct sl_home *home;
     const char *only_alias; /* NULL: all productions */
-    struct sl_home_forgotten *totals;
+    struct sl_forgotten_cache *totals;
 };
 
 static sl_rc delete_journal_cache(void *ctx, const char *alias, struct sl_err *err)
@@ -210,12 +210,12 @@ static sl_rc delete_journal_cache(void *ctx, const char *alias, struct sl_err *e
     return rc;
 }
 
-sl_rc sl_home_forget(struct sl *sl, const struct sl_home_at *at, struct sl_home_forgotten *ret,
-                     struct sl_err *err)
+sl_rc sl_forget_journal_cache(struct sl *sl, const struct sl_key_location *at,
+                              struct sl_forgotten_cache *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
 
-    *ret = (struct sl_home_forgotten){ 0 };
+    *ret = (struct sl_forgotten_cache){ 0 };
     if (at->kit != NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("a kit keeps no copy of the journal, so there is nothing to delete\n"

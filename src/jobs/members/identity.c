@@ -60,7 +60,7 @@ static unsigned find_in_word_list(const char *word, size_t len)
 
 /* Converts a verification code from six words to six numbers. `ret` is empty if a word is
  * unknown. */
-void sl_words_numbers(const char *code, char ret[SL_WORDS_TEXT])
+void sl_code_as_numbers(const char *code, char ret[SL_CODE_TEXT])
 {
     size_t used = 0;
 
@@ -73,14 +73,14 @@ void sl_words_numbers(const char *code, char ret[SL_WORDS_TEXT])
             return;
         }
         used +=
-            (size_t)snprintf(ret + used, SL_WORDS_TEXT - used, "%s%u", i > 0 ? " " : "", index + 1);
+            (size_t)snprintf(ret + used, SL_CODE_TEXT - used, "%s%u", i > 0 ? " " : "", index + 1);
         code += len + (code[len] == ' ' ? 1 : 0);
     }
 }
 
 /* ---- Identities and contact files ---- */
 
-sl_rc sl_identity_open_home(const struct sl *sl, const struct sl_home_at *at, bool create,
+sl_rc sl_identity_open_home(const struct sl *sl, const struct sl_key_location *at, bool create,
                             struct sl_home **ret, struct sl_err *err)
 {
     char path[SL_PATH_MAX];
@@ -105,8 +105,9 @@ sl_rc sl_identity_parse_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1],
     return SL_OK;
 }
 
-sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home, const struct sl_home_at *at,
-                                 const char *name, struct sl_identity *ret, struct sl_err *err)
+sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home,
+                                 const struct sl_key_location *at, const char *name,
+                                 struct sl_identity *ret, struct sl_err *err)
 {
     char checked_name[SL_PERSON_NAME_MAX + 1];
 
@@ -140,10 +141,10 @@ static void describe_contact(const struct sl_contact_info *contact, struct sl_vi
                              struct sl_contact_shown *ret)
 {
     (void)snprintf(ret->person.name, sizeof ret->person.name, "%s", contact->name);
-    sl_verification_code_compute("card", bytes, ret->person.words);
+    sl_verification_code_compute("card", bytes, ret->person.code);
     sl_age_recipient_to_text(&contact->recipient, ret->person.recipient);
     sl_verification_code_compute(
-        "key", (struct sl_view){ contact->sign_key, sizeof contact->sign_key }, ret->key_words);
+        "key", (struct sl_view){ contact->sign_key, sizeof contact->sign_key }, ret->key_code);
 }
 
 static sl_rc write_contact_file(struct sl *sl, const struct sl_person_new *job,
@@ -171,8 +172,8 @@ sl_rc sl_identity_write_contact(struct sl *sl, const struct sl_person_new *job,
     return SL_OK;
 }
 
-sl_rc sl_contact_make(struct sl *sl, const struct sl_person_new *job, struct sl_contact_shown *ret,
-                      struct sl_err *err)
+sl_rc sl_contact_make_file(struct sl *sl, const struct sl_person_new *job,
+                           struct sl_contact_shown *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
     SL_AUTO_CLEAR(identity) me = { 0 };
@@ -205,8 +206,8 @@ sl_rc sl_contact_read(struct sl *sl, const char *path, struct sl_contact_info *c
 }
 
 /* Reads a contact file, and returns its name, recipient and verification codes. */
-sl_rc sl_contact_look(struct sl *sl, const char *path, struct sl_contact_shown *ret,
-                      struct sl_err *err)
+sl_rc sl_contact_read_file(struct sl *sl, const char *path, struct sl_contact_shown *ret,
+                           struct sl_err *err)
 {
     struct sl_contact_info contact;
 

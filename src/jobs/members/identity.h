@@ -22,13 +22,14 @@ void sl_identity_clear(struct sl_identity *identity);
 int64_t sl_members_unix_time(const struct sl *sl);
 
 /* Opens the home that `at` names, as sl_home_open() does. */
-sl_rc sl_identity_open_home(const struct sl *sl, const struct sl_home_at *at, bool create,
+sl_rc sl_identity_open_home(const struct sl *sl, const struct sl_key_location *at, bool create,
                             struct sl_home **ret, struct sl_err *err);
 
 /* Loads the identity of a home, or creates one if there is none. The caller clears *ret, also after
  * a failure. */
-sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home, const struct sl_home_at *at,
-                                 const char *name, struct sl_identity *ret, struct sl_err *err);
+sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home,
+                                 const struct sl_key_location *at, const char *name,
+                                 struct sl_identity *ret, struct sl_err *err);
 
 /* Checks that a name is valid for a contact file, and copies it. Call this before a home is created
  * for the name. */

@@ -279,7 +279,7 @@ sl_rc sl_invitation_check_from_admin(struct sl *sl, const struct sl_invitation *
     bool may_be_unseen =
         !evidence->in_journal && !evidence->revoked && evidence->answered < evidence->keepers;
 
-    sl_log(sl, SL_SAY_INFO, _("%u of the production's %u original keepers answered"),
+    sl_log(sl, SL_LEVEL_INFO, _("%u of the production's %u original keepers answered"),
            evidence->answered, evidence->keepers);
     if (!may_be_unseen)
         SL_TRY(require_known_unrevoked_invitee(evidence, err));

@@ -142,7 +142,7 @@ sl_rc sl_invitation_keepers_adopt(struct sl *sl, struct sl_production *existing,
     SL_TRY(sl_home_overwrite_vault(existing->home, v, existing->passphrase, err));
     for (size_t i = 0; i < v->keeper_count; i++)
         if ((changed >> i & 1) != 0)
-            sl_log(sl, SL_SAY_INFO, _("keeper '%s' was taken from the invitation: %s"),
+            sl_log(sl, SL_LEVEL_INFO, _("keeper '%s' was taken from the invitation: %s"),
                    v->keepers[i].alias, sl_printable(v->keepers[i].url).text);
     return SL_OK;
 }

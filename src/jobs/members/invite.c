@@ -118,7 +118,7 @@ sl_rc sl_invite_encode(const struct sl_invite_args *args, struct sl_buf *plain, 
 }
 
 static sl_rc write_encrypted_invitation(struct sl *sl, const struct sl_invite_args *args,
-                                        char code[SL_WORDS_TEXT], struct sl_err *err)
+                                        char code[SL_CODE_TEXT], struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *buffer = NULL;
     SL_AUTO_CLEAR(buf) file = { 0 };
@@ -134,7 +134,7 @@ static sl_rc write_encrypted_invitation(struct sl *sl, const struct sl_invite_ar
 }
 
 sl_rc sl_invite_write_file(struct sl *sl, const struct sl_invite_args *args,
-                           char code[SL_WORDS_TEXT], struct sl_err *err)
+                           char code[SL_CODE_TEXT], struct sl_err *err)
 {
     sl_rc rc = write_encrypted_invitation(sl, args, code, err);
 
@@ -368,7 +368,7 @@ static sl_rc write_invitation_with_bundle(struct invite_run *run, struct sl_invi
     sl_chosen_paths_reset_from_journal(run->sl, &run->prod, run->journal, keepers,
                                        args.vault->keeper_count);
     args.keepers = keepers;
-    const sl_rc rc = sl_invite_write_file(run->sl, &args, run->ret->words, err);
+    const sl_rc rc = sl_invite_write_file(run->sl, &args, run->ret->code, err);
     free(keepers);
     return rc;
 }
@@ -480,7 +480,7 @@ static sl_rc write_own_backup_invitation(struct invite_run *run, struct sl_err *
     own.args.out = run->ret->out;
     run->contact = own.me;
     SL_TRY(sl_resume_mark_started(&run->resume, (struct sl_view){ 0 }, err));
-    SL_TRY(sl_invite_write_file(run->sl, &own.args, run->ret->words, err));
+    SL_TRY(sl_invite_write_file(run->sl, &own.args, run->ret->code, err));
     return sl_resume_mark_finished(&run->resume, err);
 }
 
@@ -490,9 +490,9 @@ static void put_verification_codes_in_result(struct invite_run *run)
 
     sl_sign_get_public_key(&run->prod.vault->sign_key, own_key);
     sl_verification_code_compute("key", (struct sl_view){ own_key, sizeof own_key },
-                                 run->ret->maker_words);
+                                 run->ret->admin_code);
     (void)snprintf(run->ret->alias, sizeof run->ret->alias, "%s", run->contact.alias);
-    memcpy(run->ret->card_words, run->contact.code, sizeof run->ret->card_words);
+    memcpy(run->ret->contact_code, run->contact.code, sizeof run->ret->contact_code);
     run->ret->handed_on = run->rejoin_role != 0;
 }
 
@@ -505,7 +505,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     bool written = false;
 
     *ret = (struct sl_invited){ 0 };
-    if ((job->card == NULL) != job->me || job->grant_count > SL_LOCKERS_MAX)
+    if ((job->contact == NULL) != job->me || job->grant_count > SL_LOCKERS_MAX)
         return sl_fail(
             err, SL_E_USAGE,
             _("to invite a person, give one contact file, and at most %u lockers to grant"),
@@ -515,7 +515,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
                        _("an invitation to yourself (--me) needs --out FILE and takes no lockers: "
                          "it always includes the lockers of this key folder"));
     if (!job->me)
-        SL_TRY(sl_file_read_contact(sl, job->card, &run.contact, err));
+        SL_TRY(sl_file_read_contact(sl, job->contact, &run.contact, err));
     if (job->out != NULL)
         (void)snprintf(ret->out, sizeof ret->out, "%s", job->out);
     else
@@ -535,7 +535,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     for (size_t n = 0; n < job->grant_count; n++)
         sl_resume_hash_text_arg(resume, job->grants[n]);
     SL_TRY(sl_resume_load_note(resume, err));
-    SL_TRY(sl_resume_accept_own_old_output(resume, ret->out, &written, ret->words, err));
+    SL_TRY(sl_resume_accept_own_old_output(resume, ret->out, &written, ret->code, err));
 
     /* The journal shows whether the invited person is new, already a participant, or revoked. */
     sl_received_allow_reading_copies(sl, &run.prod, SL_RECEIVED_IF_AWAY);
@@ -572,7 +572,7 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
     int locker = -1;
 
     *ret = (struct sl_granted){ 0 };
-    SL_TRY(sl_file_read_contact(sl, job->card, &contact, err));
+    SL_TRY(sl_file_read_contact(sl, job->contact, &contact, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
     if (prod.vault->role == SL_ROLE_TRUSTEE)
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("member-needed"),
@@ -591,7 +591,7 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
     SL_TRY(sl_recipient_check_not_revoked(sl, &state, contact.contact.sign_key, err));
     (void)snprintf(contact.alias, sizeof contact.alias, "%s", known_alias);
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", known_alias);
-    memcpy(ret->words, contact.code, sizeof ret->words);
+    memcpy(ret->code, contact.code, sizeof ret->code);
     SL_TRY(spool_membership(sl, &prod, j, &contact, true, &locker, 1, &writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_entry_writer_check_delivered(writer, err);

@@ -43,7 +43,7 @@ static inline enum sl_invitation_role sl_invite_kind_for_role(enum sl_role role)
 /* Writes the invitation to a new file, and its verification code to `code`. The code is noted in
  * the home first. */
 sl_rc sl_invite_write_file(struct sl *sl, const struct sl_invite_args *args,
-                           char code[SL_WORDS_TEXT], struct sl_err *err);
+                           char code[SL_CODE_TEXT], struct sl_err *err);
 
 /* Writes the entry for a grant. Its body is secret, and the entry writer encrypts it
  * immediately. */

@@ -120,7 +120,7 @@ static sl_rc check_trustees_accepted(struct sl *sl, const struct sl_production *
     SL_TRY(sl_quorum_tally_acceptances(prod->vault, j, &acceptances, err));
     ret->accepted = acceptances.count;
     ret->need = acceptances.quorum.need;
-    ret->opened = acceptances.unlocked;
+    ret->test_unlocked = acceptances.unlocked;
     if (acceptances.unlocked)
         return SL_OK;
     /* The new trustees had all accepted at the handover, so the missing acceptances must be at
@@ -292,7 +292,7 @@ static sl_rc replace_exposed_locker(struct kit_run *run, struct sl_err *err)
 
     SL_TRY(sl_new_locker_replace(run->sl, run->prod, &run->journal, &old, &made, err));
     sl_journal_free(SL_TAKE(run->journal));
-    sl_log(run->sl, SL_SAY_INFO, _("a blocked key can read locker '%s', so '%s' replaces it. %s"),
+    sl_log(run->sl, SL_LEVEL_INFO, _("a blocked key can read locker '%s', so '%s' replaces it. %s"),
            made.instead_of, made.name,
            made.trustees ? _("Each editor asks the trustees for the new locker.")
                          : _("Grant the new locker to each editor."));
@@ -353,13 +353,13 @@ static sl_rc create_home_of_kit(struct sl *sl, const char *path, struct sl_err *
     return sl_home_open(sl_context_os(sl), folder, true, &home, err);
 }
 
-sl_rc sl_kit_make_one(struct sl *sl, const struct sl_kit_make *job, struct sl_kit_made *ret,
-                      struct sl_err *err)
+sl_rc sl_kit_make(struct sl *sl, const struct sl_kit_make *job, struct sl_kit_made *ret,
+                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     AUTO_KIT_RUN run = { .sl = sl, .job = job, .ret = ret, .prod = &prod, .resume = { .sl = sl } };
     struct sl_resume *resume = &run.resume;
-    char unused_code[SL_WORDS_TEXT];
+    char unused_code[SL_CODE_TEXT];
     bool written = false;
 
     *ret = (struct sl_kit_made){ 0 };
@@ -400,7 +400,7 @@ static void append_set_if_alias_taken(struct kit_run *run, unsigned set)
 static sl_rc find_earlier_set_kit(struct kit_run *run, bool *written, struct sl_err *err)
 {
     struct sl_resume *resume = &run->resume;
-    char text[SL_WORDS_TEXT];
+    char text[SL_CODE_TEXT];
 
     *resume =
         (struct sl_resume){ .sl = run->sl, .home = run->prod->home, .vault = run->prod->vault };

@@ -86,8 +86,8 @@ static sl_rc replace_lockers(struct sl *sl, struct sl_production *prod,
                       cause.text, sl_shell_quoted(job->name).text);
 }
 
-sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
-                        struct sl_member_revoked *ret, struct sl_err *err)
+sl_rc sl_key_revoke(struct sl *sl, const struct sl_key_revoke *job, struct sl_member_revoked *ret,
+                    struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_FD lock = { sl_context_os(sl), -1 };

@@ -244,7 +244,7 @@ static sl_rc establish_locker(struct sl *sl, struct sl_production *prod, struct 
     (void)snprintf(ret->first, sizeof ret->first, "%s", l->root_name);
     ret->trustees = prod->vault->quorum_bytes > 0;
     ret->ready = l->ready;
-    ret->proved = copies.verified;
+    ret->verified = copies.verified;
     ret->missing = copies.missing;
     ret->keepers = copies.verified + copies.missing;
     if (l->ready && sl_context_os(sl)->cannot_bypass_cache)
@@ -256,15 +256,15 @@ static sl_rc establish_locker(struct sl *sl, struct sl_production *prod, struct 
 
 /* ---- Creating or replacing a locker ---- */
 
-sl_rc sl_new_locker_lock_home(struct sl *sl, const struct sl_home_at *at, struct sl_fd *ret,
+sl_rc sl_new_locker_lock_home(struct sl *sl, const struct sl_key_location *at, struct sl_fd *ret,
                               struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
 
-    if (at->home == NULL)
+    if (at->key_folder == NULL)
         return SL_OK;
-    *ret =
-        (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, at->home, O_RDONLY | O_DIRECTORY, 0, 0) };
+    *ret = (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, at->key_folder, O_RDONLY | O_DIRECTORY,
+                                        0, 0) };
     if (ret->fd >= 0 && os->lock(os->self, ret->fd) != 0 && errno == EWOULDBLOCK)
         return sl_fail_as(err, SL_E_RETRY, SL_TAG("busy"),
                           _("another command is creating a locker in this key folder\n"

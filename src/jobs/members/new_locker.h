@@ -9,7 +9,7 @@
 /* Lets one command at a time create lockers in a home: two would each create one with the same
  * name. Call it before opening the production, and keep *ret open until the end. SL_E_RETRY:
  * another command is at work. A home that cannot be opened is left for the caller to report. */
-sl_rc sl_new_locker_lock_home(struct sl *sl, const struct sl_home_at *at, struct sl_fd *ret,
+sl_rc sl_new_locker_lock_home(struct sl *sl, const struct sl_key_location *at, struct sl_fd *ret,
                               struct sl_err *err);
 
 /* Creates a replacement of the locker `old`, unless sl_new_locker_find_reusable_replacement() finds

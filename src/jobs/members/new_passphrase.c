@@ -54,7 +54,7 @@ struct offer {
     const struct sl_os *os;
     const char *prompt;
     const struct sl_passphrase_reuse *reuse;
-    char words[SL_VERIFICATION_CODE_BYTES], numbers[SL_WORDS_TEXT];
+    char words[SL_VERIFICATION_CODE_BYTES], numbers[SL_CODE_TEXT];
 };
 
 static sl_rc show_offer(const struct offer *offer, bool is_retry, struct sl_secret **ret,
@@ -120,7 +120,7 @@ static sl_rc prompt_for_generated(const struct sl *sl, const char *prompt,
     sl_rc rc = SL_E_REFUSED;
 
     sl_bip39_generate_passphrase(offer.words);
-    sl_words_numbers(offer.words, offer.numbers);
+    sl_code_as_numbers(offer.words, offer.numbers);
     for (unsigned i = 0; i < SL_PASSPHRASE_TRIES && rc == SL_E_REFUSED; i++)
         rc = try_offer(&offer, i > 0, ret, err);
     sl_wipe(&offer, sizeof offer);

@@ -100,7 +100,7 @@ static sl_rc append_old_kit(const struct sl_journal *j, struct sl_old_kit kit,
     void *items = use->kits;
 
     suggest_new_kit_name(j, use, kit.alias, kit.new_alias);
-    SL_TRY(sl_array_grow(&items, use->kit_count, &use->kit_room, sizeof kit, err));
+    SL_TRY(sl_array_grow(&items, use->kit_count, &use->kit_capacity, sizeof kit, err));
     use->kits = items;
     use->kits[use->kit_count++] = kit;
     return SL_OK;
@@ -203,7 +203,7 @@ static sl_rc collect_rolls_after_replacement(const struct sl_journal *j,
         struct sl_exposed_roll roll = { .index = i, .certain = readable };
         void *items = use->rolls;
         (void)snprintf(roll.locker, sizeof roll.locker, "%s", name);
-        SL_TRY(sl_array_grow(&items, use->roll_count, &use->roll_room, sizeof roll, err));
+        SL_TRY(sl_array_grow(&items, use->roll_count, &use->roll_capacity, sizeof roll, err));
         use->rolls = items;
         use->rolls[use->roll_count++] = roll;
     }

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/seized.h>
+#include <safelight.h>
 
 #include "journal/later_lockers.h"
 #include "journal/load.h"

@@ -24,7 +24,7 @@
 static enum sl_person_role to_public_role(enum sl_role role)
 {
     switch (role) {
-    case SL_ROLE_ADMIN: return SL_PERSON_MAKER;
+    case SL_ROLE_ADMIN: return SL_PERSON_ADMIN;
     case SL_ROLE_TRUSTEE: return SL_PERSON_TRUSTEE;
     case SL_ROLE_CAPTURE: return SL_PERSON_KIT;
     default: return SL_PERSON_MEMBER;
@@ -189,7 +189,7 @@ static void describe_person(const struct sl_journal *j, const struct sl_journal_
     (void)snprintf(line->alias, sizeof line->alias, "%s", author->alias);
     sl_hex_encode((struct sl_view){ author->key, sizeof author->key }, line->key);
     sl_verification_code_compute("key", (struct sl_view){ author->key, sizeof author->key },
-                                 line->words);
+                                 line->code);
     add_activity(j, author->key, line);
     add_lockers_offloaded_to(j, author->key, line);
 }
@@ -221,7 +221,7 @@ static sl_rc list_people(struct sl *sl, struct sl_home *home, const struct sl_va
         /* Show the invitation's code until the person has accepted. A member sends no
          * acknowledgement, but any entry of theirs shows that they accepted. */
         if (!line.accepted && (line.role != SL_PERSON_MEMBER || line.wrote == 0))
-            (void)snprintf(line.invitation_words, sizeof line.invitation_words, "%s",
+            (void)snprintf(line.invitation_code, sizeof line.invitation_code, "%s",
                            sl_resume_code_for_invitee(&codes, people[i].key));
         SL_TRY(sl_journal_io_status(j, err));
         SL_TRY(each(ctx, &line, err));
@@ -296,8 +296,8 @@ sl_rc sl_person_list_needs_kit(const struct sl_journal *j, bool *ret, struct sl_
     return SL_OK;
 }
 
-sl_rc sl_person_list(struct sl *sl, const struct sl_home_at *at, sl_person_each *each, void *ctx,
-                     uint64_t *untrusted_entries, struct sl_err *err)
+sl_rc sl_person_list(struct sl *sl, const struct sl_key_location *at, sl_person_each *each,
+                     void *ctx, uint64_t *untrusted_entries, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;

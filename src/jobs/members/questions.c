@@ -42,7 +42,7 @@ static struct sl_key_invitation find_author(const struct grouping *g, size_t ind
 
 static const char *author_name(const struct grouping *g, size_t index)
 {
-    const char *who = g->list->items[index].who;
+    const char *who = g->list->items[index].author;
     const struct sl_author_body *author = who[0] == '\0' ? find_author(g, index).author : NULL;
 
     return author != NULL ? author->alias : who;

@@ -25,7 +25,7 @@
 #define SIMILAR_MAX 150u
 #define CTRL_D      '\x04' /* ends the phrase, like the end of the file */
 
-static_assert(SL_KEY_WORDS == SL_RECOVERY_PHRASE_LENGTH, "one number of words");
+static_assert(SL_PHRASE_LENGTH == SL_RECOVERY_PHRASE_LENGTH, "one number of words");
 
 /* The typed phrase and its key. This struct is always in guarded memory. */
 struct phrase_input {
@@ -174,10 +174,10 @@ static sl_rc prompt_for_phrase(const struct sl_os *os, struct phrase_input *inpu
     return SL_OK;
 }
 
-static sl_rc read_phrase(const struct sl *sl, const struct sl_words_from *from,
+static sl_rc read_phrase(const struct sl *sl, const struct sl_phrase_from *from,
                          struct phrase_input *input, struct sl_err *err)
 {
-    input->phrase.allow_unknown = from->card != NULL;
+    input->phrase.allow_unknown = from->contact != NULL;
     if (from->fd < 0)
         return prompt_for_phrase(sl_context_os(sl), input, err);
     sl_rc rc = read_phrase_from_fd(sl_context_os(sl), from->fd, input, err);
@@ -264,7 +264,7 @@ static bool correct_word_order(struct phrase_check *check, sl_phrase_confirm_fn 
         sl_phrase_fix_word_order(check->input->phrase.numbers, is_correct, check);
 
     if (order != SL_PHRASE_NO_ORDER)
-        sl_log_as(check->sl, SL_SAY_INFO, SL_TAG("phrase-wrong"),
+        sl_log_as(check->sl, SL_LEVEL_INFO, SL_TAG("phrase-wrong"),
                   _("%s; the order has been corrected"), describe_word_order(order));
     return order != SL_PHRASE_NO_ORDER;
 }
@@ -302,7 +302,7 @@ static bool correct_single_mistake(const struct sl *sl, struct phrase_input *inp
         for (unsigned b = a + 1; b < SL_RECOVERY_PHRASE_LENGTH; b++) {
             swap_words(input, a, b);
             if (input_matches_contact(input, contact)) {
-                sl_log(sl, SL_SAY_INFO,
+                sl_log(sl, SL_LEVEL_INFO,
                        _("words %u and %u were swapped in the recovery phrase; this has been "
                          "corrected"),
                        a + 1, b + 1);
@@ -314,7 +314,7 @@ static bool correct_single_mistake(const struct sl *sl, struct phrase_input *inp
     const unsigned position = replace_wrong_word(
         &(struct phrase_check){ .input = input, .contact = contact }, phrase_matches_contact);
     if (position > 0)
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("word %u was wrong in the recovery phrase: correct your paper copy with "
                  "the word shown by safelight person words"),
                position);
@@ -350,7 +350,7 @@ static sl_rc fail_invalid_phrase(struct phrase_input *input, struct sl_err *err)
         _("%s\n  if you are sure of the order, then %s"), describe_word_order(order), mistake);
 }
 
-sl_rc sl_recovery_phrase_read_identity(struct sl *sl, const struct sl_words_from *from,
+sl_rc sl_recovery_phrase_read_identity(struct sl *sl, const struct sl_phrase_from *from,
                                        const char *keeper_path, struct sl_age_identity **ret,
                                        struct sl_err *err)
 {
@@ -358,14 +358,14 @@ sl_rc sl_recovery_phrase_read_identity(struct sl *sl, const struct sl_words_from
     struct sl_contact_file contact;
     struct phrase_input *input = NULL;
 
-    if (from->card != NULL)
-        SL_TRY(sl_file_read_contact(sl, from->card, &contact, err));
+    if (from->contact != NULL)
+        SL_TRY(sl_file_read_contact(sl, from->contact, &contact, err));
     SL_TRY(phrase_input_new(&buffer, &input, err));
     SL_TRY(read_phrase(sl, from, input, err));
     struct phrase_check check = { sl, input, &contact.contact, keeper_path };
-    if (from->card == NULL && keeper_path != NULL)
+    if (from->contact == NULL && keeper_path != NULL)
         (void)correct_word_order(&check, phrase_finds_recovery_record);
-    if (from->card != NULL && !input_matches_contact(input, &contact.contact) &&
+    if (from->contact != NULL && !input_matches_contact(input, &contact.contact) &&
         !correct_word_order(&check, phrase_matches_contact) &&
         !correct_single_mistake(sl, input, &contact.contact))
         return sl_fail_as(
@@ -389,7 +389,7 @@ sl_rc sl_recovery_phrase_read_identity(struct sl *sl, const struct sl_words_from
 
 /* ---- Showing and testing the phrase ---- */
 
-static sl_rc unlock_identity(struct sl *sl, const struct sl_home_at *at, struct sl_home **home,
+static sl_rc unlock_identity(struct sl *sl, const struct sl_key_location *at, struct sl_home **home,
                              struct sl_identity *me, struct sl_err *err)
 {
     SL_TRY(sl_identity_open_home(sl, at, false, home, err));
@@ -444,8 +444,8 @@ static sl_rc flag_if_may_be_trustee_in_production(void *ctx, const char *alias, 
 }
 
 /* Returns the recovery phrase of the home's owner, as words and as numbers. */
-sl_rc sl_words_show(struct sl *sl, const struct sl_home_at *at, struct sl_key_words *ret,
-                    struct sl_err *err)
+sl_rc sl_phrase_show(struct sl *sl, const struct sl_key_location *at, struct sl_phrase *ret,
+                     struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
     SL_AUTO_CLEAR(identity) me = { 0 };
@@ -516,8 +516,8 @@ static sl_rc check_typed_phrase(unsigned *expected, struct phrase_input *input, 
 }
 
 /* Asks for the recovery phrase, and checks that it matches the home's owner. */
-sl_rc sl_words_test(struct sl *sl, const struct sl_home_at *at, const struct sl_words_from *from,
-                    struct sl_err *err)
+sl_rc sl_phrase_test(struct sl *sl, const struct sl_key_location *at,
+                     const struct sl_phrase_from *from, struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
     SL_AUTO_CLEAR(identity) me = { 0 };

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/words.h>
+#include <safelight.h>
 
 #include "context/library_state.h"
 #include "crypto/age.h"
@@ -13,7 +13,7 @@
  * reveals are corrected and reported, and so is a wrong order that a recovery record in
  * `keeper_path` (may be NULL) reveals. Returns SL_E_REFUSED if the phrase is not a valid key, or
  * not the key in the contact file. The caller frees *ret. */
-sl_rc sl_recovery_phrase_read_identity(struct sl *sl, const struct sl_words_from *from,
+sl_rc sl_recovery_phrase_read_identity(struct sl *sl, const struct sl_phrase_from *from,
                                        const char *keeper_path, struct sl_age_identity **ret,
                                        struct sl_err *err);
 

@@ -122,7 +122,7 @@ static sl_rc derive_next_record_keys(const struct sl_journal *j, const struct sl
 static sl_rc publish_recovery_record(struct sl *sl, struct sl_production *prod,
                                      const struct sl_journal *j,
                                      const struct sl_recovery_keys *keys, struct sl_view body,
-                                     struct sl_way_back_left *ret, struct sl_err *err)
+                                     struct sl_recovery_record_stored *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
     struct sl_age_recipient me;
@@ -147,8 +147,8 @@ static sl_rc publish_recovery_record(struct sl *sl, struct sl_production *prod,
 }
 
 /* Stores a recovery record for the home's owner at the keepers. */
-sl_rc sl_way_back_leave(struct sl *sl, const struct sl_home_at *at, struct sl_way_back_left *ret,
-                        struct sl_err *err)
+sl_rc sl_store_recovery_record(struct sl *sl, const struct sl_key_location *at,
+                               struct sl_recovery_record_stored *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -158,7 +158,7 @@ sl_rc sl_way_back_leave(struct sl *sl, const struct sl_home_at *at, struct sl_wa
     struct sl_recovery_invitation invitation;
     struct sl_view setup_body = { 0 };
 
-    *ret = (struct sl_way_back_left){ 0 };
+    *ret = (struct sl_recovery_record_stored){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     if (prod.vault->role == SL_ROLE_TRUSTEE)
         sl_recovery_phrase_warn_trustee(sl);

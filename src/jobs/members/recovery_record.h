@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include <safelight/words.h>
+#include <safelight.h>
 
 #include "context/production.h"
 #include "format/recovery_keys.h"

@@ -101,7 +101,7 @@ sl_rc sl_resume_mark_finished(struct sl_resume *resume, struct sl_err *err)
 /* What the home records about an invitation or a kit that it wrote. */
 struct output_note {
     uint8_t args_hash[SL_SHA256_BYTES]; /* identifies the command that wrote the file */
-    char code[SL_WORDS_TEXT];
+    char code[SL_CODE_TEXT];
     bool has_invitee; /* the file is an invitation, and the next two fields are set */
     uint8_t invitee[SL_SIGN_PUBLIC_BYTES];
     uint64_t written_ns;
@@ -175,7 +175,7 @@ sl_rc sl_resume_note_output(const struct sl_resume *resume, struct sl_view file,
 }
 
 sl_rc sl_resume_wrote_file(const struct sl_resume *resume, const char *path,
-                           char code[SL_WORDS_TEXT], bool *ret, struct sl_err *err)
+                           char code[SL_CODE_TEXT], bool *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
     char name[NOTE_NAME_BYTES];
@@ -190,7 +190,7 @@ sl_rc sl_resume_wrote_file(const struct sl_resume *resume, const char *path,
 }
 
 sl_rc sl_resume_get_verification_code_of_file(const struct sl_resume *resume, const char *path,
-                                              char ret[SL_WORDS_TEXT], struct sl_err *err)
+                                              char ret[SL_CODE_TEXT], struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
     char name[NOTE_NAME_BYTES];
@@ -208,7 +208,7 @@ sl_rc sl_resume_get_verification_code_of_file(const struct sl_resume *resume, co
 void sl_resume_log_already_written(const struct sl_resume *resume, const char *path,
                                    const char *code)
 {
-    sl_log(resume->sl, SL_SAY_INFO,
+    sl_log(resume->sl, SL_LEVEL_INFO,
            code[0] != '\0' ? _("'%s' was already written by an earlier run of this command; its "
                                "verification code: %s")
                            : _("'%s' was already written by an earlier run of this command%s"),
@@ -226,7 +226,7 @@ sl_rc sl_resume_check_path_defer_exists_error(struct sl_resume *resume, const ch
 }
 
 sl_rc sl_resume_accept_own_old_output(const struct sl_resume *resume, const char *path,
-                                      bool *written, char code[SL_WORDS_TEXT], struct sl_err *err)
+                                      bool *written, char code[SL_CODE_TEXT], struct sl_err *err)
 {
     *written = false;
     if (resume->output_error.rc == SL_OK)

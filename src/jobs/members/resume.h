@@ -77,7 +77,7 @@ sl_rc sl_resume_check_path_defer_exists_error(struct sl_resume *resume, const ch
  * left alone. If a finished run of the same command wrote it, its verification code is printed
  * again. */
 sl_rc sl_resume_accept_own_old_output(const struct sl_resume *resume, const char *path,
-                                      bool *written, char code[SL_WORDS_TEXT], struct sl_err *err);
+                                      bool *written, char code[SL_CODE_TEXT], struct sl_err *err);
 
 /* Notes that a file is about to be written, with its verification code ("" if none). For an
  * invitation, `invitee` is the invited person's key. For a kit it is NULL. */
@@ -86,11 +86,11 @@ sl_rc sl_resume_note_output(const struct sl_resume *resume, struct sl_view file,
 /* Sets *ret if this command, with the same arguments, wrote the file at `path`. If so, `code`
  * receives the file's verification code. */
 sl_rc sl_resume_wrote_file(const struct sl_resume *resume, const char *path,
-                           char code[SL_WORDS_TEXT], bool *ret, struct sl_err *err);
+                           char code[SL_CODE_TEXT], bool *ret, struct sl_err *err);
 
 /* Finds the verification code of a file that any command in this home wrote for others. */
 sl_rc sl_resume_get_verification_code_of_file(const struct sl_resume *resume, const char *path,
-                                              char ret[SL_WORDS_TEXT], struct sl_err *err);
+                                              char ret[SL_CODE_TEXT], struct sl_err *err);
 
 /* Prints that the file was written earlier, with its verification code. */
 void sl_resume_log_already_written(const struct sl_resume *resume, const char *path,
@@ -114,7 +114,7 @@ struct sl_resume_codes {
     struct {
         uint8_t invitee[SL_SIGN_PUBLIC_BYTES];
         uint64_t written_ns;
-        char code[SL_WORDS_TEXT];
+        char code[SL_CODE_TEXT];
     } * at;
     size_t count, capacity;
 };

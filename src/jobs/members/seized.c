@@ -47,7 +47,7 @@ void sl_seized_done_clear(struct sl_seized_done *result)
 
 static bool role_can_read_footage(enum sl_seized_role role)
 {
-    return role == SL_SEIZED_MEMBER || role == SL_SEIZED_FORMER_MAKER;
+    return role == SL_SEIZED_MEMBER || role == SL_SEIZED_FORMER_ADMIN;
 }
 
 static sl_rc list_exposed_lockers(struct seizure *s, const struct sl_production_state *state,

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/seized.h>
+#include <safelight.h>
 
 #include "context/production_state.h"
 

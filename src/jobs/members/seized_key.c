@@ -18,7 +18,7 @@ static enum sl_seized_role to_seized_role(const struct sl_journal *j,
 {
     switch (author->role) {
     case SL_ROLE_CAPTURE: return SL_SEIZED_KIT;
-    case SL_ROLE_ADMIN: return author->revoked ? SL_SEIZED_FORMER_MAKER : SL_SEIZED_MAKER;
+    case SL_ROLE_ADMIN: return author->revoked ? SL_SEIZED_FORMER_ADMIN : SL_SEIZED_ADMIN;
     case SL_ROLE_TRUSTEE:
         return sl_journal_is_former_trustee(j, author->key) ? SL_SEIZED_FORMER_TRUSTEE
                                                             : SL_SEIZED_TRUSTEE;
@@ -93,7 +93,7 @@ sl_rc sl_seized_check_revocable(const struct sl_seized_done *done, struct sl_err
               "  tell them now: the thief needs one approval fewer to unlock a locker\n"
               "  to propose new trustees: safelight motion trustees CONTACT... --quorum T"),
             sl_printable(done->alias).text);
-    if (done->role != SL_SEIZED_MAKER)
+    if (done->role != SL_SEIZED_ADMIN)
         return SL_OK;
     if (!done->trustees)
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("film-compromised"),

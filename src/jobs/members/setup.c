@@ -59,7 +59,7 @@ static sl_rc read_keeper_invitation(struct sl *sl, struct sl_vault *v, struct sl
     return sl_keeper_parse_spec(spec, k, err);
 }
 
-static sl_rc add_keeper(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v,
+static sl_rc add_keeper(struct sl *sl, const struct sl_key_location *at, struct sl_vault *v,
                         const char *spec, struct sl_err *err)
 {
     struct sl_keeper_info *k = &v->keepers[v->keeper_count];
@@ -383,7 +383,7 @@ static sl_rc check_keeper_disks(const struct setup_run *run, struct sl_err *err)
         struct sl_keeper_info keeper = { 0 };
         SL_TRY(sl_keeper_parse_setup_spec(run->job->keepers[i], &keeper, err));
         SL_TRY(sl_credentials_reject_keeper_in_home(run->sl, &run->job->at, &keeper, err));
-        SL_TRY(sl_private_path_check_keeper_info(run->sl, &keeper, run->job->at.home, err));
+        SL_TRY(sl_private_path_check_keeper_info(run->sl, &keeper, run->job->at.key_folder, err));
     }
     return SL_OK;
 }

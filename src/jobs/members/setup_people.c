@@ -43,7 +43,7 @@ static sl_rc check_quorum_options(const struct sl_init *job, struct sl_err *err)
             err, SL_E_USAGE,
             _("specify how many of the %u trustees must agree to unlock a locker: --quorum T"), m);
     SL_TRY(sl_quorum_check_threshold(t, m, err));
-    if (t == 1 && !job->one_trustee_opens)
+    if (t == 1 && !job->one_trustee_unlocks)
         return sl_fail_as(
             err, SL_E_USAGE, SL_TAG("bad-quorum"),
             _("--quorum 1: a single trustee who is arrested or bribed can unlock every locker\n"
@@ -299,9 +299,9 @@ static sl_rc write_invitation(struct setup_run *run, const struct sl_contact_fil
     args->setup_body = sl_buf_view(&run->salted_body);
     args->to = to;
     args->out = made->out;
-    SL_TRY(sl_invite_write_file(run->sl, args, made->words, err));
+    SL_TRY(sl_invite_write_file(run->sl, args, made->code, err));
     (void)snprintf(made->alias, sizeof made->alias, "%s", to->alias);
-    memcpy(made->card_words, to->code, sizeof made->card_words);
+    memcpy(made->contact_code, to->code, sizeof made->contact_code);
     made->trustee = args->share != NULL;
     result->invited++;
     return SL_OK;
@@ -314,7 +314,7 @@ sl_rc sl_setup_init_invitation_results(const struct setup_run *run, const struct
         calloc(run->job->trustee_count + run->grantee_count + 1, sizeof *result->invitations);
     SL_TRY(sl_check_alloc(result->invitations, err));
     sl_verification_code_compute("key", (struct sl_view){ v->admin, sizeof v->admin },
-                                 result->maker_words);
+                                 result->admin_code);
     return SL_OK;
 }
 

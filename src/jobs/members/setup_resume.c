@@ -67,13 +67,13 @@ static sl_rc add_old_invitation_to_result(struct setup_run *run,
 
     SL_TRY(sl_file_path_from_contact(run->sl, contact, run->job->invitations, ".invite",
                                      invited->out, sizeof invited->out, err));
-    SL_TRY(sl_resume_wrote_file(&run->resume, invited->out, invited->words, &written, err));
+    SL_TRY(sl_resume_wrote_file(&run->resume, invited->out, invited->code, &written, err));
     if (!written)
         return SL_OK;
     if (run->resume.finished)
-        sl_resume_log_already_written(&run->resume, invited->out, invited->words);
+        sl_resume_log_already_written(&run->resume, invited->out, invited->code);
     (void)snprintf(invited->alias, sizeof invited->alias, "%s", contact->alias);
-    memcpy(invited->card_words, contact->code, sizeof invited->card_words);
+    memcpy(invited->contact_code, contact->code, sizeof invited->contact_code);
     invited->trustee = trustee;
     result->invited++;
     return SL_OK;

@@ -150,7 +150,7 @@ sl_rc sl_stale_credentials_list_users(const struct sl_production *prod, const st
                                       size_t keeper_index, sl_person_each *each, void *ctx,
                                       struct sl_err *err)
 {
-    struct sl_person_line copy = { .role = SL_PERSON_MAKER };
+    struct sl_person_line copy = { .role = SL_PERSON_ADMIN };
     struct sl_journal_author *people = NULL;
     struct change_times changed;
     size_t count = 0;

@@ -289,7 +289,7 @@ sl_rc sl_work_list_describe(struct sl_journal *j, const struct sl_key_work *work
         struct sl_work_item *item = &ret->items[ret->count++];
         SL_TRY(sl_journal_io_status(j, err));
         sl_decision_format_id(from->last->fields.hash, item->id);
-        (void)snprintf(item->who, sizeof item->who, "%s", s.author);
+        (void)snprintf(item->author, sizeof item->author, "%s", s.author);
         sl_hex_encode((struct sl_view){ s.summary.author, SL_SIGN_PUBLIC_BYTES }, item->key);
         item->kind = from->kind;
         item->claimed = from->acts->entry.claimed_time;
@@ -311,7 +311,7 @@ sl_rc sl_work_list_describe_undecided(struct sl_journal *j, struct sl_work_list 
     return sl_questions_add(j, &work, ret, err);
 }
 
-static sl_rc load_and_list(struct sl *sl, const struct sl_home_at *at, bool rejected,
+static sl_rc load_and_list(struct sl *sl, const struct sl_key_location *at, bool rejected,
                            struct sl_work_list *ret, struct sl_work_reader *reader,
                            struct sl_err *err)
 {
@@ -340,14 +340,16 @@ static sl_rc load_and_list(struct sl *sl, const struct sl_home_at *at, bool reje
     return sl_questions_add(j, &work, ret, err);
 }
 
-sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
-                             struct sl_work_reader *reader, struct sl_err *err)
+sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_key_location *at,
+                             struct sl_work_list *ret, struct sl_work_reader *reader,
+                             struct sl_err *err)
 {
     return load_and_list(sl, at, false, ret, reader, err);
 }
 
-sl_rc sl_work_list_rejected(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
-                            struct sl_work_reader *reader, struct sl_err *err)
+sl_rc sl_work_list_rejected(struct sl *sl, const struct sl_key_location *at,
+                            struct sl_work_list *ret, struct sl_work_reader *reader,
+                            struct sl_err *err)
 {
     return load_and_list(sl, at, true, ret, reader, err);
 }

@@ -112,7 +112,7 @@ static sl_rc overwrite_card_if_safe(struct offload *o, struct sl_verdict *v,
     *refusal = sl_clear_check_all_conditions(&f);
     if (*refusal != SL_CLEAR_ALLOWED)
         return SL_OK;
-    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL,
+    sl_reporter_say(o->args->reporter, SL_LEVEL_INFO, NULL,
                     _("the footage is safe, and the card is being overwritten with zeros: leave "
                       "it in the reader"));
     /* The resume state cannot be decrypted once the card is cleared. Retire it first, so that a

@@ -64,7 +64,7 @@ static void note_reachability(struct offload *o, struct keeper_slot *slot, sl_rc
         return;
     sl_keep_first_error(&queue->first_error, cause);
     if (is_elsewhere)
-        sl_reporter_say(o->args->reporter, SL_SAY_INFO,
+        sl_reporter_say(o->args->reporter, SL_LEVEL_INFO,
                         SL_TAG("keeper-failed", .keeper = slot->info->alias, .cause = cause),
                         _("keeper '%s' is not plugged in: its data waits in the spool"),
                         slot->info->alias);

@@ -493,7 +493,7 @@ static sl_rc survey_card(struct offload *o, struct sl_err *err)
             _("the folder has no files: is the card in the reader, and mounted there?"));
     sl_camera_make_report(camera_scan, &o->camera);
     sl_reports_set_camera(o, camera_scan);
-    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL,
+    sl_reporter_say(o->args->reporter, SL_LEVEL_INFO, NULL,
                     _("card: %s; clips %" PRIu64 ", files %" PRIu64 ", %s"), o->camera.display_name,
                     o->camera.clips, t->files, sl_amount_format_bytes(t->bytes).text);
     return warn_of_notices(o, err);

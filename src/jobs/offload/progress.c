@@ -36,8 +36,8 @@ static uint64_t bytes_verified_at_enough(const struct sl_progress_keeper *keeper
         unsigned at_least_as_much = 0;
         for (size_t k = 0; k < count; k++)
             at_least_as_much +=
-                !keepers[k].unproved && keepers[k].done_bytes >= keepers[i].done_bytes;
-        if (!keepers[i].unproved && at_least_as_much >= min_keepers &&
+                !keepers[k].unverified && keepers[k].done_bytes >= keepers[i].done_bytes;
+        if (!keepers[i].unverified && at_least_as_much >= min_keepers &&
             keepers[i].done_bytes > bytes)
             bytes = keepers[i].done_bytes;
     }
@@ -126,8 +126,8 @@ static void fill_progress(const struct offload *o, struct sl_progress *p,
             queue, o->slots[i].info->alias, min_u64(o->checked_bytes - backlog, total), total);
         /* PAGE-6: after the steps of a guided offload, only its read-back counts. */
         if (o->unplug != NULL && o->unplug->finished)
-            keepers[i].unproved = o->unplug->slots[i].read_back != SL_COPY_VERIFIED;
-        keepers[i].unproved |=
+            keepers[i].unverified = o->unplug->slots[i].read_back != SL_COPY_VERIFIED;
+        keepers[i].unverified |=
             (sl_samples_counterfeit_disks(o->args->vault) >> queue->keeper_index & 1) != 0;
         p->refusing |= queue->refuses ? 1u << i : 0;
     }

@@ -176,12 +176,12 @@ static void report_proxy_counts(const struct sl_proxy_roll *proxies)
         sl_reporter_warn(proxies->reporter, SL_TAG("proxies-incomplete"),
                          _("the card has so many clips that only some proxy clips are sent first"));
     if (camera_proxies > 0)
-        sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL,
+        sl_reporter_say(proxies->reporter, SL_LEVEL_INFO, NULL,
                         _("proxy clips: the camera wrote %zu for %zu clips; they are sent first"),
                         camera_proxies, clips);
     if (proxies->missing > 0)
         sl_reporter_say(
-            proxies->reporter, SL_SAY_INFO, NULL,
+            proxies->reporter, SL_LEVEL_INFO, NULL,
             _("missing proxy clips: %zu; they will be generated after the card has been read"),
             proxies->missing);
 }
@@ -231,8 +231,8 @@ static void derive_proxy_offload_args(struct sl_proxy_roll *proxies,
     proxies->args.reporter = &proxies->quiet;
     proxies->args.roll = proxies->roll;
     proxies->args.in_user_dir = false;
-    proxies->args.mhl = (struct sl_mhl_wish){ 0 };
-    proxies->args.report = (struct sl_report_wish){ 0 };
+    proxies->args.mhl = (struct sl_mhl_options){ 0 };
+    proxies->args.report = (struct sl_report_options){ 0 };
     proxies->args.report_output = NULL;
     proxies->args.locker_problem = NULL;
     /* Searching earlier rolls for the proxies would take longer than sending them. */

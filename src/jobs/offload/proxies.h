@@ -8,7 +8,7 @@
  */
 #pragma once
 
-#include <safelight/shrink.h>
+#include <safelight.h>
 
 #include "offload/offload.h"
 

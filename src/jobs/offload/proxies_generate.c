@@ -230,7 +230,7 @@ static void report_generated_proxy_count(const struct sl_proxy_roll *proxies)
     for (size_t i = 0; i < proxies->clips.count; i++)
         left += sl_proxy_roll_needs_generating(proxies, i) ? 1 : 0;
     if (left == 0)
-        sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL, _("proxy clips generated: %zu"),
+        sl_reporter_say(proxies->reporter, SL_LEVEL_INFO, NULL, _("proxy clips generated: %zu"),
                         proxies->missing);
     else
         sl_reporter_warn(proxies->reporter, SL_TAG("proxies-incomplete"),
@@ -250,7 +250,7 @@ static sl_rc generate_if_available(struct sl_proxy_roll *proxies, struct sl_err 
                 report_failed_clip(&gen, i, &cause);
         return store_proxy_batch(&gen, false, err);
     }
-    sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL,
+    sl_reporter_say(proxies->reporter, SL_LEVEL_INFO, NULL,
                     _("%s has been read. Proxy clips to generate: %zu. Leave the card in the "
                       "reader, or press Ctrl-C"),
                     proxies->card_roll, proxies->missing);

@@ -117,7 +117,7 @@ void sl_reports_explain_missing_thumbnails(const struct offload *o)
     for (unsigned result = 0; result < SL_THUMBNAIL_RESULT_COUNT; result++) {
         if (counts[result] == 0)
             continue;
-        sl_reporter_say(o->args->reporter, SL_SAY_INFO, SL_TAG("report-incomplete"),
+        sl_reporter_say(o->args->reporter, SL_LEVEL_INFO, SL_TAG("report-incomplete"),
                         _("clips without a picture in the report: %" PRIu64 " of %" PRIu64 ": %s"),
                         counts[result], list.count + list.omitted,
                         result == SL_THUMBNAIL_LATE
@@ -126,5 +126,5 @@ void sl_reports_explain_missing_thumbnails(const struct offload *o)
                             : missing_thumbnail_reason(result, list.sandbox));
     }
     if (sl_reports_omitted_thumbnails_text(o, text))
-        sl_reporter_say(o->args->reporter, SL_SAY_INFO, SL_TAG("report-incomplete"), "%s", text);
+        sl_reporter_say(o->args->reporter, SL_LEVEL_INFO, SL_TAG("report-incomplete"), "%s", text);
 }

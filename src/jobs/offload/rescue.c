@@ -264,7 +264,7 @@ static sl_rc begin_damaged_file_rescue(struct offload *o, struct sl_err *err)
     if (o->second_reads[CHECK_WORKERS] == NULL)
         SL_TRY(sl_second_read_new(o->card, &o->second_reads[CHECK_WORKERS], err));
     SL_TRY(sl_scratch_new(o->args->home, o->args->vault, &r->gap_list.content, err));
-    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL,
+    sl_reporter_say(o->args->reporter, SL_LEVEL_INFO, NULL,
                     _("retrying the unreadable areas of the card (files: %zu); this stops after %u "
                       "minutes of failed reads, or when you press Ctrl-C"),
                     sl_unreadable_count(o), (unsigned)(GIVE_UP_NS / MINUTE_NS));
@@ -291,7 +291,7 @@ static sl_rc report_gaps_of_recovered_file(struct offload *o, struct sl_err *err
         sl_unreadable_mark_recovered(o, r->next - 1);
         return append_to_gap_list(r, "    nothing is missing\n\n", err);
     }
-    sl_reporter_say(o->args->reporter, SL_SAY_INFO, SL_TAG("card-file-unreadable", .file = shown),
+    sl_reporter_say(o->args->reporter, SL_LEVEL_INFO, SL_TAG("card-file-unreadable", .file = shown),
                     _("'%s' is stored, but %s of it could not be read (gaps: %" PRIu64 ")"), shown,
                     sl_amount_format_bytes(r->missing_bytes).text, r->gap_count);
     return append_to_gap_list(r, "\n", err);

@@ -326,7 +326,7 @@ sl_rc sl_offload_check_earlier_uploads(struct offload *o, struct sl_err *err)
 {
     if (o->parts_before == 0 || !any_keeper_needs_recheck(o))
         return SL_OK;
-    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL,
+    sl_reporter_say(o->args->reporter, SL_LEVEL_INFO, NULL,
                     _("checking that the keepers still have the data from an earlier run"));
     struct recheck *recheck = calloc(1, sizeof *recheck);
     struct sl_vault *vault = calloc(1, sizeof *vault);

@@ -69,7 +69,7 @@ static sl_rc store_unshrunk_files(struct sl_proxy_roll *proxies, struct sl_err *
         return SL_OK;
     SL_TRY(sl_proxy_roll_reopen_card(proxies, err));
     sl_reporter_say(
-        proxies->reporter, SL_SAY_INFO, NULL,
+        proxies->reporter, SL_LEVEL_INFO, NULL,
         _("storing the remaining proxy clips and sound at their full size (%s): leave the card in"),
         sl_amount_format_bytes(bytes).text);
     return sl_proxy_roll_store_copies(proxies, false, err);

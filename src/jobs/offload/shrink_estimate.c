@@ -163,7 +163,7 @@ void sl_shrink_estimate(struct sl_proxy_roll *proxies)
     if (files == 0)
         return;
     if (shrunk->available)
-        sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL,
+        sl_reporter_say(proxies->reporter, SL_LEVEL_INFO, NULL,
                         _("small proxy clips to make after the backup: %zu, about %s; the card "
                           "must stay in for about %llu min longer"),
                         files, sl_amount_format_bytes(shrunk->bytes).text,

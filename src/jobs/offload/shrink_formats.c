@@ -96,11 +96,11 @@ void sl_shrink_report_unsupported(const struct sl_proxy_roll *proxies)
     if (shrunk->unsupported_count == 0)
         return;
     sl_reporter_say(
-        proxies->reporter, SL_SAY_INFO, NULL,
+        proxies->reporter, SL_LEVEL_INFO, NULL,
         _("clips that this computer cannot shrink: %zu; set the camera to record proxy clips"),
         shrunk->unsupported_count);
     for (size_t i = 0; i < shrunk->unsupported_count && i <= NAMES_SHOWN; i++)
-        sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL, "  %s",
+        sl_reporter_say(proxies->reporter, SL_LEVEL_INFO, NULL, "  %s",
                         i < NAMES_SHOWN ? sl_message_escape(sl_view_of(shrunk->unsupported[i]),
                                                             shown, sizeof shown)
                                         : "...");

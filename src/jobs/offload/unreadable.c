@@ -135,7 +135,7 @@ void sl_unreadable_mark_recovered(struct offload *o, size_t number)
     item->kind = SL_UNREADABLE_AT_FIRST;
     describe_unreadable_item(item->kind, item_path(&o->unreadable, item), &message);
     sl_mutex_unlock(o->mutex);
-    sl_reporter_say(o->args->reporter, SL_SAY_INFO, SL_CAUSE(&message), "%s", message.text);
+    sl_reporter_say(o->args->reporter, SL_LEVEL_INFO, SL_CAUSE(&message), "%s", message.text);
 }
 
 static bool is_bad_sector_on_present_card(struct offload *o, const struct sl_err *cause)

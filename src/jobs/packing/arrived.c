@@ -15,7 +15,7 @@
 
 #define REPORT_BYTES_MAX (8u << 20)
 
-struct sl_arrival_report {
+struct sl_entered_text {
     struct sl_number_list told; /* the arguments that name a roll, as indexes of the source */
     struct sl_buf text;         /* all other arguments, with a final NUL */
     struct sl_err no_roll;      /* why one of those names no roll */
@@ -30,7 +30,7 @@ struct sl_arrival_report {
     struct sl_err request_error; /* why the message's request cannot be used */
 };
 
-static void sl_arrival_report_clear(struct sl_arrival_report *report)
+static void sl_entered_text_clear(struct sl_entered_text *report)
 {
     sl_number_list_clear(&report->told);
     sl_buf_clear(&report->text);
@@ -82,7 +82,7 @@ static bool is_file(const struct sl_packing *run, const char *path)
     return run->os->fstatat(run->os->self, SL_OS_CWD, path, &st) == 0 && !S_ISDIR(st.st_mode);
 }
 
-static sl_rc add_file(struct sl_packing *run, struct sl_arrival_report *report, const char *path,
+static sl_rc add_file(struct sl_packing *run, struct sl_entered_text *report, const char *path,
                       struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(REPORT_BYTES_MAX / 2);
@@ -91,7 +91,7 @@ static sl_rc add_file(struct sl_packing *run, struct sl_arrival_report *report, 
     return sl_text_read_message(sl_buf_view(&file), &report->text, err);
 }
 
-static sl_rc add_argument(struct sl_packing *run, struct sl_arrival_report *report,
+static sl_rc add_argument(struct sl_packing *run, struct sl_entered_text *report,
                           const char *typed, struct sl_err *err)
 {
     char number[SL_ROLL_NUMBER_TEXT];
@@ -130,7 +130,7 @@ static sl_rc fail_mistyped(const struct sl_typed_arrival_code *code, struct sl_e
 }
 
 /* A message may have telephone numbers, so there a mistake must be close to a code of this key. */
-static sl_rc refuse_if_meant_as_code(const struct sl_packing *run, struct sl_arrival_report *report,
+static sl_rc refuse_if_meant_as_code(const struct sl_packing *run, struct sl_entered_text *report,
                                      const struct sl_typed_arrival_code *code, struct sl_err *err)
 {
     bool is_meant = !report->is_message;
@@ -144,7 +144,7 @@ static sl_rc refuse_if_meant_as_code(const struct sl_packing *run, struct sl_arr
     return SL_OK;
 }
 
-static sl_rc add_other_code(struct sl_packing *run, struct sl_arrival_report *report,
+static sl_rc add_other_code(struct sl_packing *run, struct sl_entered_text *report,
                             const char *code, struct sl_err *err)
 {
     struct sl_parcels_sent *result = run->result;
@@ -155,7 +155,7 @@ static sl_rc add_other_code(struct sl_packing *run, struct sl_arrival_report *re
     return SL_OK;
 }
 
-static sl_rc note_other_code(struct sl_packing *run, struct sl_arrival_report *report,
+static sl_rc note_other_code(struct sl_packing *run, struct sl_entered_text *report,
                              const struct sl_typed_arrival_code *code, struct sl_err *err)
 {
     for (size_t i = 0; i < run->result->other_code_count; i++)
@@ -164,7 +164,7 @@ static sl_rc note_other_code(struct sl_packing *run, struct sl_arrival_report *r
     return add_other_code(run, report, code->text, err);
 }
 
-static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *report,
+static sl_rc accept_code(struct sl_packing *run, struct sl_entered_text *report,
                          const struct sl_typed_arrival_code *code, struct sl_err *err)
 {
     for (size_t roll = 0; roll < run->source->roll_count; roll++) {
@@ -178,7 +178,7 @@ static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *repor
 }
 
 /* A request that cannot be used does not hold up the codes beside it. */
-static sl_rc find_request(struct sl_packing *run, struct sl_arrival_report *report,
+static sl_rc find_request(struct sl_packing *run, struct sl_entered_text *report,
                           struct sl_err *err)
 {
     struct sl_err cause = { 0 };
@@ -198,7 +198,7 @@ static bool is_code_known(const struct sl_compared_rolls *rolls, const char *cod
     return false;
 }
 
-static sl_rc list_rolls_of_message(struct sl_packing *run, struct sl_arrival_report *report,
+static sl_rc list_rolls_of_message(struct sl_packing *run, struct sl_entered_text *report,
                                    const struct sl_buf *codes, struct sl_err *err)
 {
     for (size_t roll = 0; roll < run->source->roll_count; roll++)
@@ -212,7 +212,7 @@ static sl_rc list_rolls_of_message(struct sl_packing *run, struct sl_arrival_rep
 
 /* A piece of another message may be newer, and may take a spare copy back. Its codes are those of
  * rolls, unlike a telephone number. */
-static bool may_hide_worse_news(const struct sl_arrival_report *report)
+static bool may_hide_worse_news(const struct sl_entered_text *report)
 {
     const struct sl_whole_messages *whole = &report->whole;
     const struct sl_view loose = sl_buf_view(&whole->loose_codes);
@@ -229,7 +229,7 @@ static bool may_hide_worse_news(const struct sl_arrival_report *report)
 }
 
 /* A chat may have one message for each set, among older ones. Only the newest can fail the run. */
-static sl_rc enter_messages(struct sl_packing *run, struct sl_arrival_report *report, int64_t now,
+static sl_rc enter_messages(struct sl_packing *run, struct sl_entered_text *report, int64_t now,
                             struct sl_err *err)
 {
     struct sl_err refusal = { 0 };
@@ -256,7 +256,7 @@ static bool is_standing(const struct sl_standing *known, const struct sl_closing
     return false;
 }
 
-static sl_rc accept_whole_messages(struct sl_packing *run, struct sl_arrival_report *report,
+static sl_rc accept_whole_messages(struct sl_packing *run, struct sl_entered_text *report,
                                    char *text, struct sl_err *err)
 {
     const struct sl_whole_message *newest = &report->whole.at[report->whole.count - 1];
@@ -280,7 +280,7 @@ static sl_rc accept_whole_messages(struct sl_packing *run, struct sl_arrival_rep
 }
 
 /* Typed codes and a cut-off message only add rolls (WRAP-2). */
-static sl_rc accept_loose_codes(struct sl_packing *run, struct sl_arrival_report *report,
+static sl_rc accept_loose_codes(struct sl_packing *run, struct sl_entered_text *report,
                                 const char *text, struct sl_err *err)
 {
     struct sl_parcels_sent *result = run->result;
@@ -311,7 +311,7 @@ static sl_rc accept_loose_codes(struct sl_packing *run, struct sl_arrival_report
     if (is_message)
         report->told.count = 0;
     if (report->stray.is_mistyped && (has_request || run->result->roll_count > 0))
-        sl_log(run->sl, SL_SAY_INFO, _("numbers that are no codes were skipped, such as %s"),
+        sl_log(run->sl, SL_LEVEL_INFO, _("numbers that are no codes were skipped, such as %s"),
                report->stray.text);
     if (has_request || (run->result->roll_count > 0 && (is_message || !report->has_unknown_number)))
         return SL_OK;
@@ -328,7 +328,7 @@ static sl_rc accept_loose_codes(struct sl_packing *run, struct sl_arrival_report
                         "  ask the receiver for the ten-digit code of each roll that has arrived"));
 }
 
-static sl_rc accept_text(struct sl_packing *run, struct sl_arrival_report *report,
+static sl_rc accept_text(struct sl_packing *run, struct sl_entered_text *report,
                          struct sl_err *err)
 {
     const uint8_t *production = run->prod.vault->production;
@@ -351,20 +351,20 @@ static sl_rc accept_text(struct sl_packing *run, struct sl_arrival_report *repor
                               : accept_loose_codes(run, report, text, err);
     const char *lost = run->result->lost_by_hand;
     if (lost != NULL)
-        sl_log(run->sl, SL_SAY_INFO,
+        sl_log(run->sl, SL_LEVEL_INFO,
                _("the receiver lacks parcels of this key\n"
                  "  upload them, or make them again with: --parcels DIR --again %.*s"),
                (int)strlen(lost), lost);
     return rc;
 }
 
-sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const char *const *rolls,
-                              size_t count, bool dry_run, struct sl_parcels_sent *ret,
-                              struct sl_err *err)
+sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_key_location *at,
+                              const char *const *rolls, size_t count, bool dry_run,
+                              struct sl_parcels_sent *ret, struct sl_err *err)
 {
     const struct sl_parcels_send job = { .at = *at, .dry_run = dry_run };
     SL_AUTO_CLEAR(packing) run = { 0 };
-    SL_AUTO_CLEAR(arrival_report) report = { .text = sl_buf_upto(REPORT_BYTES_MAX) };
+    SL_AUTO_CLEAR(entered_text) report = { .text = sl_buf_upto(REPORT_BYTES_MAX) };
 
     *ret = (struct sl_parcels_sent){ 0 };
     SL_TRY(sl_packing_open(sl, &job, ret, &run, err));

@@ -181,7 +181,7 @@ static sl_rc reject_unsuitable_place(const struct sl_packing *run, const char *p
     struct stat child = { 0 }, above;
     bool has_home = false;
 
-    SL_TRY(sl_file_is_within_folder(os, run->job->at.home, parent, &has_home, err));
+    SL_TRY(sl_file_is_within_folder(os, run->job->at.key_folder, parent, &has_home, err));
     const unsigned card_depth = has_home ? 0 : 1;
     SL_TRY(sl_mounts_read(os, &mounts, err));
     for (unsigned depth = run->folder_exists ? 0 : 1; depth < SL_KEEPER_ANCESTORS_MAX; depth++) {
@@ -230,7 +230,7 @@ sl_rc sl_packing_open_output_folder(struct sl_packing *run, struct sl_err *err)
     if (run->folder.fd < 0)
         return fail_cannot_use_parcel_folder(run, err);
     bool is_within = false;
-    SL_TRY(sl_file_is_within_folder(os, run->job->at.home, path, &is_within, err));
+    SL_TRY(sl_file_is_within_folder(os, run->job->at.key_folder, path, &is_within, err));
     if (is_within)
         return fail_unsuitable_parcel_folder(run, _("it contains your key folder or kit"), err);
     return reject_unsuitable_place(run, parent, err);

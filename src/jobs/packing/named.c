@@ -147,7 +147,7 @@ static sl_rc resolve_arguments(struct sl_packing *run, const char **clip_args, s
 {
     const struct sl_parcels_send *job = run->job;
     SL_AUTO_CLEAR(number_list) rolls = { 0 };
-    struct sl_restore clips = { .words = clip_args,
+    struct sl_restore clips = { .paths = clip_args,
                                 .used_in = job->used_in,
                                 .used_in_count = job->used_in_count,
                                 .revoked = true };
@@ -158,13 +158,13 @@ static sl_rc resolve_arguments(struct sl_packing *run, const char **clip_args, s
         if (roll != SIZE_MAX)
             SL_TRY(sl_number_list_add(&rolls, (uint32_t)roll, err));
         else
-            clip_args[clips.word_count++] = job->rolls[i];
+            clip_args[clips.path_count++] = job->rolls[i];
     }
     const sl_rc rc =
-        clips.word_count + clips.used_in_count > 0 ? name_clips(run, &clips, err) : SL_OK;
+        clips.path_count + clips.used_in_count > 0 ? name_clips(run, &clips, err) : SL_OK;
     /* For a single name that is no clip either, the search for a roll has the better advice. */
     if ((rc == SL_E_MISSING || rc == SL_E_REFUSED) && clips.used_in_count == 0 &&
-        clips.word_count == 1 && !is_clip_or_pattern(clip_args[0]))
+        clips.path_count == 1 && !is_clip_or_pattern(clip_args[0]))
         SL_TRY(sl_source_find_roll(run->source, clip_args[0], &(size_t){ 0 }, err));
     SL_TRY(rc);
     for (size_t i = 0; i < rolls.count; i++)

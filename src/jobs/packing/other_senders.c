@@ -92,7 +92,7 @@ sl_rc sl_other_senders_report(struct sl_packing *run, struct sl_err *err)
         (void)sl_fail_as(&cause, SL_E_MISSING, SL_TAG("earlier-kit"), "%s", describe_earlier_kit());
     else
         return SL_OK;
-    sl_log_as(run->sl, SL_SAY_DETAIL, SL_TAG("no-packing-list"), "%s",
+    sl_log_as(run->sl, SL_LEVEL_DETAIL, SL_TAG("no-packing-list"), "%s",
               _("the footage of other keys has no packing list here"));
     /* Once this key's own rolls are abroad, a mere sign of other kits fails no run (WRAP-6). */
     if (is_required && (*packs > 0 || (run->job->courier && !run->result->all_arrived)))
@@ -105,5 +105,5 @@ sl_rc sl_other_senders_report(struct sl_packing *run, struct sl_err *err)
 void sl_other_senders_mention(struct sl_source *s)
 {
     if (find_other_kits(s).have_rolls || find_first_own_set(s) > 1)
-        sl_log(s->sl, SL_SAY_INFO, "%s", describe_earlier_kit());
+        sl_log(s->sl, SL_LEVEL_INFO, "%s", describe_earlier_kit());
 }

@@ -52,7 +52,7 @@ void sl_packing_warn_of_earlier_couriers(struct sl_packing *run)
         lowest = lowest != 0 ? lowest : highest;
     }
     if (highest != 0 && !run->job->courier)
-        sl_log(run->sl, SL_SAY_INFO,
+        sl_log(run->sl, SL_LEVEL_INFO,
                _("the originals that a courier was given are not packed again\n"
                  "  if they are lost, make their parcels again with: --again %u-%u"),
                lowest, highest);

@@ -101,7 +101,7 @@ static sl_rc explain_missing_parcels(const struct sl_packing *run, const struct 
                                      struct sl_err *err)
 {
     if (!is_own_series(run, r, false) && !is_own_series(run, r, true)) {
-        sl_log(run->sl, SL_SAY_INFO,
+        sl_log(run->sl, SL_LEVEL_INFO,
                _("the receiver lacks parcels of series %s, which another key made: pass the "
                  "message on\n"
                  "  if that key is gone, a member sends its rolls; then ignore this request"),
@@ -128,7 +128,7 @@ static void explain_last_parcel(const struct sl_packing *run, const struct reque
                      !sl_parcel_record_is_notice(parcel);
     }
     if (has_later && is_own_series(run, r, false))
-        sl_log(run->sl, SL_SAY_INFO,
+        sl_log(run->sl, SL_LEVEL_INFO,
                _("the parcels after number %u had not come when this message was written\n"
                  "  if they are lost, make them again with: --parcels DIR --again %u-"),
                (unsigned)last, (unsigned)last + 1);

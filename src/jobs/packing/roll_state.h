@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/parcels_send.h>
+#include <safelight.h>
 
 #include "packing/record.h"
 

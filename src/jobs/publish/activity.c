@@ -3,7 +3,7 @@
  * `check-in --dry-run`: finds this person's check-ins, statements and requests for signatures, and
  * whether they are at a server, where trustees can read them without getting a disk or a file.
  */
-#include <safelight/publish.h>
+#include <safelight.h>
 
 #include "keeper/keeper.h"
 #include "members/trusted_entries.h"
@@ -67,7 +67,7 @@ static sl_rc find_signers_file(struct sl *sl, struct sl_production *prod, struct
     return SL_OK;
 }
 
-sl_rc sl_read_activity(struct sl *sl, const struct sl_home_at *at, struct sl_activity *ret,
+sl_rc sl_read_activity(struct sl *sl, const struct sl_key_location *at, struct sl_activity *ret,
                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };

@@ -4,7 +4,7 @@
  */
 #include "publish/app_page.h"
 
-#include <safelight/app.h>
+#include <safelight.h>
 
 #include "base/message.h"
 #include "context/files.h"
@@ -23,7 +23,7 @@ sl_rc sl_app_page_write(struct sl *sl, const char *out, struct sl_app_page *ret,
                          "  install the Debian package, or run page/build and build the program "
                          "again"));
     SL_TRY(sl_file_write_new(sl, out, page, err));
-    sl_signers_fingerprint(page, ret->digits);
+    sl_signers_fingerprint(page, ret->fingerprint);
     sl_letter_sha256_hex(page, ret->sha256);
     return SL_OK;
 }

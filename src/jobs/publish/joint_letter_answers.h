@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include <safelight/joint.h>
+#include <safelight.h>
 
 #include "context/production.h"
 #include "publish/joint_letter_count.h"

@@ -97,7 +97,7 @@ static sl_rc collect_encrypted_name(void *ctx, const struct sl_age_scan_file *fi
         is_duplicate = true;
         is_identical = memcmp(earlier, ciphertext.at, ciphertext.len) == 0;
     }
-    ++*(is_duplicate ? &scan->counted->copies : &scan->counted->sealed);
+    ++*(is_duplicate ? &scan->counted->copies : &scan->counted->encrypted);
     return is_identical ? sl_check_cancelled(scan->folder.sl, err)
                         : append_encrypted_name(scan, ciphertext, err);
 }
@@ -243,7 +243,7 @@ sl_rc sl_joint_collect_enough_names(struct sl *sl, const char *folder,
     SL_TRY(sl_joint_collect_encrypted_names(sl, folder, collected, ret, err));
     ret->promised = letter->promise.min_names;
     sl_hex_encode((struct sl_view){ letter->hash, sizeof letter->hash }, ret->sha256);
-    return sl_joint_check_name_count(ret->sealed, ret->promised, SL_E_RETRY, err);
+    return sl_joint_check_name_count(ret->encrypted, ret->promised, SL_E_RETRY, err);
 }
 
 /* ---- `letter names` for a person who only counts the names ---- */
@@ -251,10 +251,11 @@ sl_rc sl_joint_collect_enough_names(struct sl *sl, const char *folder,
 /* Somebody who wants the names decrypted early could lower the minimum number in the letter, so its
  * signatures are verified if a signers file is available. */
 static sl_rc verify_letter_signatures(struct sl *sl, const char *path, const char *signers_path,
-                                      char fingerprint[SL_DIGITS_TEXT], struct sl_err *err)
+                                      char fingerprint[SL_FILE_FINGERPRINT_TEXT],
+                                      struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
-    const struct sl_letter_check job = { .text = path, .voice = signers_path };
+    const struct sl_letter_check job = { .text = path, .signers_file = signers_path };
     const char *slash = strrchr(path, '/');
     char default_path[SL_PATH_MAX + 16];
     struct sl_letter_checked result;
@@ -269,7 +270,7 @@ static sl_rc verify_letter_signatures(struct sl *sl, const char *path, const cha
         (void)sl_fail_from(err, rc, &cause);
         return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
     }
-    memcpy(fingerprint, result.digits, SL_DIGITS_TEXT);
+    memcpy(fingerprint, result.fingerprint, SL_FILE_FINGERPRINT_TEXT);
     return SL_OK;
 }
 
@@ -281,6 +282,7 @@ sl_rc sl_count_joint_names(struct sl *sl, const struct sl_joint_count *job,
 
     *ret = (struct sl_joint_counted){ 0 };
     SL_TRY(sl_joint_letter_file_read(sl, job->folder, job->letter, &letter, err));
-    SL_TRY(verify_letter_signatures(sl, letter.path, job->voice, ret->voice_digits, err));
+    SL_TRY(verify_letter_signatures(sl, letter.path, job->signers_file, ret->signers_fingerprint,
+                                    err));
     return sl_joint_collect_enough_names(sl, job->folder, &letter, &collected, ret, err);
 }

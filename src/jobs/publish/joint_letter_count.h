@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/joint.h>
+#include <safelight.h>
 
 #include "context/library_state.h"
 #include "signing/joint_letter.h"

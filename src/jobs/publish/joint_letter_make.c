@@ -197,7 +197,7 @@ static sl_rc write_letter_page(struct sl *sl, const struct sl_letter_builder *bu
             sl_issued_page_store(prod->home, prod->vault->person, letter, sl_buf_view(&page), err));
     }
     SL_TRY(write_file_in_folder(sl, builder->job->out, PAGE_FILE, &page, err));
-    sl_signers_fingerprint(sl_buf_view(&page), ret->page_digits);
+    sl_signers_fingerprint(sl_buf_view(&page), ret->page_fingerprint);
     sl_letter_sha256_hex(sl_buf_view(&page), ret->page_sha256);
     return join_path(builder->job->out, PAGE_FILE, ret->page, err);
 }
@@ -253,10 +253,10 @@ sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
                                               .signers_file = sl_buf_upto(SL_SIGNERS_FILE_MAX),
                                               .verify_page =
                                                   sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX) };
-    const struct sl_voice_get signers_job = { .at = job->at,
-                                              .out = job->out,
-                                              .dry_run = job->dry_run };
-    struct sl_voice_got signers_result = { 0 };
+    const struct sl_signers_job signers_job = { .at = job->at,
+                                                .out = job->out,
+                                                .dry_run = job->dry_run };
+    struct sl_signers_result signers_result = { 0 };
 
     *ret = (struct sl_joint_made){ 0 };
     if (job->text == NULL)
@@ -272,7 +272,7 @@ sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
     SL_TRY(sl_sign_load_or_create_signers_file(&builder.collector, &signers_job,
                                                &builder.signers_file, &builder.verify_page,
                                                &signers_result, err));
-    sl_signers_fingerprint(sl_buf_view(&builder.signers_file), ret->voice_digits);
+    sl_signers_fingerprint(sl_buf_view(&builder.signers_file), ret->signers_fingerprint);
     SL_TRY(refuse_exposed_locker(&builder.collector, err));
     warn_if_too_few_trustees_accepted(sl, &builder.collector);
     if (!job->dry_run)

@@ -59,7 +59,7 @@ static void tally_signers(const struct sl_joint_signers *signers, struct sl_join
             : line->twice                     ? &ret->twice
                                               : &ret->kept);
     }
-    ret->opened = true;
+    ret->decrypted = true;
 }
 
 /* ---- keeping or removing names as the command line says ---- */
@@ -140,7 +140,7 @@ static sl_rc ask_which_signers_to_keep(const struct sl_joint_signers *signers,
         mark_possible_duplicate_signer(signers, signer);
         if (first_pass ? answer != SL_JOINT_WAITS : !signer->line.twice)
             continue;
-        SL_TRY(job->ask(job->who, &signer->line, &answer, err));
+        SL_TRY(job->ask(job->ctx, &signer->line, &answer, err));
         if ((unsigned)answer > SL_JOINT_STRUCK)
             return sl_fail(err, SL_E_USAGE,
                            _("invalid answer: a signer's name can only be kept on the joint "
@@ -226,8 +226,8 @@ static sl_rc find_letter_locker(const struct sl_production *prod,
 }
 
 /* Decrypts the names of a joint letter, records who has confirmed, and writes the list. */
-sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
-                          struct sl_joint_named *ret, struct sl_err *err)
+sl_rc sl_decrypt_joint_names(struct sl *sl, const struct sl_joint_names *job,
+                             struct sl_joint_named *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(joint_collection) collected = { 0 };
@@ -251,7 +251,7 @@ sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
         SL_TRY(ask_which_signers_to_keep(&signers, job, promised, err));
     tally_signers(&signers, ret);
     for (size_t i = 0; job->each != NULL && i < signers.count; i++)
-        SL_TRY(job->each(job->who, &signers.at[i].line, err));
+        SL_TRY(job->each(job->ctx, &signers.at[i].line, err));
 
     /* No name is published unless at least the promised number remain. */
     SL_TRY(sl_joint_check_enough_names(count_remaining_signers(&signers), promised, err));

@@ -280,8 +280,8 @@ sl_rc sl_joint_require_enough_names_to_unlock(struct sl *sl, struct sl_productio
         promised = letter.promise.min_names;
     }
     SL_TRY(sl_joint_collect_encrypted_names(sl, folder, &collected, &counted, err));
-    SL_TRY(sl_joint_check_name_count(counted.sealed, promised, SL_E_REFUSED, err));
-    sl_log(sl, SL_SAY_INFO, _("people who signed the joint letter: %u; promised minimum: %u"),
-           counted.sealed, promised);
+    SL_TRY(sl_joint_check_name_count(counted.encrypted, promised, SL_E_REFUSED, err));
+    sl_log(sl, SL_LEVEL_INFO, _("people who signed the joint letter: %u; promised minimum: %u"),
+           counted.encrypted, promised);
     return SL_OK;
 }

@@ -17,7 +17,7 @@
 #include "publish/signature_files.h"
 #include "publish/signers_successor.h"
 
-_Static_assert(SL_DIGITS_TEXT == SL_SIGNERS_FINGERPRINT_TEXT, "a fingerprint fits");
+_Static_assert(SL_FILE_FINGERPRINT_TEXT == SL_SIGNERS_FINGERPRINT_TEXT, "a fingerprint fits");
 _Static_assert(sizeof((struct sl_letter_checked *)0)->sentence == SL_VERIFY_SENTENCE_SIZE,
                "a sentence");
 
@@ -67,7 +67,7 @@ static void fill_check_result(const struct sl_verify_result *result, struct sl_v
     ret->keys = result->count;
     ret->signers = result->valid_count;
     if (result->outcome == SL_VERIFY_SUCCESSOR)
-        (void)snprintf(ret->next_digits, sizeof ret->next_digits, "%s",
+        (void)snprintf(ret->next_fingerprint, sizeof ret->next_fingerprint, "%s",
                        result->successor_fingerprint);
     for (size_t i = 0; i < SL_TRUSTEES_MAX; i++)
         ret->signatures[i].is = status_names[result->status[i]];
@@ -101,14 +101,14 @@ static sl_rc verify_letter(struct sl *sl, const struct sl_letter_check *job,
     struct sl_verify_result result;
 
     SL_TRY(sl_letter_read_as_utf8(sl, job->text, &file, err));
-    SL_TRY(
-        sl_signature_files_load_signers(sl, job->text, job->voice, &signers_text, &signers, err));
+    SL_TRY(sl_signature_files_load_signers(sl, job->text, job->signers_file, &signers_text,
+                                           &signers, err));
     if (!ret->filed && sl_field_equal(sl_buf_view(&file), sl_buf_view(&signers_text)))
         return sl_fail(err, SL_E_USAGE,
                        _("a signers file cannot verify itself: use --voice FILE with the VOICE.txt "
                          "that you were given earlier"));
     SL_TRY(require_signature_files(sl, job->text, sl_buf_view(&file), &signers, signatures, err));
-    sl_signers_fingerprint(sl_buf_view(&signers_text), ret->digits);
+    sl_signers_fingerprint(sl_buf_view(&signers_text), ret->fingerprint);
     ret->person = signers.is_personal;
     SL_TRY(sl_verify_signed_letter(&signers, sl_buf_view(&file), signatures->view, &letter, &result,
                                    err));
@@ -129,7 +129,7 @@ sl_rc sl_check_letter(struct sl *sl, const struct sl_letter_check *job,
 {
     struct sl_signature_files signatures = { 0 };
 
-    *ret = (struct sl_letter_checked){ .filed = job->voice != NULL };
+    *ret = (struct sl_letter_checked){ .filed = job->signers_file != NULL };
     if (job->text == NULL || strlen(job->text) > SL_PATH_MAX)
         return sl_fail(err, SL_E_USAGE, _("name the text file to check"));
     if (is_folder(sl_context_os(sl), job->text))

@@ -127,7 +127,7 @@ static sl_rc hash_original_letter(struct sl *sl, const char *path, uint8_t ret[S
 
 /* TEXT-6: the line with the original's hash is part of the translation, so that the translation's
  * signatures cover it. */
-static sl_rc ensure_original_hash_line(struct sl *sl, const struct sl_say *job,
+static sl_rc ensure_original_hash_line(struct sl *sl, const struct sl_sign_letter *job,
                                        struct sl_buf *letter, struct sl_err *err)
 {
     uint8_t expected[SL_SHA256_BYTES], actual[SL_SHA256_BYTES];
@@ -165,7 +165,7 @@ sl_rc sl_letter_file_equals(struct sl *sl, const char *path, struct sl_view byte
     return sl_only_io_error(rc);
 }
 
-static sl_rc check_sign_args(const struct sl_say *job, struct sl_err *err)
+static sl_rc check_sign_args(const struct sl_sign_letter *job, struct sl_err *err)
 {
     if (job->text == NULL)
         return sl_fail(err, SL_E_USAGE, _("name the text file to sign"));
@@ -179,8 +179,9 @@ static sl_rc check_sign_args(const struct sl_say *job, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_letter_read_for_signing(struct sl *sl, const struct sl_say *job, struct sl_buf *letter,
-                                 char path[SL_PATH_MAX + 1], struct sl_err *err)
+sl_rc sl_letter_read_for_signing(struct sl *sl, const struct sl_sign_letter *job,
+                                 struct sl_buf *letter, char path[SL_PATH_MAX + 1],
+                                 struct sl_err *err)
 {
     bool normalised = false, is_same = false;
 

@@ -14,8 +14,9 @@
 /* Reads the letter `job->text` in the form in which it will be signed, and validates it. `path`
  * receives the letter's location during signing. That is `job->out` if given, and the caller then
  * writes the letter there. */
-sl_rc sl_letter_read_for_signing(struct sl *sl, const struct sl_say *job, struct sl_buf *letter,
-                                 char path[SL_PATH_MAX + 1], struct sl_err *err);
+sl_rc sl_letter_read_for_signing(struct sl *sl, const struct sl_sign_letter *job,
+                                 struct sl_buf *letter, char path[SL_PATH_MAX + 1],
+                                 struct sl_err *err);
 /* Works like sl_classify_text(), but also refuses a text that contains a request to unlock a
  * locker, because `approve --in` would treat it as that request. */
 sl_rc sl_letter_classify_for_signing(struct sl_view text, struct sl_text_class *class,

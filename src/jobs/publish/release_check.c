@@ -95,13 +95,13 @@ static sl_rc detect_bundled_signers_file(struct release_verifier *verifier, stru
     const struct sl_os *os = sl_context_os(verifier->folder.sl);
     struct inode_search search = { 0 };
 
-    if (verifier->job->voice == NULL)
+    if (verifier->job->signers_file == NULL)
         return SL_OK;
-    SL_AUTO_FD signers_file = { os,
-                                os->open(os->self, SL_OS_CWD, verifier->job->voice, O_PATH, 0, 0) };
+    SL_AUTO_FD signers_file = { os, os->open(os->self, SL_OS_CWD, verifier->job->signers_file,
+                                             O_PATH, 0, 0) };
     if (signers_file.fd < 0 || os->fstat(os->self, signers_file.fd, &search.target) != 0)
         return sl_fail_errno(err, _("'%s' disappeared just after it was read"),
-                             sl_printable(verifier->job->voice).text);
+                             sl_printable(verifier->job->signers_file).text);
     SL_TRY(sl_release_folder_walk(&verifier->folder, match_inode, &search, err));
     verifier->ret->filed = !search.found;
     return SL_OK;
@@ -127,11 +127,11 @@ static sl_rc verify_list_signatures(struct release_verifier *verifier,
             sl_printable(verifier->folder.path).text);
     SL_TRY(sl_letter_read_as_utf8(sl, path, &file, err));
     verifier->folder.list_was_read = true;
-    SL_TRY(sl_signature_files_load_signers(sl, path, verifier->job->voice, signers_text, signers,
-                                           err));
+    SL_TRY(sl_signature_files_load_signers(sl, path, verifier->job->signers_file, signers_text,
+                                           signers, err));
     SL_TRY(sl_signature_files_find(sl, path, sl_buf_view(&file), signers, SL_UNREADABLE_FAILS,
                                    signatures, err));
-    sl_signers_fingerprint(sl_buf_view(signers_text), verifier->ret->digits);
+    sl_signers_fingerprint(sl_buf_view(signers_text), verifier->ret->fingerprint);
     SL_TRY(detect_bundled_signers_file(verifier, err));
     if (!verifier->ret->filed)
         verifier->facts.enclosed_signers = sl_buf_view(signers_text);
@@ -148,7 +148,7 @@ static void report_file_status(const struct release_verifier *verifier, const ch
                                const char *status)
 {
     if (verifier->job->file != NULL)
-        verifier->job->file(verifier->job->who, path, status);
+        verifier->job->file(verifier->job->ctx, path, status);
 }
 
 /* A listed file that is present under another name is accepted, so that the user need not download
@@ -162,7 +162,7 @@ static sl_rc find_renamed_file(struct release_verifier *verifier, const struct s
                                    &new_path, err));
     *ret = new_path != NULL;
     if (*ret && verifier->job->renamed != NULL)
-        verifier->job->renamed(verifier->job->who, f->path, new_path);
+        verifier->job->renamed(verifier->job->ctx, f->path, new_path);
     return SL_OK;
 }
 
@@ -275,7 +275,7 @@ static sl_rc give_verdict(struct release_verifier *verifier, struct sl_err *err)
     ret->keys = facts->signatures.count;
     ret->signers = facts->signatures.valid_count;
     if (facts->signatures.outcome == SL_VERIFY_SUCCESSOR)
-        (void)snprintf(ret->next_digits, sizeof ret->next_digits, "%s",
+        (void)snprintf(ret->next_fingerprint, sizeof ret->next_fingerprint, "%s",
                        facts->signatures.successor_fingerprint);
     ret->files = facts->files;
     ret->altered = facts->altered;
@@ -313,7 +313,7 @@ sl_rc sl_check_release(struct sl *sl, const struct sl_release_check *job,
     struct release_verifier verifier = { .job = job, .ret = ret };
     struct sl_signature_files signatures = { 0 };
 
-    *ret = (struct sl_release_checked){ .filed = job->voice != NULL };
+    *ret = (struct sl_release_checked){ .filed = job->signers_file != NULL };
     sl_rc rc = open_release_folder(sl, job->folder, &verifier.folder, err);
     if (rc == SL_OK)
         rc = verify_release(&verifier, &signatures, err);

@@ -88,7 +88,7 @@ static sl_rc compare_folder_with_list(struct comparison *cmp, struct sl_err *err
                         "  ask a trustee who has the installed program to compare too"));
         return sl_set_error_kind(err, SL_E_REFUSED, "page-unchecked");
     }
-    sl_log(cmp->folder.sl, SL_SAY_INFO,
+    sl_log(cmp->folder.sl, SL_LEVEL_INFO,
            _("the files to be released are exactly those of the film in '%s'"),
            sl_printable(cmp->folder.path).text);
     return SL_OK;

@@ -62,8 +62,8 @@ static sl_rc collect_private_names(const struct sl_sign_collector *collector,
     const struct sl_vault *v = collector->prod.vault;
 
     for (size_t i = 0; i < job->private_count; i++)
-        SL_TRY(
-            sl_name_search_add(ret, _("a name used on this machine"), job->private_words[i], err));
+        SL_TRY(sl_name_search_add(ret, _("a name used on this machine"), job->private_strings[i],
+                                  err));
     SL_TRY(add_hostname_to_search(collector->sl, ret, err));
     SL_TRY(sl_name_search_add(ret, _("the production's name in this key folder"), v->alias, err));
     for (size_t i = 0; i < v->trustee_count; i++)
@@ -192,7 +192,7 @@ sl_rc sl_release_findings_conclude(const struct sl_release_findings *findings, s
 {
     if (findings->first.rc != SL_OK)
         return sl_fail_from(err, findings->first.rc, &findings->first);
-    sl_log(findings->sl, SL_SAY_INFO,
+    sl_log(findings->sl, SL_LEVEL_INFO,
            _("the files were searched only for location tags, and for the names of people, "
              "keepers, this production and this machine: they may still contain serial numbers"));
     return SL_OK;

@@ -147,14 +147,14 @@ static sl_rc write_verification_page(struct release_builder *builder, struct sl_
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
     const struct sl_production *prod = &builder->collector.prod;
-    const struct sl_voice_get job = { .out = builder->folder.path,
-                                      .dry_run = builder->job->dry_run };
+    const struct sl_signers_job job = { .out = builder->folder.path,
+                                        .dry_run = builder->job->dry_run };
 
     SL_TRY(sl_sign_get_verification_page(builder->folder.sl, &job, prod->home, prod->vault->person,
                                          sl_buf_view(&builder->collector.signers_state.file), &page,
                                          err));
     if (page.len == 0) {
-        sl_log(builder->folder.sl, SL_SAY_INFO,
+        sl_log(builder->folder.sl, SL_LEVEL_INFO,
                _("this program was built without the verification page (voice.html), so the "
                  "release does not include it"));
         return SL_OK;
@@ -437,7 +437,7 @@ static sl_rc check_waiting_period_allowed(const struct release_builder *builder,
 
 static sl_rc request_release_signatures(struct release_builder *builder, struct sl_err *err)
 {
-    struct sl_said_letter *result = &builder->ret->list;
+    struct sl_signed_text *result = &builder->ret->list;
     struct sl_sign_text_args args = { .body = { .purpose = SL_TEXT_RELEASE,
                                                 .wait_days = (uint16_t)builder->job->if_silent,
                                                 .text = sl_buf_view(&builder->text) },
@@ -515,9 +515,9 @@ static sl_rc make_release(struct release_builder *builder, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_make_release_with(struct sl *sl, const struct sl_release_make *job,
-                           const struct sl_sign_options *options, struct sl_release_made *ret,
-                           struct sl_err *err)
+sl_rc sl_make_release(struct sl *sl, const struct sl_release_make *job,
+                      const struct sl_sign_options *options, struct sl_release_made *ret,
+                      struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     struct sl_release_make completed_job = *job;

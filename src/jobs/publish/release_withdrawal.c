@@ -204,7 +204,7 @@ static sl_rc write_withdrawal_text(struct withdrawal_run *run, const char *path,
                : sl_file_write_new(run->folder.sl, path, sl_buf_view(&run->text), err);
 }
 
-static sl_rc request_withdrawal(struct withdrawal_run *run, struct sl_said_letter *ret,
+static sl_rc request_withdrawal(struct withdrawal_run *run, struct sl_signed_text *ret,
                                 struct sl_err *err)
 {
     const struct sl_signers_file *signers_file = &run->collector.signers_state.parsed;
@@ -253,7 +253,7 @@ sl_rc sl_release_did_i_object_to_withdrawal(const struct sl_production *prod,
     return SL_OK;
 }
 
-static sl_rc sign_objection(struct withdrawal_run *run, struct sl_said_letter *ret,
+static sl_rc sign_objection(struct withdrawal_run *run, struct sl_signed_text *ret,
                             struct sl_err *err)
 {
     const struct sl_signers_state *signers_state = &run->collector.signers_state;
@@ -279,7 +279,7 @@ static sl_rc sign_objection(struct withdrawal_run *run, struct sl_said_letter *r
     SL_TRY(sl_letter_create_file_unless_identical(run->folder.sl, ret->text,
                                                   sl_buf_view(&run->text), &ret->known, err));
     if (sl_withdrawal_is_impossible(signers_state->parsed.need, signers_state->parsed.count, 1))
-        sl_log(run->folder.sl, SL_SAY_INFO,
+        sl_log(run->folder.sl, SL_LEVEL_INFO,
                _("with %u trustees, your objection permanently blocks every withdrawal of the "
                  "film: nobody can cancel its release, whoever signs the withdrawal"),
                signers_state->parsed.count);
@@ -291,8 +291,8 @@ static sl_rc sign_objection(struct withdrawal_run *run, struct sl_said_letter *r
 static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_against *job,
                                    const struct sl_sign_options *options,
                                    sl_rc (*action)(struct withdrawal_run *run,
-                                                   struct sl_said_letter *ret, struct sl_err *err),
-                                   struct sl_said_letter *ret, struct sl_err *err)
+                                                   struct sl_signed_text *ret, struct sl_err *err),
+                                   struct sl_signed_text *ret, struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     struct sl_release_against completed_job = *job;
@@ -301,7 +301,7 @@ static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_agains
                                   .options = options,
                                   .text = sl_buf_upto(SL_LETTER_BUFFER_SIZE) };
 
-    *ret = (struct sl_said_letter){ 0 };
+    *ret = (struct sl_signed_text){ 0 };
     sl_rc rc = sl_release_folder_open(sl, job->folder, "release", &run.folder, err);
     if (rc == SL_OK)
         rc = identify_release(&run, err);
@@ -321,15 +321,15 @@ static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_agains
     return rc;
 }
 
-sl_rc sl_withdraw_release_with(struct sl *sl, const struct sl_release_against *job,
-                               const struct sl_sign_options *options, struct sl_said_letter *ret,
-                               struct sl_err *err)
+sl_rc sl_withdraw_release(struct sl *sl, const struct sl_release_against *job,
+                          const struct sl_sign_options *options, struct sl_signed_text *ret,
+                          struct sl_err *err)
 {
     return run_withdrawal_action(sl, job, options, request_withdrawal, ret, err);
 }
 
 sl_rc sl_object_release(struct sl *sl, const struct sl_release_against *job,
-                        struct sl_said_letter *ret, struct sl_err *err)
+                        struct sl_signed_text *ret, struct sl_err *err)
 {
     return run_withdrawal_action(sl, job, &(struct sl_sign_options){ 0 }, sign_objection, ret, err);
 }

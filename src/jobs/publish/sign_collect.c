@@ -159,7 +159,7 @@ static sl_rc collect_signatures(struct sl_sign_collector *collector,
 static void fill_signature_result(const struct sl_sign_collector *collector,
                                   const struct sl_sign_text_args *args,
                                   const struct sl_signers_tally *signatures,
-                                  struct sl_said_letter *ret)
+                                  struct sl_signed_text *ret)
 {
     const struct sl_withdrawal_tally tally = sl_withdrawal_count_signatures(
         collector->signers_state.parsed.need, signatures->signed_mask, args->objectors);
@@ -176,7 +176,7 @@ static void fill_signature_result(const struct sl_sign_collector *collector,
     }
 }
 
-sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
+sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_key_location *at,
                              struct sl_sign_collector *ret, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
@@ -205,7 +205,7 @@ sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
 }
 
 sl_rc sl_sign_obtain_signatures(struct sl_sign_collector *collector,
-                                const struct sl_sign_text_args *args, struct sl_said_letter *ret,
+                                const struct sl_sign_text_args *args, struct sl_signed_text *ret,
                                 struct sl_err *err)
 {
     struct sl_signers_tally signatures = { 0 };
@@ -216,7 +216,7 @@ sl_rc sl_sign_obtain_signatures(struct sl_sign_collector *collector,
     bool requested = sl_sign_text_is_requested(collector->prod.vault, collector->journal,
                                                args->body.text, &by_me);
     if (args->options.text != NULL)
-        args->options.text(args->options.who, (const char *)args->body.text.at, args->body.text.len,
+        args->options.text(args->options.ctx, (const char *)args->body.text.at, args->body.text.len,
                            requested);
     if (ret->signers >= ret->need)
         return SL_OK;
@@ -236,7 +236,7 @@ sl_rc sl_sign_obtain_signatures(struct sl_sign_collector *collector,
 }
 
 sl_rc sl_sign_require_signatures(struct sl_sign_collector *collector,
-                                 const struct sl_sign_text_args *args, struct sl_said_letter *ret,
+                                 const struct sl_sign_text_args *args, struct sl_signed_text *ret,
                                  struct sl_err *err)
 {
     sl_rc rc = sl_sign_obtain_signatures(collector, args, ret, err);
@@ -311,9 +311,9 @@ sl_rc sl_sign_collect_old_trustees_signatures(struct sl_sign_collector *collecto
 
 /* ---- the `sign` command ---- */
 
-sl_rc sl_sign_letter_as_filmmakers(struct sl *sl, const struct sl_say *job,
+sl_rc sl_sign_letter_as_filmmakers(struct sl *sl, const struct sl_sign_letter *job,
                                    const struct sl_sign_options *options,
-                                   struct sl_said_letter *ret, struct sl_err *err)
+                                   struct sl_signed_text *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     SL_AUTO_CLEAR(sign_collector) collector = { 0 };

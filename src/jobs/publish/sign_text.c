@@ -29,7 +29,7 @@ static sl_rc note_production(void *found, const char *, struct sl_err *)
 }
 
 /* Opens the key folder, and loads its person. The caller owns both. */
-static sl_rc load_person(struct sl *sl, const struct sl_home_at *at, struct sl_home **home,
+static sl_rc load_person(struct sl *sl, const struct sl_key_location *at, struct sl_home **home,
                          struct sl_identity *me, struct sl_err *err)
 {
     bool is_spare = false;
@@ -55,9 +55,9 @@ static sl_rc derive_personal_key(const struct sl_identity *me, struct sl_sign_ke
 /* ---- `sign --mine` ---- */
 
 /* Signs a letter immediately, because a personal signature needs no trustees. */
-static sl_rc sign_with_personal_key(struct sl *sl, const struct sl_say *job,
+static sl_rc sign_with_personal_key(struct sl *sl, const struct sl_sign_letter *job,
                                     const struct sl_sign_options *options,
-                                    struct sl_said_letter *ret, struct sl_err *err)
+                                    struct sl_signed_text *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     SL_AUTO_FREE(home) *home = NULL;
@@ -74,7 +74,7 @@ static sl_rc sign_with_personal_key(struct sl *sl, const struct sl_say *job,
     if (!key_first)
         SL_TRY(load_person(sl, &job->at, &home, &me, err));
     if (options->text != NULL)
-        options->text(options->who, (const char *)letter.at, letter.len, false);
+        options->text(options->ctx, (const char *)letter.at, letter.len, false);
     SL_TRY(derive_personal_key(&me, &key, err));
     sl_ssh_sign(&key, sl_buf_view(&letter), &signature);
     sl_secret_free(key.bytes);
@@ -91,7 +91,7 @@ static sl_rc sign_with_personal_key(struct sl *sl, const struct sl_say *job,
 
 /* Appends this person's signers file to *ret, and its verification page to *page as
  * sl_sign_get_verification_page() does. */
-static sl_rc build_personal_signers_file(struct sl *sl, const struct sl_voice_get *job,
+static sl_rc build_personal_signers_file(struct sl *sl, const struct sl_signers_job *job,
                                          struct sl_buf *ret, struct sl_buf *page,
                                          struct sl_err *err)
 {
@@ -110,18 +110,18 @@ static sl_rc build_personal_signers_file(struct sl *sl, const struct sl_voice_ge
     return sl_sign_get_verification_page(sl, job, home, me.person, sl_buf_view(ret), page, err);
 }
 
-sl_rc sl_say_letter_with(struct sl *sl, const struct sl_say *job,
-                         const struct sl_sign_options *options, struct sl_said_letter *ret,
-                         struct sl_err *err)
+sl_rc sl_sign_letter(struct sl *sl, const struct sl_sign_letter *job,
+                     const struct sl_sign_options *options, struct sl_signed_text *ret,
+                     struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
 
-    *ret = (struct sl_said_letter){ 0 };
+    *ret = (struct sl_signed_text){ 0 };
     return job->mine ? sign_with_personal_key(sl, job, options, ret, err)
                      : sl_sign_letter_as_filmmakers(sl, job, options, ret, err);
 }
 
-static sl_rc check_signers_args(const struct sl_voice_get *job, struct sl_voice_got *ret,
+static sl_rc check_signers_args(const struct sl_signers_job *job, struct sl_signers_result *ret,
                                 struct sl_err *err)
 {
     if (job->mine && (job->in != NULL || job->without_count > 0))
@@ -138,7 +138,7 @@ static sl_rc check_signers_args(const struct sl_voice_get *job, struct sl_voice_
     return SL_OK;
 }
 
-static void describe_signers_file(struct sl_view file, char fingerprint[SL_DIGITS_TEXT],
+static void describe_signers_file(struct sl_view file, char fingerprint[SL_FILE_FINGERPRINT_TEXT],
                                   char sha256[65])
 {
     /* VOICE-6: the fingerprint of every exported file is shown to the user. */
@@ -146,7 +146,7 @@ static void describe_signers_file(struct sl_view file, char fingerprint[SL_DIGIT
     sl_letter_sha256_hex(file, sha256);
 }
 
-sl_rc sl_sign_get_verification_page(struct sl *sl, const struct sl_voice_get *job,
+sl_rc sl_sign_get_verification_page(struct sl *sl, const struct sl_signers_job *job,
                                     struct sl_home *home, struct sl_age_identity *person,
                                     struct sl_view signers_text, struct sl_buf *page,
                                     struct sl_err *err)
@@ -179,7 +179,7 @@ sl_rc sl_sign_get_verification_page(struct sl *sl, const struct sl_voice_get *jo
 /* VOICE-15: the previous trustees' signatures prove the new signers file to people who have the old
  * one. */
 static sl_rc require_handover_signatures(struct sl_sign_collector *collector,
-                                         struct sl_voice_got *ret, struct sl_err *err)
+                                         struct sl_signers_result *ret, struct sl_err *err)
 {
     struct sl_sign_handover_count handover;
 
@@ -198,8 +198,8 @@ static sl_rc require_handover_signatures(struct sl_sign_collector *collector,
 }
 
 /* Implements `signers`: exports the signers file and its verification page, or imports the file. */
-sl_rc sl_voice_fetch(struct sl *sl, const struct sl_voice_get *job, struct sl_voice_got *ret,
-                     struct sl_err *err)
+sl_rc sl_signers_export_or_import(struct sl *sl, const struct sl_signers_job *job,
+                                  struct sl_signers_result *ret, struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
@@ -209,18 +209,18 @@ sl_rc sl_voice_fetch(struct sl *sl, const struct sl_voice_get *job, struct sl_vo
     char path[SL_PATH_MAX + 16];
     bool existed = false;
 
-    *ret = (struct sl_voice_got){ 0 };
+    *ret = (struct sl_signers_result){ 0 };
     SL_TRY(check_signers_args(job, ret, err));
     sl_rc rc = job->mine
                    ? build_personal_signers_file(sl, job, &file, &page, err)
                    : sl_sign_load_or_create_signers_file(&collector, job, &file, &page, ret, err);
     if (file.len > 0)
-        describe_signers_file(sl_buf_view(&file), ret->digits, ret->sha256);
+        describe_signers_file(sl_buf_view(&file), ret->fingerprint, ret->sha256);
     if (rc != SL_OK || job->out == NULL)
         return rc;
     ret->page = page.len > 0;
     if (ret->page)
-        describe_signers_file(sl_buf_view(&page), ret->page_digits, ret->page_sha256);
+        describe_signers_file(sl_buf_view(&page), ret->page_fingerprint, ret->page_sha256);
     if (job->dry_run)
         return SL_OK;
 

@@ -11,14 +11,14 @@
 #include "format/signing_bodies.h"
 #include "members/signers_state.h"
 
-sl_rc sl_sign_letter_as_filmmakers(struct sl *sl, const struct sl_say *job,
+sl_rc sl_sign_letter_as_filmmakers(struct sl *sl, const struct sl_sign_letter *job,
                                    const struct sl_sign_options *options,
-                                   struct sl_said_letter *ret, struct sl_err *err);
+                                   struct sl_signed_text *ret, struct sl_err *err);
 /* Appends the page that accompanies a signers file, if job->out is set. It is the page that this
  * home distributed before, even if a newer program would build a different one. Otherwise a new
  * page is built and stored (VOICE-6). Appends nothing if this program was built without the
  * page. */
-sl_rc sl_sign_get_verification_page(struct sl *sl, const struct sl_voice_get *job,
+sl_rc sl_sign_get_verification_page(struct sl *sl, const struct sl_signers_job *job,
                                     struct sl_home *home, struct sl_age_identity *person,
                                     struct sl_view signers_text, struct sl_buf *page,
                                     struct sl_err *err);
@@ -33,7 +33,7 @@ struct sl_sign_collector { /* a member's open home, journal and signers file */
 };
 /* Returns SL_E_REFUSED if the film-makers have no signers file. The caller clears *ret, also after
  * a failure. */
-sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
+sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_key_location *at,
                              struct sl_sign_collector *ret, struct sl_err *err);
 void sl_sign_collector_clear(struct sl_sign_collector *collector);
 
@@ -42,8 +42,8 @@ void sl_sign_collector_clear(struct sl_sign_collector *collector);
  * signatures. On entry, *collector has `sl` set and may have an open home. The caller clears it,
  * also after a failure. */
 sl_rc sl_sign_load_or_create_signers_file(struct sl_sign_collector *collector,
-                                          const struct sl_voice_get *job, struct sl_buf *file,
-                                          struct sl_buf *page, struct sl_voice_got *ret,
+                                          const struct sl_signers_job *job, struct sl_buf *file,
+                                          struct sl_buf *page, struct sl_signers_result *ret,
                                           struct sl_err *err);
 
 /* VOICE-15: collects the previous trustees' signatures on this signers file, next to the VOICE.txt
@@ -73,13 +73,13 @@ struct sl_sign_text_args {
  * trustees. Returns SL_OK if enough have signed, or if this run was the first to ask (ret->asked).
  * Returns SL_E_RETRY if signatures are missing. */
 sl_rc sl_sign_obtain_signatures(struct sl_sign_collector *collector,
-                                const struct sl_sign_text_args *args, struct sl_said_letter *ret,
+                                const struct sl_sign_text_args *args, struct sl_signed_text *ret,
                                 struct sl_err *err);
 
 /* Does the same for a text that is useless without enough signatures: it also returns SL_E_RETRY if
  * this run has just asked. */
 sl_rc sl_sign_require_signatures(struct sl_sign_collector *collector,
-                                 const struct sl_sign_text_args *args, struct sl_said_letter *ret,
+                                 const struct sl_sign_text_args *args, struct sl_signed_text *ret,
                                  struct sl_err *err);
 
 /* Returns true if somebody asked the trustees to sign this text. Sets *by_me if this person did,

@@ -44,7 +44,7 @@ static void format_trustee_names(const struct sl_signers_state *signers_state, u
  * user must name each one with --without. */
 static sl_rc choose_signing_keys(const struct sl_signers_state *signers_state,
                                  const struct sl_vault *v, const struct sl_journal *j,
-                                 const struct sl_voice_get *job, struct sl_signers_file *signers,
+                                 const struct sl_signers_job *job, struct sl_signers_file *signers,
                                  struct sl_err *err)
 {
     uint32_t omitted = 0;
@@ -90,9 +90,9 @@ static sl_rc choose_signing_keys(const struct sl_signers_state *signers_state,
 }
 
 static sl_rc issue_signers_file(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                const struct sl_voice_get *job,
-                                struct sl_signers_state *signers_state, struct sl_voice_got *ret,
-                                struct sl_err *err)
+                                const struct sl_signers_job *job,
+                                struct sl_signers_state *signers_state,
+                                struct sl_signers_result *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
     struct sl_signers_file signers;
@@ -135,9 +135,9 @@ static sl_rc issue_signers_file(struct sl *sl, struct sl_production *prod, struc
 /* ---- importing a signers file ---- */
 
 static sl_rc import_signers_file(struct sl *sl, struct sl_production *prod,
-                                 const struct sl_journal *j, const struct sl_voice_get *job,
-                                 struct sl_signers_state *signers_state, struct sl_voice_got *ret,
-                                 struct sl_err *err)
+                                 const struct sl_journal *j, const struct sl_signers_job *job,
+                                 struct sl_signers_state *signers_state,
+                                 struct sl_signers_result *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     char fingerprint[SL_SIGNERS_FINGERPRINT_TEXT];
@@ -165,7 +165,7 @@ static sl_rc import_signers_file(struct sl *sl, struct sl_production *prod,
                          "different signers file, and keeps the first one"));
     sl_signers_fingerprint(sl_buf_view(&file), fingerprint);
     if (job->confirm != NULL)
-        SL_TRY(job->confirm(job->who, fingerprint, err));
+        SL_TRY(job->confirm(job->ctx, fingerprint, err));
     if (!job->dry_run)
         return sl_signers_save_file(signers_state, prod, sl_buf_view(&file), err);
     signers_state->parsed = signers;
@@ -174,7 +174,7 @@ static sl_rc import_signers_file(struct sl *sl, struct sl_production *prod,
 }
 
 static sl_rc ensure_signers_file(struct sl_sign_collector *collector,
-                                 const struct sl_voice_get *job, struct sl_voice_got *ret,
+                                 const struct sl_signers_job *job, struct sl_signers_result *ret,
                                  struct sl_err *err)
 {
     struct sl_signers_state *signers_state = &collector->signers_state;
@@ -205,8 +205,8 @@ static sl_rc ensure_signers_file(struct sl_sign_collector *collector,
 }
 
 sl_rc sl_sign_load_or_create_signers_file(struct sl_sign_collector *collector,
-                                          const struct sl_voice_get *job, struct sl_buf *file,
-                                          struct sl_buf *page, struct sl_voice_got *ret,
+                                          const struct sl_signers_job *job, struct sl_buf *file,
+                                          struct sl_buf *page, struct sl_signers_result *ret,
                                           struct sl_err *err)
 {
     struct sl_err cause = { 0 };
@@ -232,8 +232,8 @@ sl_rc sl_sign_load_or_create_signers_file(struct sl_sign_collector *collector,
 /* ---- the `trustee voice` command ---- */
 
 /* Writes this trustee's public signing key to a file, which the administrator imports. */
-sl_rc sl_voice_announce(struct sl *sl, const struct sl_home_at *at, const char *out,
-                        struct sl_err *err)
+sl_rc sl_export_signing_key(struct sl *sl, const struct sl_key_location *at, const char *out,
+                            struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);

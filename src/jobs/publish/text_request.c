@@ -244,7 +244,7 @@ static sl_rc read_request_from_file(struct sl *sl, const char *path,
     request->body = sl_buf_upto(SL_LETTER_BUFFER_SIZE + 32u);
     SL_TRY(sl_letter_read_normalised(sl, path, &letter, &normalised, err));
     if (normalised)
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("a mail program had changed the text's line endings; they have been restored"));
     body.text = sl_buf_view(&letter);
     SL_TRY(sl_text_body_write(&body, &request->body, err));

@@ -3,7 +3,7 @@
  * Writes safelight.html, the browser page for trustees (signing/browser_pages.h), to a file, and
  * computes its fingerprint.
  */
-#include <safelight/page.h>
+#include <safelight.h>
 
 #include "base/message.h"
 #include "context/files.h"
@@ -27,7 +27,7 @@ sl_rc sl_trustee_page_write(struct sl *sl, const char *out, struct sl_trustee_pa
                          "--out CONTACT"));
     SL_TRY(rc);
     SL_TRY(sl_file_write_new(sl, out, page, err));
-    sl_signers_fingerprint(page, ret->digits);
+    sl_signers_fingerprint(page, ret->fingerprint);
     sl_letter_sha256_hex(page, ret->sha256);
     return SL_OK;
 }

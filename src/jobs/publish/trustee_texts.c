@@ -130,8 +130,8 @@ static void sync_with_history(struct sl *sl, const struct sl_production *prod,
             sl, SL_TAG("key-not-updated", .cause = &cause),
             _("cannot record in the key folder that you have seen this request to sign a text: %s"),
             cause.text);
-    line->said_yes = earlier == SL_HISTORY_APPROVED;
-    line->said_no = earlier == SL_HISTORY_REFUSED;
+    line->approved = earlier == SL_HISTORY_APPROVED;
+    line->refused = earlier == SL_HISTORY_REFUSED;
     line->answered = earlier != SL_HISTORY_UNANSWERED;
 }
 
@@ -152,11 +152,11 @@ static void describe_requester(const struct sl_requesters *requesters,
 
     struct sl_requester requester;
 
-    (void)snprintf(line->who, sizeof line->who, "%s", e->fields->author.alias);
+    (void)snprintf(line->requester, sizeof line->requester, "%s", e->fields->author.alias);
     line->claimed = e->claimed_time;
     sl_requester_look_up(requesters, e->fields->author.key, &requester);
     line->revoked = requester.revoked;
-    line->namesakes = requester.lookalike_count;
+    line->same_name_keys = requester.lookalike_count;
     line->named = requester.named_at;
 }
 
@@ -390,8 +390,8 @@ static sl_rc answer_text(struct sl *sl, struct sl_production *prod, struct sl_jo
     if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
     ret->line.answered = true;
-    ret->line.said_yes = job->yes;
-    ret->line.said_no = !job->yes;
+    ret->line.approved = job->yes;
+    ret->line.refused = !job->yes;
     SL_TRY(sl_history_record_answer(prod, &request->history_key,
                                     job->yes ? SL_HISTORY_APPROVED : SL_HISTORY_REFUSED, err));
     return rc;
@@ -408,13 +408,13 @@ static sl_rc check_requester(struct sl *sl, const struct sl_journal *j,
     if (e == NULL)
         return SL_OK;
     sl_doubts_add_if_paused(&doubts, j, e->fields->author.key);
-    sl_doubts_add_if_unconfirmed(&doubts, e->decision, line->who);
+    sl_doubts_add_if_unconfirmed(&doubts, e->decision, line->requester);
     if (line->revoked && doubts.count == 0)
         (void)sl_fail_as(
             sl_doubts_add(&doubts), SL_E_REFUSED, SL_TAG("sender-revoked"),
             _("'%s' asked for this signature, but the administrator has since revoked their key\n"
               "  if you know that the request is theirs, and that they still want it, add --vouch"),
-            line->who);
+            line->requester);
     return sl_doubts_require_vouch(sl, &doubts, vouch, err);
 }
 
@@ -435,10 +435,10 @@ static sl_rc confirm_signing(struct sl *sl, struct sl_production *prod,
     if (job->yes && job->watched != NULL)
         SL_TRY(sl_release_compare_with_folder(sl, job->watched, request->text.text,
                                               sl_buf_view(&request->handover->own.file), err));
-    if (line.said_yes && !job->yes)
+    if (line.approved && !job->yes)
         sl_warn(sl, SL_TAG("already-approved"),
                 _("you have already signed this text, and a signature cannot be revoked"));
-    return job->yes && job->confirm_text != NULL ? job->confirm_text(job->who, &line, err) : SL_OK;
+    return job->yes && job->confirm_text != NULL ? job->confirm_text(job->ctx, &line, err) : SL_OK;
 }
 
 sl_rc sl_trustee_texts_answer(struct sl *sl, struct sl_production *prod,

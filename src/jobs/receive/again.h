@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/parcels_receive.h>
+#include <safelight.h>
 
 #include "receive/catalogue.h"
 

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/cut.h>
+#include <safelight.h>
 
 #include "context/production.h"
 #include "select/selection.h"

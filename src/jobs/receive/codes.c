@@ -65,7 +65,7 @@ sl_rc sl_receive_compute_codes(struct sl_receive_run *run, struct sl_err *err)
         struct sl_arrival_report *report = &result->reports[i];
         if (!sl_receive_has_code(run, i))
             continue;
-        closing.lacks_key |= report->opened_by == SL_OPENED_BY_NOBODY;
+        closing.lacks_key |= report->decrypted_by == SL_DECRYPTED_BY_NOBODY;
         sl_arrival_code_compute(v->production, &roll.id, report->code);
         SL_TRY(sl_buf_put(
             &codes, (struct sl_view){ (const uint8_t *)report->code, sizeof report->code }, err));

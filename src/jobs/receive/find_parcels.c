@@ -114,7 +114,7 @@ static sl_rc add_file_to_catalogue_if_parcel(struct sl_receive_run *run, const c
         return sl_catalogue_add_unread(&run->catalogue, path, file.download, err);
     if (!file.is_recognised) {
         run->result->ignored++;
-        sl_log(run->sl, SL_SAY_DETAIL, _("'%s' is not a parcel"), sl_printable(path).text);
+        sl_log(run->sl, SL_LEVEL_DETAIL, _("'%s' is not a parcel"), sl_printable(path).text);
     }
     return SL_OK;
 }

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/parcels_receive.h>
+#include <safelight.h>
 
 #include "audit/audit.h"
 #include "context/production.h"

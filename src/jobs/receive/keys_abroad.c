@@ -115,15 +115,15 @@ static bool can_trustees_open(struct sl_journal *j, bool is_report)
     return true;
 }
 
-static enum sl_opened_by find_other_key(const struct sl_receive_run *run)
+static enum sl_decrypted_by find_other_key(const struct sl_receive_run *run)
 {
     if (run->job->dry_run)
-        return SL_OPENED_BY_UNKNOWN;
+        return SL_DECRYPTED_BY_UNKNOWN;
     if (can_trustees_open(run->journal, run->job->to == NULL))
-        return SL_OPENED_BY_TRUSTEES;
+        return SL_DECRYPTED_BY_TRUSTEES;
     if (run->job->to == NULL && has_locker_without_reader(run->journal))
-        return SL_OPENED_BY_NOBODY;
-    return may_member_open(run->journal) ? SL_OPENED_BY_MEMBER : SL_OPENED_BY_NOBODY;
+        return SL_DECRYPTED_BY_NOBODY;
+    return may_member_open(run->journal) ? SL_DECRYPTED_BY_MEMBER : SL_DECRYPTED_BY_NOBODY;
 }
 
 sl_rc sl_receive_find_who_opens_rolls(struct sl_receive_run *run, struct sl_err *err)
@@ -132,11 +132,11 @@ sl_rc sl_receive_find_who_opens_rolls(struct sl_receive_run *run, struct sl_err 
 
     if (run->journal == NULL)
         return SL_OK;
-    const enum sl_opened_by other = find_other_key(run);
+    const enum sl_decrypted_by other = find_other_key(run);
     for (size_t i = 0; i < result->roll_count; i++)
         if (sl_receive_has_code(run, i))
-            result->reports[i].opened_by =
-                sl_journal_roll_at(run->journal, i).locker >= 0 ? SL_OPENED_BY_THIS_KEY : other;
+            result->reports[i].decrypted_by =
+                sl_journal_roll_at(run->journal, i).locker >= 0 ? SL_DECRYPTED_BY_THIS_KEY : other;
     return sl_journal_io_status(run->journal, err);
 }
 
@@ -147,7 +147,7 @@ void sl_receive_warn_of_rolls_without_key(struct sl_receive_run *run)
     bool is_news = false;
 
     for (size_t i = 0; i < result->roll_count; i++) {
-        if (result->reports[i].opened_by != SL_OPENED_BY_NOBODY)
+        if (result->reports[i].decrypted_by != SL_DECRYPTED_BY_NOBODY)
             continue;
         count++;
         is_news |= result->reports[i].in_message || run->job->to == NULL;

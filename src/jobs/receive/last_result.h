@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/restore_all.h>
+#include <safelight.h>
 
 #include "context/production.h"
 

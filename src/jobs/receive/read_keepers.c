@@ -79,7 +79,7 @@ static sl_rc read_roll(struct sl_receive_run *run, const struct sl_unplugged_dis
     if (!facts.is_card)
         return SL_OK;
     reading->incomplete |= copies.incomplete;
-    reading->unproved |= copies.whole & ~copies.proved;
+    reading->unverified |= copies.whole & ~copies.proved;
     *spare = copies.spare < *spare ? copies.spare : *spare;
     return SL_OK;
 }

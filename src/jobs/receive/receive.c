@@ -168,7 +168,7 @@ static void summarise_parcels(struct sl_receive_run *run)
         const bool is_minor = warnings == DAMAGE_WARNINGS_MAX ||
                               (result->lost_objects == 0 && was_received_earlier(c, p));
         warnings += !is_minor;
-        sl_log_as(run->sl, is_minor ? SL_SAY_DETAIL : SL_SAY_WARNING,
+        sl_log_as(run->sl, is_minor ? SL_LEVEL_DETAIL : SL_LEVEL_WARNING,
                   SL_TAG(p->damaged ? "parcel-damaged" : "parcel-altered",
                          .file = sl_printable(p->path).text),
                   p->damaged

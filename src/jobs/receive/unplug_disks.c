@@ -30,7 +30,7 @@ static enum sl_unplug_reply ask(struct unplugging *u, enum sl_unplug_step step, 
         if ((keepers >> i & 1) != 0)
             names[request.keeper_count++] = u->vault->keepers[i].alias;
     u->gave_up = u->gave_up || sl_check_cancelled(u->run->sl, NULL) != SL_OK ||
-                 job->unplug(job->unplug_who, &request, &answer, &ignored) != SL_OK ||
+                 job->unplug(job->unplug_ctx, &request, &answer, &ignored) != SL_OK ||
                  answer.reply == SL_UNPLUG_STOP;
     return u->gave_up ? SL_UNPLUG_STOP : answer.reply;
 }

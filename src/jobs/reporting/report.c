@@ -194,7 +194,7 @@ void sl_report_local_free(struct sl_report_local *local)
         return;
     struct report_files *files = &local->files;
     for (unsigned k = 0; k < OUTPUT_KINDS && files->finished_count == OUTPUT_KINDS; k++)
-        sl_log(files->sl, SL_SAY_INFO, _("report: '%s'"), files->out[k].display_name.text);
+        sl_log(files->sl, SL_LEVEL_INFO, _("report: '%s'"), files->out[k].display_name.text);
     report_files_clear(files);
     free(local);
 }
@@ -327,12 +327,12 @@ sl_rc sl_report_get_roll_verdict(const struct sl_audit_args *args, const struct 
                                                .verified_keepers = ret->verified_keepers,
                                                .unplugged = checked->unplugged };
     for (unsigned i = 0; i < checked->keeper_count; i++)
-        if (checked->keepers[i].proved)
+        if (checked->keepers[i].verified)
             ret->verified_keepers[ret->verdict.verified_count++] = checked->keepers[i].alias;
     return SL_OK;
 }
 
-static sl_rc select_output_kinds(const struct sl_report_get *job, bool wanted[OUTPUT_KINDS],
+static sl_rc select_output_kinds(const struct sl_report_output *job, bool wanted[OUTPUT_KINDS],
                                  struct sl_err *err)
 {
     const char *kind = job->kind != NULL ? job->kind : job->out == NULL ? "html" : NULL;
@@ -350,7 +350,7 @@ static sl_rc select_output_kinds(const struct sl_report_get *job, bool wanted[OU
                          sl_printable(kind).text);
 }
 
-sl_rc sl_report_resolve_options(struct sl *sl, const struct sl_report_get *job,
+sl_rc sl_report_resolve_options(struct sl *sl, const struct sl_report_output *job,
                                 bool wanted[SL_REPORT_FORMATS], struct sl_err *err)
 {
     bool outputs[OUTPUT_KINDS];
@@ -363,7 +363,7 @@ sl_rc sl_report_resolve_options(struct sl *sl, const struct sl_report_get *job,
     return SL_OK;
 }
 
-static sl_rc open_report_outputs(const struct sl_report_get *job, const char *name,
+static sl_rc open_report_outputs(const struct sl_report_output *job, const char *name,
                                  struct report_files *files, struct sl_err *err)
 {
     SL_TRY(select_output_kinds(job, files->wanted, err));
@@ -375,8 +375,8 @@ static sl_rc open_report_outputs(const struct sl_report_get *job, const char *na
     return SL_OK;
 }
 
-sl_rc sl_report_write_outputs(struct sl *sl, const struct sl_report_get *job, const char *name,
-                              sl_report_writer *writer, void *ctx, struct sl_report_got *ret,
+sl_rc sl_report_write_outputs(struct sl *sl, const struct sl_report_output *job, const char *name,
+                              sl_report_writer *writer, void *ctx, struct sl_report_files *ret,
                               struct sl_err *err)
 {
     struct report_files *files = calloc(1, sizeof *files);
@@ -400,7 +400,7 @@ sl_rc sl_report_write_outputs(struct sl *sl, const struct sl_report_get *job, co
 
 struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_production *prod,
                                                struct sl_journal *j,
-                                               const struct sl_report_get *job,
+                                               const struct sl_report_output *job,
                                                struct sl_err *unlock_problem)
 {
     sl_quorum_format_too_few_accepted_warning(prod->vault, j, unlock_problem);
@@ -432,8 +432,8 @@ static sl_rc copy_report_with_verdict(void *ctx, const struct sl_report_receiver
 }
 
 sl_rc sl_report_fetch_resolved(struct sl *sl, const struct sl_production *prod,
-                               struct sl_journal *j, const struct sl_report_get *job,
-                               const struct sl_production_path *path, struct sl_report_got *ret,
+                               struct sl_journal *j, const struct sl_report_output *job,
+                               const struct sl_production_path *path, struct sl_report_files *ret,
                                struct sl_err *err)
 {
     struct sl_err unlock_problem = { 0 };

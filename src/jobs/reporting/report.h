@@ -26,7 +26,7 @@ sl_rc sl_report_offload_with_local_report(struct sl *sl, const struct sl_offload
 /* ---- Shared by the report of one roll and the report of a set ---- */
 
 /* Checks the folder and the format, and sets which stored formats the output is made from. */
-sl_rc sl_report_resolve_options(struct sl *sl, const struct sl_report_get *job,
+sl_rc sl_report_resolve_options(struct sl *sl, const struct sl_report_output *job,
                                 bool wanted[SL_REPORT_FORMATS], struct sl_err *err);
 /* Returns a stored file's format, or SL_REPORT_FORMATS for one that only a later version knows. */
 unsigned sl_report_format_from_path(struct sl_view path);
@@ -41,7 +41,7 @@ struct sl_report_roll_status {
  * outlive the result. */
 struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_production *prod,
                                                struct sl_journal *j,
-                                               const struct sl_report_get *job,
+                                               const struct sl_report_output *job,
                                                struct sl_err *unlock_problem);
 /* Gets the verdict as `status ROLL` would give it now. */
 sl_rc sl_report_get_roll_verdict(const struct sl_audit_args *args, const struct sl_roll *roll,
@@ -51,12 +51,12 @@ sl_rc sl_report_get_roll_verdict(const struct sl_audit_args *args, const struct 
  * in *ret. */
 typedef sl_rc sl_report_writer(void *ctx, const struct sl_report_receiver *receiver,
                                struct sl_err *err);
-sl_rc sl_report_write_outputs(struct sl *sl, const struct sl_report_get *job, const char *name,
-                              sl_report_writer *writer, void *ctx, struct sl_report_got *ret,
+sl_rc sl_report_write_outputs(struct sl *sl, const struct sl_report_output *job, const char *name,
+                              sl_report_writer *writer, void *ctx, struct sl_report_files *ret,
                               struct sl_err *err);
 
 /* Writes the report of the roll that sl_production_sync_journal_for_path() has resolved. */
 sl_rc sl_report_fetch_resolved(struct sl *sl, const struct sl_production *prod,
-                               struct sl_journal *j, const struct sl_report_get *job,
-                               const struct sl_production_path *path, struct sl_report_got *ret,
+                               struct sl_journal *j, const struct sl_report_output *job,
+                               const struct sl_production_path *path, struct sl_report_files *ret,
                                struct sl_err *err);

@@ -3,7 +3,7 @@
  * `safelight report` for a day or a set of rolls: selects the rolls, and fetches each one's verdict
  * and stored report. A roll that cannot be read is named in the report, and the command then fails.
  */
-#include <safelight/report_set.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -27,7 +27,7 @@
 struct set_report {
     struct sl *sl;
     const struct sl_report_rolls *job;
-    struct sl_report_rolls_got *result;
+    struct sl_report_result *result;
     struct sl_production prod;
     struct sl_journal *journal;
     struct sl_table rolls; /* the selected rolls, as indices in the journal */
@@ -231,7 +231,7 @@ static sl_rc append_to_report_set(struct set_report *r, const struct sl_report_s
     SL_TRY(sl_journal_io_status(r->journal, err));
     SL_TRY(sl_report_set_add_roll(r->set, member, err));
     if (r->job->each != NULL)
-        r->job->each(r->job->who, &member->roll);
+        r->job->each(r->job->ctx, &member->roll);
     return SL_OK;
 }
 
@@ -386,11 +386,11 @@ static sl_rc run_set_report(struct set_report *r, struct sl_err *err)
 }
 
 sl_rc sl_report_fetch_rolls(struct sl *sl, const struct sl_report_rolls *job,
-                            struct sl_report_rolls_got *ret, struct sl_err *err)
+                            struct sl_report_result *ret, struct sl_err *err)
 {
     struct set_report *r = calloc(1, sizeof *r);
 
-    *ret = (struct sl_report_rolls_got){ 0 };
+    *ret = (struct sl_report_result){ 0 };
     SL_TRY(sl_check_alloc(r, err));
     r->sl = sl;
     r->job = job;

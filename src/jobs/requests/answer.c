@@ -305,8 +305,8 @@ static sl_rc answer_named_request(struct trustee_context *trustee, const struct 
                                                        job->names, err));
     }
     if (job->yes && job->confirm_subject != NULL)
-        SL_TRY(job->confirm_subject(job->who, &ret->line, &ret->subject, err));
-    if (ret->line.said_yes && !job->yes)
+        SL_TRY(job->confirm_subject(job->ctx, &ret->line, &ret->subject, err));
+    if (ret->line.approved && !job->yes)
         sl_warn(trustee->sl, SL_TAG("already-approved"),
                 _("you have already given your approval, and an approval cannot be revoked"));
     SL_TRY(create_answer(trustee, loaded, job->yes, &answer, err));
@@ -317,8 +317,8 @@ static sl_rc answer_named_request(struct trustee_context *trustee, const struct 
     SL_TRY(sl_history_record_answer(&trustee->prod, &loaded->request,
                                     job->yes ? SL_HISTORY_APPROVED : SL_HISTORY_REFUSED, err));
     ret->line.answered = true;
-    ret->line.said_yes = job->yes;
-    ret->line.said_no = !job->yes;
+    ret->line.approved = job->yes;
+    ret->line.refused = !job->yes;
     return add_offline_hint(rc, job, ret->line.id, err);
 }
 

@@ -32,8 +32,9 @@ struct loaded_request {
 
 /* Opens a trustee's key folder, and calls sl_requests_load_journal(). Clear *trustee even after a
  * failure. */
-sl_rc sl_requests_open_trustee_production(struct sl *sl, const struct sl_home_at *at, bool offline,
-                                          struct trustee_context *trustee, struct sl_err *err);
+sl_rc sl_requests_open_trustee_production(struct sl *sl, const struct sl_key_location *at,
+                                          bool offline, struct trustee_context *trustee,
+                                          struct sl_err *err);
 /* Reads the journal and the quorum of the open production. With `offline`, no keeper needs to
  * answer. */
 sl_rc sl_requests_load_journal(struct trustee_context *trustee, bool offline, struct sl_err *err);

@@ -19,13 +19,13 @@
 /* state of a listing that may cover several productions */
 struct request_lister {
     struct sl *sl;
-    const struct sl_home_at *at;
+    const struct sl_key_location *at;
     bool all; /* list every request, not only each person's newest */
     /* All requests are listed first, then all texts, then all motions. Each callback is set to NULL
      * when its pass is finished. */
     sl_request_subject_each *on_request;
     sl_text_each *on_text;
-    sl_order_each *on_motion;
+    sl_motion_each *on_motion;
     void *ctx;
     /* the passphrase that unlocked the first production, reused for the others */
     struct sl_secret *passphrase;
@@ -118,7 +118,7 @@ static sl_rc list_texts_to_sign(struct trustee_context *trustee,
 
 /* Lists a motion if the current trustees can still vote for it, or if it waits for a step by this
  * trustee. */
-static sl_rc list_motion_if_pending(void *ctx, const struct sl_order_shown *line,
+static sl_rc list_motion_if_pending(void *ctx, const struct sl_motion_shown *line,
                                     struct sl_err *err)
 {
     const struct request_lister *lister = ctx;
@@ -140,7 +140,7 @@ static sl_rc list_pending_motions(struct trustee_context *trustee,
 static sl_rc list_pending_in_production(struct request_lister *lister, const char *alias,
                                         struct trustee_context *trustee, struct sl_err *err)
 {
-    struct sl_home_at at = *lister->at;
+    struct sl_key_location at = *lister->at;
 
     at.production = alias;
     SL_TRY(sl_production_open_with_passphrase(lister->sl, &at, lister->passphrase, &trustee->prod,
@@ -247,15 +247,15 @@ static sl_rc list_pending(struct request_lister *lister, struct sl_err *err)
 }
 
 /* Lists the unlock requests, texts and motions that wait for this trustee. */
-sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err)
+sl_rc sl_list_requests(struct sl *sl, const struct sl_request_listing *job, struct sl_err *err)
 {
     struct request_lister lister = { .sl = sl,
                                      .at = &job->at,
                                      .all = !job->newest,
                                      .on_request = job->subject,
                                      .on_text = job->text,
-                                     .on_motion = job->order,
-                                     .ctx = job->who };
+                                     .on_motion = job->motion,
+                                     .ctx = job->ctx };
 
     return list_pending(&lister, err);
 }

@@ -46,8 +46,9 @@ sl_rc sl_requests_load_journal(struct trustee_context *trustee, bool offline, st
     return sl_requesters_load_lookalikes(trustee->journal, &trustee->requesters, err);
 }
 
-sl_rc sl_requests_open_trustee_production(struct sl *sl, const struct sl_home_at *at, bool offline,
-                                          struct trustee_context *trustee, struct sl_err *err)
+sl_rc sl_requests_open_trustee_production(struct sl *sl, const struct sl_key_location *at,
+                                          bool offline, struct trustee_context *trustee,
+                                          struct sl_err *err)
 {
     *trustee = (struct trustee_context){ .sl = sl };
     SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_TRUSTEE, &trustee->prod, err));
@@ -103,8 +104,8 @@ static void sync_with_history(struct trustee_context *trustee, const struct load
         sl_warn(trustee->sl, SL_TAG("key-not-updated", .cause = &cause),
                 _("cannot record in the key folder that you have seen this request: %s"),
                 cause.text);
-    line->said_yes = earlier == SL_HISTORY_APPROVED;
-    line->said_no = earlier == SL_HISTORY_REFUSED;
+    line->approved = earlier == SL_HISTORY_APPROVED;
+    line->refused = earlier == SL_HISTORY_REFUSED;
     line->answered = earlier != SL_HISTORY_UNANSWERED ||
                      sl_trusted_has_own_entry(trustee->journal, trustee->prod.vault,
                                               SL_ENTRY_ANSWER, loaded->request.hash);
@@ -135,13 +136,13 @@ void sl_requests_present(struct trustee_context *trustee, const struct loaded_re
     *line = (struct sl_request_line){ 0 };
     sl_history_request_hash_hex(&loaded->request, line->id);
     (void)sl_requester_is_member(trustee->journal, trustee->prod.vault, &loaded->request,
-                                 line->who);
+                                 line->requester);
     sl_requester_look_up(&trustee->requesters, loaded->request.requester, &requester);
-    line->namesakes = requester.lookalike_count;
+    line->same_name_keys = requester.lookalike_count;
     line->named = requester.named_at;
     line->revoked = trustee->state.known != NULL &&
                     sl_journal_is_key_revoked(trustee->state.known, loaded->request.requester);
-    sl_verification_code_compute("request", sl_buf_view(&loaded->bytes), line->words);
+    sl_verification_code_compute("request", sl_buf_view(&loaded->bytes), line->code);
     line->locker = loaded->subject.name;
     line->reason = loaded->request.reason;
     line->epoch = loaded->request.locker_epoch;

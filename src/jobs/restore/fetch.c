@@ -490,13 +490,13 @@ void sl_restore_add_pack_to_keeper_reports(struct restore *r, const struct pack_
         k->gave_shards += sl_copy_matches(result->state) ? 1 : 0;
         k->lied_shards +=
             result->state == SL_COPY_ALTERED || (pack_job->forged_mask >> i & 1) != 0 ? 1 : 0;
-        k->away |= result->state == SL_COPY_UNREACHABLE;
+        k->unreachable |= result->state == SL_COPY_UNREACHABLE;
         /* A read error, such as a bad sector, counts as a missing shard and not as a lie. */
-        k->lacks_shards += result->unreadable ? 1 : 0;
+        k->missing_shards += result->unreadable ? 1 : 0;
         r->missing[i] +=
             result->state == SL_COPY_MISSING && !result->unfilled && !result->unreadable ? 1 : 0;
         /* An earlier error may be about a copy that a repair has replaced. */
-        if (k->first_trouble[0] == '\0' || (k->lied_shards + k->lied_slips == 0 &&
+        if (k->first_trouble[0] == '\0' || (k->lied_shards + k->lied_entries == 0 &&
                                             sl_meaning_is_refusal(&result->first_error.meaning)))
             SL_SET_FIRST_LINE(k->first_trouble, &result->first_error);
     }

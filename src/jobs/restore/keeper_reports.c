@@ -96,10 +96,10 @@ void sl_restore_fill_keeper_reports_from_journal(struct restore *r)
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_keeper_report *k = &r->result->keepers[i];
         (void)snprintf(k->alias, sizeof k->alias, "%s", j->keepers[i].info->alias);
-        k->away |= j->keepers[i].unreachable;
+        k->unreachable |= j->keepers[i].unreachable;
         k->lost = sl_vault_keeper_is_lost(r->args->vault, i);
-        k->lied_slips = j->keepers[i].lied;
-        k->lacks_slips = j->keepers[i].missing;
+        k->lied_entries = j->keepers[i].lied;
+        k->missing_entries = j->keepers[i].missing;
         if (k->first_trouble[0] == '\0')
             SL_SET_FIRST_LINE(k->first_trouble, &j->keepers[i].first_error);
     }
@@ -113,7 +113,7 @@ static void count_withheld_as_lies(struct restore *r)
         struct sl_keeper_report *k = &r->result->keepers[i];
         const uint64_t explained = r->unlisted[i].count + r->unlisted[i].repeats;
         if (r->missing[i] > explained)
-            *(r->unlisted[i].unreachable ? &k->lacks_shards : &k->lied_shards) +=
+            *(r->unlisted[i].unreachable ? &k->missing_shards : &k->lied_shards) +=
                 r->missing[i] - explained;
     }
 }
@@ -123,8 +123,8 @@ void sl_restore_tally_absent_shards(struct restore *r)
     for (size_t i = 0; i < r->args->vault->keeper_count; i++) {
         struct sl_keeper_report *report = &r->result->keepers[i];
         const struct unlisted_shards *unlisted = &r->unlisted[i];
-        report->lacks_shards += unlisted->count;
-        report->away |= unlisted->unreachable;
+        report->missing_shards += unlisted->count;
+        report->unreachable |= unlisted->unreachable;
         if (report->first_trouble[0] == '\0')
             SL_SET_FIRST_LINE(report->first_trouble, &unlisted->first_error);
     }

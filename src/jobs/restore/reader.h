@@ -30,7 +30,7 @@ struct sl_reader_args { /* everything here must outlive the reader */
     bool low_memory;
 };
 
-/* These follow the contracts in safelight/look.h. */
+/* These follow the contracts in safelight/tree.h. */
 sl_rc sl_reader_new(const struct sl_reader_args *args, struct sl_reader **ret, struct sl_err *err);
 void sl_reader_free(struct sl_reader *reader);
 SL_OWNED(reader)
@@ -38,12 +38,12 @@ SL_OWNED(reader)
 /* Returns the id of a roll's folder. */
 uint64_t sl_reader_id_of_roll(const struct sl_roll *roll);
 
-sl_rc sl_reader_stat(struct sl_reader *reader, uint64_t id, struct sl_look_thing *ret,
+sl_rc sl_reader_stat(struct sl_reader *reader, uint64_t id, struct sl_tree_item *ret,
                      struct sl_err *err);
 sl_rc sl_reader_lookup_name(struct sl_reader *reader, uint64_t folder, struct sl_view name,
-                            struct sl_look_thing *ret, struct sl_err *err);
+                            struct sl_tree_item *ret, struct sl_err *err);
 sl_rc sl_reader_list_folder(struct sl_reader *reader, uint64_t folder, uint64_t from,
-                            sl_look_each *callback, void *ctx, struct sl_err *err);
-sl_rc sl_reader_read_file(struct sl_reader *reader, uint64_t file, struct sl_look_pace *read_state,
-                          uint64_t from, size_t count, uint8_t *to, size_t *got,
-                          struct sl_err *err);
+                            sl_tree_each *callback, void *ctx, struct sl_err *err);
+sl_rc sl_reader_read_file(struct sl_reader *reader, uint64_t file,
+                          struct sl_tree_read_ahead *read_state, uint64_t from, size_t count,
+                          uint8_t *to, size_t *got, struct sl_err *err);

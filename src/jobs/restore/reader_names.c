@@ -40,23 +40,23 @@ static sl_rc fail_not_found(struct sl_err *err)
 
 /* ---- attributes of lockers, rolls and files ---- */
 
-static void stat_locker(const struct sl_reader *reader, size_t locker, struct sl_look_thing *ret)
+static void stat_locker(const struct sl_reader *reader, size_t locker, struct sl_tree_item *ret)
 {
-    *ret = (struct sl_look_thing){ .id = FIRST_LOCKER_ID + locker,
-                                   .folder = true,
-                                   .mtime_s = reader->locker_mtimes[locker] };
+    *ret = (struct sl_tree_item){ .id = FIRST_LOCKER_ID + locker,
+                                  .folder = true,
+                                  .mtime_s = reader->locker_mtimes[locker] };
     (void)snprintf(ret->name, sizeof ret->name, "%s", reader->args.vault->lockers[locker].alias);
 }
 
-static sl_rc stat_roll(const struct sl_reader *reader, size_t index, struct sl_look_thing *ret,
+static sl_rc stat_roll(const struct sl_reader *reader, size_t index, struct sl_tree_item *ret,
                        struct sl_err *err)
 {
     const struct sl_roll roll = sl_journal_roll_at(reader->args.journal, index);
 
     SL_TRY(sl_journal_io_status(reader->args.journal, err));
-    *ret = (struct sl_look_thing){ .id = make_node_id(&roll, 0),
-                                   .folder = true,
-                                   .mtime_s = roll.claimed_time };
+    *ret = (struct sl_tree_item){ .id = make_node_id(&roll, 0),
+                                  .folder = true,
+                                  .mtime_s = roll.claimed_time };
     (void)snprintf(ret->name, sizeof ret->name, "%s", roll.name);
     return SL_OK;
 }
@@ -64,7 +64,7 @@ static sl_rc stat_roll(const struct sl_reader *reader, size_t index, struct sl_l
 /* Reads the record of a file or folder into *ret, and its name and attributes into *info, which may
  * be NULL. */
 static sl_rc read_node(struct sl_reader *reader, const struct reader_tree *t, size_t node,
-                       struct reader_node *ret, struct sl_look_thing *info, struct sl_err *err)
+                       struct reader_node *ret, struct sl_tree_item *info, struct sl_err *err)
 {
     char name[SL_NAME_INDEX_NAME_MAX + 1];
 
@@ -79,18 +79,18 @@ static sl_rc read_node(struct sl_reader *reader, const struct reader_tree *t, si
     sl_mutex_unlock(reader->tree_mutex);
     if (rc != SL_OK || info == NULL)
         return rc;
-    *info = (struct sl_look_thing){ .id = make_node_id(&t->roll, node),
-                                    .folder = ret->is_folder,
-                                    .bytes = ret->is_folder ? 0 : ret->size,
-                                    .mtime_s = ret->mtime_s,
-                                    .mtime_ns = ret->mtime_ns };
+    *info = (struct sl_tree_item){ .id = make_node_id(&t->roll, node),
+                                   .folder = ret->is_folder,
+                                   .bytes = ret->is_folder ? 0 : ret->size,
+                                   .mtime_s = ret->mtime_s,
+                                   .mtime_ns = ret->mtime_ns };
     assert(bytes < sizeof info->name);
     memcpy(info->name, name, bytes);
     return SL_OK;
 }
 
 static sl_rc stat_node(struct sl_reader *reader, const struct reader_tree *t, size_t node,
-                       struct sl_look_thing *ret, struct sl_err *err)
+                       struct sl_tree_item *ret, struct sl_err *err)
 {
     struct reader_node n;
 
@@ -200,14 +200,14 @@ static sl_rc find_node_by_id(struct sl_reader *reader, uint64_t id, struct reade
     return *node <= (*tree)->files->nodes.count ? SL_OK : fail_not_found(err);
 }
 
-sl_rc sl_reader_stat(struct sl_reader *reader, uint64_t id, struct sl_look_thing *ret,
+sl_rc sl_reader_stat(struct sl_reader *reader, uint64_t id, struct sl_tree_item *ret,
                      struct sl_err *err)
 {
     AUTO_TREE *t = NULL;
     size_t node = 0;
 
-    if (id == SL_LOOK_TOP) {
-        *ret = (struct sl_look_thing){ .id = id, .folder = true };
+    if (id == SL_TREE_ROOT) {
+        *ret = (struct sl_tree_item){ .id = id, .folder = true };
         return SL_OK;
     }
     if (is_unlocked_locker_id(reader, id)) {
@@ -224,7 +224,7 @@ sl_rc sl_reader_stat(struct sl_reader *reader, uint64_t id, struct sl_look_thing
 /* ---- searching and listing folders ---- */
 
 /* Describes the unlocked locker at position `at`. Returns false if there are not that many. */
-static bool stat_nth_locker(const struct sl_reader *reader, uint64_t at, struct sl_look_thing *ret)
+static bool stat_nth_locker(const struct sl_reader *reader, uint64_t at, struct sl_tree_item *ret)
 {
     for (size_t i = 0; i < reader->args.vault->locker_count; i++) {
         if (!is_unlocked_locker_id(reader, FIRST_LOCKER_ID + i) || at-- > 0)
@@ -236,9 +236,9 @@ static bool stat_nth_locker(const struct sl_reader *reader, uint64_t at, struct 
 }
 
 static sl_rc find_locker(const struct sl_reader *reader, struct sl_view name,
-                         struct sl_look_thing *ret, struct sl_err *err)
+                         struct sl_tree_item *ret, struct sl_err *err)
 {
-    struct sl_look_thing info;
+    struct sl_tree_item info;
 
     for (uint64_t at = 0; stat_nth_locker(reader, at, &info); at++) {
         if (!sl_view_is(name, info.name))
@@ -250,7 +250,7 @@ static sl_rc find_locker(const struct sl_reader *reader, struct sl_view name,
 }
 
 static sl_rc find_roll(const struct sl_reader *reader, int locker, struct sl_view name,
-                       struct sl_look_thing *ret, struct sl_err *err)
+                       struct sl_tree_item *ret, struct sl_err *err)
 {
     const struct sl_journal *j = reader->args.journal;
     struct sl_view rest = name;
@@ -268,12 +268,12 @@ static sl_rc find_roll(const struct sl_reader *reader, int locker, struct sl_vie
 }
 
 static sl_rc list_locker_rolls(const struct sl_reader *reader, int locker, uint64_t from,
-                               sl_look_each *callback, void *ctx, struct sl_err *err)
+                               sl_tree_each *callback, void *ctx, struct sl_err *err)
 {
     const struct sl_journal *j = reader->args.journal;
     const size_t first = sl_journal_seek_roll(j, locker, sl_view_of(""), false);
     const size_t end = sl_journal_seek_roll(j, locker, sl_view_of(""), true);
-    struct sl_look_thing info;
+    struct sl_tree_item info;
 
     SL_TRY(sl_journal_io_status(j, err));
     for (; from < end - first; from++) {
@@ -322,11 +322,11 @@ static sl_rc seek_name_among_children(struct sl_reader *reader, uint64_t folder,
 }
 
 sl_rc sl_reader_lookup_name(struct sl_reader *reader, uint64_t folder, struct sl_view name,
-                            struct sl_look_thing *ret, struct sl_err *err)
+                            struct sl_tree_item *ret, struct sl_err *err)
 {
     AUTO_CHILD_RANGE children = { 0 };
 
-    if (folder == SL_LOOK_TOP)
+    if (folder == SL_TREE_ROOT)
         return find_locker(reader, name, ret, err);
     if (is_unlocked_locker_id(reader, folder))
         return find_roll(reader, (int)(folder - FIRST_LOCKER_ID), name, ret, err);
@@ -336,14 +336,14 @@ sl_rc sl_reader_lookup_name(struct sl_reader *reader, uint64_t folder, struct sl
 }
 
 sl_rc sl_reader_list_folder(struct sl_reader *reader, uint64_t folder, uint64_t from,
-                            sl_look_each *callback, void *ctx, struct sl_err *err)
+                            sl_tree_each *callback, void *ctx, struct sl_err *err)
 {
-    struct sl_look_thing info;
+    struct sl_tree_item info;
     AUTO_CHILD_RANGE children = { 0 };
 
     if (is_unlocked_locker_id(reader, folder))
         return list_locker_rolls(reader, (int)(folder - FIRST_LOCKER_ID), from, callback, ctx, err);
-    if (folder == SL_LOOK_TOP) {
+    if (folder == SL_TREE_ROOT) {
         while (stat_nth_locker(reader, from, &info) && callback(ctx, from, &info))
             from++;
         return SL_OK;
@@ -393,7 +393,7 @@ static sl_rc fail_incomplete_file(struct sl_reader *reader, const struct reader_
                                   size_t node, struct sl_err *err)
 {
     char shown[SL_ESCAPED_BYTES(SL_NAME_MAX)];
-    struct sl_look_thing info = { 0 };
+    struct sl_tree_item info = { 0 };
 
     SL_TRY(stat_node(reader, t, node, &info, err));
     (void)sl_message_escape(sl_view_of(info.name), shown, sizeof shown);
@@ -429,8 +429,9 @@ static void read_ahead(struct sl_reader *reader, const struct reader_tree *t,
  * the previous one, because the kernel issues several reads in parallel. Sequential reads double
  * the read-ahead, up to READ_AHEAD_MAX. It is then refilled only when half is used, so that keepers
  * get few, large requests. */
-static uint64_t compute_read_ahead_end(struct sl_reader *reader, struct sl_look_pace *read_state,
-                                       uint64_t from, uint64_t until)
+static uint64_t compute_read_ahead_end(struct sl_reader *reader,
+                                       struct sl_tree_read_ahead *read_state, uint64_t from,
+                                       uint64_t until)
 {
     sl_mutex_lock(reader->mutex);
     bool is_sequential = read_state->next > 0 && from <= read_state->next + SEQUENTIAL_GAP_MAX &&
@@ -444,8 +445,9 @@ static uint64_t compute_read_ahead_end(struct sl_reader *reader, struct sl_look_
     return until;
 }
 
-sl_rc sl_reader_read_file(struct sl_reader *reader, uint64_t file, struct sl_look_pace *read_state,
-                          uint64_t from, size_t count, uint8_t *to, size_t *got, struct sl_err *err)
+sl_rc sl_reader_read_file(struct sl_reader *reader, uint64_t file,
+                          struct sl_tree_read_ahead *read_state, uint64_t from, size_t count,
+                          uint8_t *to, size_t *got, struct sl_err *err)
 {
     AUTO_TREE *t = NULL;
     struct reader_node n;

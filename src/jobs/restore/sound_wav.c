@@ -175,7 +175,7 @@ static sl_rc check_decoder(const struct restore *r, struct decoder *decoder, str
     if (!decoder->tested) {
         *decoder = (struct decoder){ true, sl_media_converter_problem_text(r->os) };
         if (decoder->problem == NULL)
-            sl_reporter_say(r->args->reporter, SL_SAY_INFO, NULL,
+            sl_reporter_say(r->args->reporter, SL_LEVEL_INFO, NULL,
                             _("making WAV files for syncing from the sound proxies"));
     }
     return decoder->problem == NULL ? SL_OK : sl_fail(err, SL_E_BROKEN, "%s", decoder->problem);
@@ -235,7 +235,7 @@ sl_rc sl_restore_write_sound_wavs(struct restore *r, struct sl_err *err)
                          SL_TAG("sounds-without-wav", .count = SL_NUMBER(failed)),
                          _("sound proxies from which no WAV file could be made: %zu"), failed);
     if (failed > 0)
-        sl_reporter_say(r->args->reporter, SL_SAY_INFO, NULL, "%s",
+        sl_reporter_say(r->args->reporter, SL_LEVEL_INFO, NULL, "%s",
                         _("to make the WAV files later: safelight restore --proxies FOLDER"));
     return SL_OK;
 }

@@ -16,7 +16,7 @@ sl_rc sl_restore_explain_missing_data(const struct restore *r, sl_rc rc, struct 
     bool unreachable = false;
 
     for (unsigned i = 0; i < r->result->keeper_count; i++)
-        unreachable |= r->result->keepers[i].away;
+        unreachable |= r->result->keepers[i].unreachable;
     return unreachable
                ? sl_advise(err, SL_E_RETRY, SL_TAG("too-few-reachable"),
                            _("an unreachable keeper may have the missing data: try again later"))

@@ -94,6 +94,6 @@ sl_rc sl_restore_stream_file(const struct sl_restore_args *args, const struct sl
     r->sink = sink;
     sl_rc rc = stream_one_file_from_all_parts(r, err);
     for (unsigned i = 0; i < ret->keeper_count; i++)
-        ret->keepers[i].lacks_shards += r->missing[i];
+        ret->keepers[i].missing_shards += r->missing[i];
     return rc;
 }

@@ -53,6 +53,6 @@ sl_rc sl_restore_stream_files(const struct sl_restore_args *args,
     r->sink = sink;
     sl_rc rc = stream_wanted_files_of_roll(r, err);
     for (unsigned i = 0; i < ret->keeper_count; i++)
-        ret->keepers[i].lacks_shards += r->missing[i];
+        ret->keepers[i].missing_shards += r->missing[i];
     return rc;
 }

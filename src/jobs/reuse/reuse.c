@@ -119,7 +119,7 @@ static sl_rc report_search_failure(const struct reuse_search *search, struct sl_
         (void)sl_fail(cause, SL_E_RETRY,
                       _("reading the earlier rolls could take longer than sending the card"));
     sl_reporter_say(
-        search->args->reporter, SL_SAY_INFO, SL_TAG("earlier-files-unverified", .cause = cause),
+        search->args->reporter, SL_LEVEL_INFO, SL_TAG("earlier-files-unverified", .cause = cause),
         _("cannot search the earlier rolls, so the whole card will be sent: %s"), cause->text);
     return SL_OK;
 }
@@ -202,7 +202,7 @@ static sl_rc find_reusable_files(struct reuse_search *search, struct sl_reuse *r
     SL_TRY(sl_reuse_collect_file_sizes(search, err));
     if (search->size_count == 0)
         return SL_OK;
-    sl_reporter_say(search->args->reporter, SL_SAY_INFO, NULL,
+    sl_reporter_say(search->args->reporter, SL_LEVEL_INFO, NULL,
                     _("looking for files of this card in earlier rolls"));
     if (load_candidates(search, &cause) != SL_OK)
         return report_search_failure(search, &cause, err);

@@ -110,7 +110,7 @@ static uint32_t pick_disks_to_bring(const struct disk_set *s, uint32_t staying,
     while (bring != away && sl_rotation_count(staying | bring) <= s->table->need) {
         unsigned best = (unsigned)__builtin_ctz(away & ~bring);
         for (unsigned i = best + 1; i < r->disk_count; i++)
-            if (((away & ~bring) >> i & 1) != 0 && r->disks[i].lacks > r->disks[best].lacks)
+            if (((away & ~bring) >> i & 1) != 0 && r->disks[i].missing > r->disks[best].missing)
                 best = i;
         bring |= 1u << best;
     }
@@ -328,7 +328,7 @@ struct sl_rotation_trip sl_rotation_advise_for_older_kit(const struct sl_copy_ta
     uint32_t behind = 0, sources = 0;
 
     for (unsigned i = 0; i < rotation->disk_count; i++)
-        behind |= rotation->disks[i].lacks > 0 ? (s.here | s.away) & 1u << i : 0;
+        behind |= rotation->disks[i].missing > 0 ? (s.here | s.away) & 1u << i : 0;
     for (unsigned step = 0; step < 2 * SL_KEEPERS_MAX && behind != 0; step++)
         if (sl_rotation_count(sources) < table->need)
             sources |=

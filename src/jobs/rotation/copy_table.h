@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include <safelight/holdings.h>
+#include <safelight.h>
 
 #include "format/session.h"
 #include "keeper/sets.h"

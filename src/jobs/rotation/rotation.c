@@ -36,7 +36,7 @@ static void count_roll(const struct sl_copy_table *table, const struct sl_copies
     for (size_t i = 0; i < table->keeper_count; i++) {
         r->disks[i].verified += row->verified >> i & 1;
         r->disks[i].copied += row->copied >> i & 1;
-        r->disks[i].lacks += lacking >> i & 1;
+        r->disks[i].missing += lacking >> i & 1;
         r->disks[i].unknown += row->unknown >> i & 1;
     }
     add_if_at_risk(row, sl_copy_table_keepers_after_raid(table, row), &r->at_risk, &r->uncertain);
@@ -55,7 +55,7 @@ static void count_card(const struct sl_copy_table *table, const struct sl_copies
         struct sl_rotation_cards *cards = &r->disks[i].cards;
         cards->verified += card->verified >> i & 1;
         cards->copied += card->copied >> i & 1;
-        cards->lacks += (card->lacking & counted) >> i & 1;
+        cards->missing += (card->lacking & counted) >> i & 1;
         cards->unknown += card->unknown >> i & 1;
         cards->behind += (behind & counted) >> i & 1;
     }
@@ -72,7 +72,7 @@ static void count_rows(const struct sl_copy_table *table, struct sl_rotation *r)
     }
     /* The disk may lack only proxy clips whose card is not known. */
     for (size_t i = 0; i < table->keeper_count; i++)
-        if (r->disks[i].lacks > 0 && r->disks[i].cards.behind == 0)
+        if (r->disks[i].missing > 0 && r->disks[i].cards.behind == 0)
             r->disks[i].cards.behind = 1;
 }
 
@@ -159,8 +159,8 @@ static unsigned find_set_in_use(const struct sl_copy_table *table)
     return set;
 }
 
-static enum sl_disk_place find_place(const struct sl_copy_table *table, size_t i,
-                                     unsigned set_in_use)
+static enum sl_disk_location find_place(const struct sl_copy_table *table, size_t i,
+                                        unsigned set_in_use)
 {
     const unsigned set = sl_sets_number_of(&table->keepers[i]);
 
@@ -191,7 +191,7 @@ void sl_rotation_evaluate(const struct sl_copy_table *table, struct sl_rotation 
                                  .blank = table->copies.keepers.blank };
     for (size_t i = 0; i < table->keeper_count; i++) {
         ret->disks[i] = (struct sl_rotation_disk){ .set = sl_sets_number_of(&table->keepers[i]),
-                                                   .place = find_place(table, i, in_use),
+                                                   .location = find_place(table, i, in_use),
                                                    .seen_at = table->seen_at[i],
                                                    .verified_at = table->verified_at[i] };
         (void)snprintf(ret->disks[i].name, sizeof ret->disks[i].name, "%s",

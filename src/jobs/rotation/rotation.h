@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/rotation.h>
+#include <safelight.h>
 
 #include "rotation/copy_table.h"
 

@@ -44,7 +44,7 @@ static sl_rc read_span(struct sl_clip_times *t, const struct sl_clip_index *inde
                        struct sl_clip_index_entry *file, struct sl_err *err)
 {
     const struct sl_roll roll = sl_selection_journal_roll(t->selection, file->roll);
-    struct sl_look_thing found = { .id = sl_reader_id_of_roll(&roll) };
+    struct sl_tree_item found = { .id = sl_reader_id_of_roll(&roll) };
     struct sl_clip_index_span files = file->files;
     char path[SL_PATH_MAX + 1] = "";
     uint64_t size = 0;

@@ -234,7 +234,7 @@ static sl_rc restore_unsaved(struct sl_proxy_copies *copies, const struct sl_res
 
     SL_TRY(narrow_to_unsaved(&l, &narrowed, &is_empty, err));
     if (l.repeated > 0)
-        sl_reporter_say(args->reporter, SL_SAY_INFO, NULL,
+        sl_reporter_say(args->reporter, SL_LEVEL_INFO, NULL,
                         _("roll '%s': proxy clips that are saved with another roll: %ju"),
                         args->roll->name, (uintmax_t)l.repeated);
     if (args->totals != NULL && args->totals->all_bytes >= l.omitted_bytes)

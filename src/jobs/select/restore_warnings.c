@@ -20,13 +20,13 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_keeper_report *k = &r->keepers[i];
         if ((replaced >> i & 1) != 0) {
-            if (k->lied_shards + k->lied_slips > 0)
+            if (k->lied_shards + k->lied_entries > 0)
                 sl_warn(
                     sl, SL_TAG("received-damaged"),
                     _("the copy from parcels of keeper '%s' is damaged: %s\n"
                       "  to find the parcels that are needed again, run: safelight receive FROM "
                       "TO --read-all"),
-                    k->alias, sl_amount_format_objects(k->lied_shards, k->lied_slips).text);
+                    k->alias, sl_amount_format_objects(k->lied_shards, k->lied_entries).text);
             continue;
         }
         if ((sl_received_keepers_with_copy_in_use(v) >> i & 1) != 0)
@@ -36,22 +36,22 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                     k->alias, sl_shell_quoted(k->alias).text);
         const struct sl_err *cause = SL_MESSAGE_AS_ERROR(k->first_trouble);
         /* With a received copy, sl_received_report_copy_in_use() has named the keeper. */
-        if (k->away && replaced == 0)
-            sl_log_as(sl, (unplugged >> i & 1) != 0 ? SL_SAY_DETAIL : SL_SAY_WARNING,
+        if (k->unreachable && replaced == 0)
+            sl_log_as(sl, (unplugged >> i & 1) != 0 ? SL_LEVEL_DETAIL : SL_LEVEL_WARNING,
                       SL_TAG("keeper-unreachable", .keeper = k->alias, .cause = cause),
                       _("keeper '%s' is unreachable: %s"), k->alias, k->first_trouble);
-        if (k->lied_shards + k->lied_slips > 0)
+        if (k->lied_shards + k->lied_entries > 0)
             sl_warn(sl, SL_TAG("keeper-damaged", .keeper = k->alias, .cause = cause),
                     _("keeper '%s' lied: it returned altered data for %s\n"
                       "  %s\n"
                       "  to rebuild the data, run: safelight repair"),
-                    k->alias, sl_amount_format_objects(k->lied_shards, k->lied_slips).text,
+                    k->alias, sl_amount_format_objects(k->lied_shards, k->lied_entries).text,
                     k->first_trouble);
-        if (!k->away && k->lacks_shards + k->lacks_slips > unrepairable[i])
+        if (!k->unreachable && k->missing_shards + k->missing_entries > unrepairable[i])
             sl_warn(sl, SL_TAG("keeper-missing", .keeper = k->alias, .cause = cause),
                     _("keeper '%s' lacks %s%s%s\n"
                       "  to rebuild the data, run: safelight repair"),
-                    k->alias, sl_amount_format_objects(k->lacks_shards, k->lacks_slips).text,
+                    k->alias, sl_amount_format_objects(k->missing_shards, k->missing_entries).text,
                     k->first_trouble[0] != '\0' ? ": " : "", k->first_trouble);
     }
 }
@@ -68,8 +68,8 @@ void sl_restore_warn_of_all_keeper_faults(struct sl *sl, const struct sl_vault *
 bool sl_restore_warn_of_locked_lockers(struct sl *sl, const struct sl_restore *job,
                                        const struct sl_journal *j)
 {
-    const char *const *args = job->words;
-    const size_t count = job->word_count;
+    const char *const *args = job->paths;
+    const size_t count = job->path_count;
     bool may_lack_rolls = j != NULL && count == 0 && sl_later_lockers_warn_locked(sl, j, "*");
 
     for (size_t i = 0; j != NULL && i < count; i++)

@@ -336,7 +336,7 @@ static sl_rc record_folders(const struct chooser *c, const struct namesakes *n, 
         sl_table_set(&selection->rolls, position_of(c, m), &r);
         if (is_due(c, m) && strcmp(card->chosen, card->usual) != 0)
             sl_log(
-                c->sl, SL_SAY_INFO,
+                c->sl, SL_LEVEL_INFO,
                 _("roll '%s' (%s) goes into the folder '%s', so that each card keeps its folder"),
                 roll.name, roll.number, card->chosen);
     }

@@ -388,7 +388,7 @@ static void report_same_name_clips(const struct resolver *resolver, const struct
     *previous = *h;
     seen->reported = other.roll != 0 && are_different_clips(resolver, &other, h);
     if (seen->reported)
-        sl_log(resolver->sl, SL_SAY_INFO,
+        sl_log(resolver->sl, SL_LEVEL_INFO,
                _("several rolls contain '%s': each copy is restored into a folder named after "
                  "its roll"),
                sl_printable(resolver->terms[h->term_index].text).text);
@@ -542,8 +542,8 @@ static sl_rc build_selection_from_arguments(struct sl *sl, struct sl_production 
                                             const struct sl_restore *job, struct sl_selection *ret,
                                             struct sl_err *err)
 {
-    const char *const *args = job->words;
-    size_t count = job->word_count;
+    const char *const *args = job->paths;
+    size_t count = job->path_count;
     struct resolver resolver = { .sl = sl,
                                  .prod = prod,
                                  .job = job,

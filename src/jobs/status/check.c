@@ -116,9 +116,9 @@ static void record_which_keepers_hold_roll(const struct check_run *run, const st
     memcpy(seen.last_part, roll->last_part_hash, sizeof seen.last_part);
     for (unsigned i = 0; i < run->result->keeper_count; i++) {
         const struct sl_check_keeper *k = &run->result->keepers[i];
-        if (k->proved_shards + k->weak_shards == run->result->packs)
-            seen.whole |= k->away ? 0 : 1u << i;
-        else if (k->lacks_shards + k->unfilled > 0)
+        if (k->verified_shards + k->weak_shards == run->result->packs)
+            seen.whole |= k->unreachable ? 0 : 1u << i;
+        else if (k->missing_shards + k->unfilled > 0)
             seen.partial |= 1u << i;
     }
     sl_ledger_seen_save_rolls(run->args->home, run->args->vault, &seen, 1);
@@ -241,7 +241,7 @@ static sl_rc report_roll_result(struct check_run *run, struct sl_err *err)
     if (makes_card_unsafe(run->result))
         record_unsafe_roll(run, run->result->unbuilt + run->result->lost > 0 ? SL_E_BROKEN
                                                                              : SL_E_UNSAFE);
-    run->result->namesakes = run->card.other_card_rolls > 0;
+    run->result->shares_name = run->card.other_card_rolls > 0;
     return run->callback(run->ctx, run->result, err);
 }
 

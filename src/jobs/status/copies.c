@@ -137,7 +137,7 @@ static void describe_keepers(struct sl_copy_table *table, const struct sl_journa
     for (size_t k = 0; k < j->keeper_count; k++) {
         const bool is_disk = (table->copies.keepers.servers >> k & 1) == 0;
         table->remote |= sl_keepers_can_machine_erase(j->vault, k, &status->lines[k]) ? 0 : 1u << k;
-        table->free_bytes[k] = is_disk && !status->lines[k].away
+        table->free_bytes[k] = is_disk && !status->lines[k].unreachable
                                    ? sl_room_for_footage(j->os, j->keepers[k].handle)
                                    : SL_ROOM_UNKNOWN;
     }
@@ -177,7 +177,7 @@ static sl_rc list_rolls_not_given_up(const struct sl_holdings *h, const struct s
     }
     for (unsigned k = 0; k < status->keeper_count; k++)
         if ((lacking >> k & 1) == 0)
-            status->keepers[k].lacks_shards = 0;
+            status->keepers[k].missing_shards = 0;
     return sl_table_sort(ret, compare_by_time, NULL, err);
 }
 
@@ -228,8 +228,8 @@ sl_rc sl_copies_from_own_records(struct sl_holdings *h, const struct sl_producti
     for (unsigned k = 0; k < h->disks.rotation.disk_count; k++) {
         const struct sl_rotation_disk *disk = &h->disks.rotation.disks[k];
         h->disks.stored |=
-            disk->place == SL_DISK_STORED || disk->place == SL_DISK_SPARE ? 1u << k : 0;
-        h->disks.behind |= disk->place == SL_DISK_CONNECTED && disk->lacks > 0 ? 1u << k : 0;
+            disk->location == SL_DISK_STORED || disk->location == SL_DISK_SPARE ? 1u << k : 0;
+        h->disks.behind |= disk->location == SL_DISK_CONNECTED && disk->missing > 0 ? 1u << k : 0;
     }
     sl_keepers_count_raid_survivors(status, &h->disks);
     return SL_OK;

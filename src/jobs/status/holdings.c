@@ -72,7 +72,7 @@ static sl_rc spot_check_roll(struct holdings_query *q, size_t k, size_t roll_ind
     sl_table_set(&q->answers[k], roll_index,
                  &(struct roll_answer){ true, found.exact, (uint8_t)found.holding });
     q->status->lines[k].shards += found.present < roll.packs ? found.present : roll.packs;
-    q->status->keepers[k].lacks_shards += found.assigned ? found.missing : 0;
+    q->status->keepers[k].missing_shards += found.assigned ? found.missing : 0;
     q->holdings->disks.spot_checked[k]++;
     if (found.read_error.rc != SL_OK)
         q->read_errors[k] = found.read_error;
@@ -119,7 +119,7 @@ static sl_rc list_shards(struct holdings_query *q, size_t k, struct sl_err *err)
     sl_table_clear(&gaps.rolls);
     q->survey->absent[k] = gaps.packs;
     q->status->lines[k].shards = gaps.listed;
-    q->status->keepers[k].lacks_shards += gaps.sum.missing + gaps.sum.wrong_length;
+    q->status->keepers[k].missing_shards += gaps.sum.missing + gaps.sum.wrong_length;
     return SL_OK;
 }
 
@@ -158,18 +158,18 @@ static void fill_keeper_reports(struct holdings_query *q,
         const struct sl_journal_keeper *keeper = &q->j->keepers[i];
         struct sl_keeper_report *report = &q->status->keepers[i];
         struct sl_keeper_line *line = &q->status->lines[i];
-        report->away = line->away = results->rc[i] != SL_OK;
-        report->lied_slips = sl_journal_keeper_is_received(keeper) ? 0 : keeper->lied;
-        report->lacks_slips = keeper->missing;
+        report->unreachable = line->unreachable = results->rc[i] != SL_OK;
+        report->lied_entries = sl_journal_keeper_is_received(keeper) ? 0 : keeper->lied;
+        report->missing_entries = keeper->missing;
         line->behind = keeper->behind;
-        line->slips = sl_journal_count_listed_entries(q->j, i);
-        line->listed = !report->away;
+        line->entries = sl_journal_count_listed_entries(q->j, i);
+        line->listed = !report->unreachable;
         SL_SET_FIRST_LINE(report->first_trouble, &keeper->first_error);
         if (line->trouble[0] == '\0')
             SL_SET_FIRST_LINE(line->trouble, &results->cause[i]);
-        line->counted = report->away ? 0 : now.tv_sec;
-        if (report->away)
-            line->shards = report->lacks_shards = q->holdings->disks.spot_checked[i] = 0;
+        line->counted = report->unreachable ? 0 : now.tv_sec;
+        if (report->unreachable)
+            line->shards = report->missing_shards = q->holdings->disks.spot_checked[i] = 0;
         else
             sl_keeper_warn_if_unreadable(&q->prod->reporter, keeper->info->alias,
                                          &q->read_errors[i]);

@@ -123,10 +123,10 @@ void sl_holdings_locate_disks(const struct sl_status *status, struct sl_survey *
     int64_t now = 0;
 
     for (size_t k = 0; k < j->keeper_count; k++) {
-        survey->unreachable |= status->lines[k].away ? 1u << k : 0;
+        survey->unreachable |= status->lines[k].unreachable ? 1u << k : 0;
         h->table.seen_at[k] = survey->verified_at[k] = h->table.verified_at[k];
         keep_later_time(&h->table.seen_at[k],
-                        status->lines[k].away ? seen.at[k] : status->lines[k].counted);
+                        status->lines[k].unreachable ? seen.at[k] : status->lines[k].counted);
         keep_later_time(&now, status->lines[k].counted);
     }
     sl_ledger_seen_save_keepers(survey->home, j->vault,

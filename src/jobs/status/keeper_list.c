@@ -40,8 +40,8 @@ static sl_rc describe_keepers(struct sl *sl, struct sl_production *prod, struct 
     return sl_check_cancelled(sl, err);
 }
 
-sl_rc sl_keeper_list_all(struct sl *sl, const struct sl_home_at *at, sl_keeper_each_line *each,
-                         void *ctx, struct sl_err *err)
+sl_rc sl_list_keepers(struct sl *sl, const struct sl_key_location *at, sl_keeper_each_line *each,
+                      void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
 

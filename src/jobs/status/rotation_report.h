@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/rotation.h>
+#include <safelight.h>
 
 #include "context/production.h"
 

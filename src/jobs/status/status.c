@@ -3,7 +3,7 @@
  * `safelight status`: reports each keeper's details and contents, the rolls, and what each possible
  * raid would leave.
  */
-#include <safelight/parcels_status.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -155,11 +155,11 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t roll_index,
     result.full = get_intact_keepers(rolls, roll_index) & status->here;
     const unsigned intact_count = (unsigned)__builtin_popcount(result.full);
     result.may_be_lost = intact_count > status->need ? intact_count - status->need : 0;
-    result.at_most = assessment.max_bytes;
+    result.max_bytes = assessment.max_bytes;
     result.safe_by_lists = assessment.verdict_here.passed;
     result.kept = assessment.verdict_here.kept;
-    result.said_disks = result.safe_by_lists ? assessment.verdict_here.declared_disks
-                                             : assessment.verdict.declared_disks;
+    result.declared_disks = result.safe_by_lists ? assessment.verdict_here.declared_disks
+                                                 : assessment.verdict.declared_disks;
     *ret = result;
     return SL_OK;
 }
@@ -188,7 +188,7 @@ sl_rc sl_status_roll_holders(const struct sl_status_rolls *rolls, size_t roll_in
     sl_table_get(&rolls->assessments, roll_index, &assessment);
     ret->safe_as_last_seen = assessment.verdict.passed;
     ret->kept = assessment.verdict.kept;
-    ret->said_disks = assessment.verdict.declared_disks;
+    ret->declared_disks = assessment.verdict.declared_disks;
     return sl_journal_io_status(rolls->journal, err);
 }
 
@@ -302,7 +302,7 @@ static sl_rc count_pending_work(const struct sl_production *prod, struct sl_stat
 static void fill_keeper_reachability(struct sl_status *status)
 {
     for (unsigned i = 0; i < status->keeper_count; i++) {
-        status->keepers[i].away = status->lines[i].away;
+        status->keepers[i].unreachable = status->lines[i].unreachable;
         SL_SET_FIRST_LINE(status->keepers[i].first_trouble,
                           SL_MESSAGE_AS_ERROR(status->lines[i].trouble));
     }
@@ -374,8 +374,8 @@ static sl_rc fill_trustee_status(const struct sl_production *prod, struct sl_jou
     status->quorum = acceptances.quorum.need;
     status->trustee_count = acceptances.quorum.count;
     status->accepted = acceptances.count;
-    status->test_opened = acceptances.unlocked;
-    status->heirs = prod->vault->successors.quorum_bytes > 0;
+    status->test_unlocked = acceptances.unlocked;
+    status->successors = prod->vault->successors.quorum_bytes > 0;
     list_conflicting_dealers(j, status);
     for (unsigned i = 0; i < status->trustee_count; i++) {
         (void)snprintf(status->trustees[i].alias, sizeof status->trustees[i].alias, "%s",
@@ -394,7 +394,7 @@ static void fill_production_settings(const struct sl_production *prod, struct sl
     status->keeper_count = (unsigned)prod->vault->keeper_count;
     status->locker_count = (unsigned)prod->vault->locker_count;
     status->can_read = prod->vault->journal_identity != NULL;
-    status->maker = prod->vault->role == SL_ROLE_ADMIN;
+    status->admin = prod->vault->role == SL_ROLE_ADMIN;
     for (size_t i = 0; i < prod->vault->keeper_count; i++) {
         (void)snprintf(status->keepers[i].alias, sizeof status->keepers[i].alias, "%s",
                        prod->vault->keepers[i].alias);
@@ -416,8 +416,8 @@ static void fill_journal_counts(const struct sl_journal *j, struct sl_status *st
     for (size_t i = 0; i < j->session_count; i++)
         status->sessions += sl_journal_session_at(j, i).dropped ? 0 : 1;
     status->unknown_entries = j->unknown_kinds;
-    status->shut_parts = sl_production_count_locked_parts(j);
-    status->unbelieved = j->untrusted;
+    status->locked_parts = sl_production_count_locked_parts(j);
+    status->untrusted = j->untrusted;
     if (__builtin_add_overflow(j->missing, sl_remembered_count_held_by_no_keeper(j),
                                &status->missing_entries))
         status->missing_entries = UINT64_MAX;
@@ -427,7 +427,7 @@ static void fill_journal_counts(const struct sl_journal *j, struct sl_status *st
     status->over_heads = j->heads_skipped;
     (void)snprintf(status->over_by, sizeof status->over_by, "%s", j->flood_author);
     for (size_t i = 0; i < j->keeper_count; i++)
-        status->foreign_slips += j->keepers[i].unrecognised;
+        status->foreign_entries += j->keepers[i].unrecognised;
 }
 
 static void report_access_gaps(struct sl *sl, const struct sl_production *prod,
@@ -464,7 +464,7 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
     sl_samples_warn_of_counterfeits(prod->vault, &prod->reporter);
     sl_lost_news_warn(sl, prod, rolls->journal);
     fill_journal_counts(rolls->journal, status);
-    SL_TRY(sl_duplicate_names_count(rolls->journal, &status->namesakes, err));
+    SL_TRY(sl_duplicate_names_count(rolls->journal, &status->same_name_keys, err));
     SL_TRY(fill_trustee_status(prod, rolls->journal, status, err));
     SL_TRY(sl_holdings_query_keepers(prod, rolls->journal, list_all, status, &rolls->survey,
                                      &rolls->holdings, err));
@@ -539,8 +539,8 @@ sl_rc sl_status_report_rotation(struct sl *sl, struct sl_production *prod, struc
 
     SL_TRY(report_rotation(sl, prod, false, ret, err));
     for (unsigned i = 0; i < ret->disk_count; i++) {
-        any_here |= ret->disks[i].place == SL_DISK_CONNECTED;
-        any_elsewhere |= ret->disks[i].place == SL_DISK_ELSEWHERE;
+        any_here |= ret->disks[i].location == SL_DISK_CONNECTED;
+        any_elsewhere |= ret->disks[i].location == SL_DISK_ELSEWHERE;
     }
     if (prod->vault->journal_identity != NULL && any_here && any_elsewhere &&
         report_rotation(sl, prod, true, ret, NULL) != SL_OK)
@@ -548,7 +548,7 @@ sl_rc sl_status_report_rotation(struct sl *sl, struct sl_production *prod, struc
     return SL_OK;
 }
 
-static sl_rc run_status(struct sl *sl, const struct sl_home_at *at, enum sl_status_depth depth,
+static sl_rc run_status(struct sl *sl, const struct sl_key_location *at, enum sl_status_depth depth,
                         struct sl_status *status, sl_status_shown *show, void *ctx,
                         struct sl_err *err)
 {
@@ -567,7 +567,7 @@ static sl_rc run_status(struct sl *sl, const struct sl_home_at *at, enum sl_stat
     for (unsigned i = 0; i < status->keeper_count; i++)
         sl_id_text(&prod.vault->keepers[i].id, rolls.holdings.disks.folders[i]);
     /* A replaced administrator was warned while the journal was loaded. */
-    if (rolls.journal != NULL && !status->maker &&
+    if (rolls.journal != NULL && !status->admin &&
         sl_production_is_own_key_revoked(prod.vault, rolls.journal))
         sl_warn(sl, SL_TAG("key-revoked"),
                 _("the administrator revoked the key of this key folder, so nothing that it "
@@ -594,7 +594,7 @@ bool sl_status_has_received_copy(const struct sl_status_rolls *rolls)
     return rolls->has_received_copy;
 }
 
-sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, enum sl_status_depth depth,
+sl_rc sl_status_show(struct sl *sl, const struct sl_key_location *at, enum sl_status_depth depth,
                      sl_status_shown *show, void *ctx, struct sl_err *err)
 {
     struct sl_status status = { 0 };

@@ -3,14 +3,14 @@
  * The table of acts (kinds of abuse) that a testimony can describe. The codes are from the HURIDOCS
  * Micro-thesauri, lists 4 and 5, which relief funds and archives use.
  */
-#include <safelight/record.h>
+#include <safelight.h>
 
 #include "base/message.h"
 
 /* Returns row `index` of the table of kinds of abuse, or false after the last row. */
-bool sl_record_act_at(size_t index, struct sl_record_act *ret)
+bool sl_abuse_type_at(size_t index, struct sl_abuse_type *ret)
 {
-    const struct sl_record_act acts[] = {
+    const struct sl_abuse_type acts[] = {
         { "summons", "", _("summoned") },
         { "interrogation", "", _("interrogated") },
         { "arrest", "030101000000", _("arrested") },

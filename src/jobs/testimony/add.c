@@ -15,14 +15,14 @@
 
 struct add_run {
     struct sl *sl;
-    const struct sl_record_add *job;
+    const struct sl_testimony_submit *job;
     struct sl_production prod;
     struct sl_production_state state;
-    char about[SL_RECORD_ID_TEXT], home_path[SL_PATH_MAX + 1];
+    char about[SL_TESTIMONY_HEX_TEXT], home_path[SL_PATH_MAX + 1];
     int locker; /* -1 until an input needs it */
     enum sl_testimony_audience audience;
     struct sl_age_recipient recipient;
-    sl_record_each_added *callback;
+    sl_testimony_each_added *callback;
     void *ctx;
     bool still_in_spool;
 };
@@ -36,8 +36,8 @@ static void add_run_clear(struct add_run *run)
 
 static bool is_full_id(const char *text)
 {
-    return strlen(text) == SL_RECORD_ID_TEXT - 1 &&
-           strspn(text, "0123456789abcdef") == SL_RECORD_ID_TEXT - 1;
+    return strlen(text) == SL_TESTIMONY_HEX_TEXT - 1 &&
+           strspn(text, "0123456789abcdef") == SL_TESTIMONY_HEX_TEXT - 1;
 }
 
 /* Expands the id given with --about. A user who cannot read the testimonies must give all of its
@@ -161,7 +161,7 @@ static sl_rc create_draft(struct add_run *run, struct sl_testimony_draft *draft,
 
 static sl_rc submit_draft(struct add_run *run, struct sl_testimony_draft *draft, struct sl_err *err)
 {
-    struct sl_record_added added = { 0 };
+    struct sl_testimony_added added = { 0 };
 
     if (draft->audience == SL_AUDIENCE_LOCKER)
         SL_TRY(choose_locker_of_draft(run, draft, err));
@@ -224,8 +224,8 @@ static sl_rc submit_plain_inputs(struct add_run *run, const bool *encrypted, str
 }
 
 /* Submits the inputs as one or more testimonies. */
-sl_rc sl_record_tell(struct sl *sl, const struct sl_record_add *job, sl_record_each_added *callback,
-                     void *ctx, struct sl_err *err)
+sl_rc sl_testimony_submit(struct sl *sl, const struct sl_testimony_submit *job,
+                          sl_testimony_each_added *callback, void *ctx, struct sl_err *err)
 {
     AUTO_ADD_RUN run = { .sl = sl, .job = job, .locker = -1, .callback = callback, .ctx = ctx };
     bool encrypted[SL_ATTACHMENTS_MAX] = { 0 };

@@ -4,7 +4,7 @@
  * 1970-01-01. Solar Hijri leap years follow the 33-year rule, which matches the official calendar
  * from 1300 to 1499.
  */
-#include <safelight/record.h>
+#include <safelight.h>
 
 #include <stdio.h>
 #include <string.h>
@@ -47,7 +47,7 @@ static long first_day_of_next_month(day_number_fn *to_days, int year, int month)
 /* ---- Converting a day number to a date ---- */
 
 static void format_day_number(day_number_fn *to_days, int year, long day_number,
-                              char ret[SL_RECORD_DAY])
+                              char ret[SL_DAY_TEXT])
 {
     int month = 1;
 
@@ -57,7 +57,7 @@ static void format_day_number(day_number_fn *to_days, int year, long day_number,
         year++;
     while (first_day_of_next_month(to_days, year, month) <= day_number)
         month++;
-    (void)snprintf(ret, SL_RECORD_DAY, "%04u-%02u-%02u", (unsigned)year % 10000u, (unsigned)month,
+    (void)snprintf(ret, SL_DAY_TEXT, "%04u-%02u-%02u", (unsigned)year % 10000u, (unsigned)month,
                    (unsigned)(day_number - to_days(year, month, 1) + 1) % 100u);
 }
 
@@ -104,8 +104,8 @@ static sl_rc fail_invalid_date(const char *text, struct sl_err *err)
 
 /* Parses a day, a month or a year in either calendar, and returns its first and last day as
  * Gregorian dates. */
-sl_rc sl_record_days(const char *text, char first[SL_RECORD_DAY], char last[SL_RECORD_DAY],
-                     struct sl_err *err)
+sl_rc sl_parse_date_range(const char *text, char first[SL_DAY_TEXT], char last[SL_DAY_TEXT],
+                          struct sl_err *err)
 {
     int fields[DATE_FIELDS] = { 0 };
     size_t count = 0;
@@ -144,7 +144,7 @@ static bool parse_gregorian_date(const char *day, int *year, long *ret)
     return true;
 }
 
-sl_rc sl_record_days_ahead(struct sl *sl, const char *day, long *ret, struct sl_err *err)
+sl_rc sl_days_until(struct sl *sl, const char *day, long *ret, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
     struct timespec now;
@@ -160,7 +160,7 @@ sl_rc sl_record_days_ahead(struct sl *sl, const char *day, long *ret, struct sl_
 }
 
 /* Converts a Gregorian date to the Solar Hijri calendar. */
-void sl_record_solar(const char *day, char ret[SL_RECORD_DAY])
+void sl_day_to_solar_hijri(const char *day, char ret[SL_DAY_TEXT])
 {
     long day_number = 0;
     int year = 0;

@@ -220,7 +220,7 @@ static void report_removed_characters(struct sl_testimony_draft *draft,
                                       const struct sl_text_removed_chars *removed, const char *name)
 {
     if (removed->count > 0)
-        sl_log(draft->sl, SL_SAY_INFO,
+        sl_log(draft->sl, SL_LEVEL_INFO,
                _("'%s': invisible characters removed: %lu (the first, U+%04X, in line %lu)"), name,
                removed->count, (unsigned)removed->first, removed->line);
 }
@@ -249,7 +249,7 @@ static sl_rc append_clean_text(struct sl_testimony_draft *draft, struct sl_view 
 static void report_attached_as_file(struct sl_testimony_draft *draft, const char *name,
                                     const struct sl_err *cause)
 {
-    sl_log_as(draft->sl, SL_SAY_INFO, SL_CAUSE(cause),
+    sl_log_as(draft->sl, SL_LEVEL_INFO, SL_CAUSE(cause),
               _("'%s' is attached unchanged as a file: %.*s"), name,
               (int)strcspn(cause->text, "\n"), cause->text);
 }
@@ -273,7 +273,8 @@ sl_rc sl_testimony_draft_add_text(struct sl_testimony_draft *draft, struct sl_vi
 }
 
 /* Reads a text file, and cleans and validates it like the text of a testimony. */
-sl_rc sl_record_text(struct sl *sl, const char *path, char ret[SL_RECORD_TEXT], struct sl_err *err)
+sl_rc sl_testimony_read_text(struct sl *sl, const char *path, char ret[SL_TESTIMONY_TEXT],
+                             struct sl_err *err)
 {
     SL_AUTO_CLEAR(testimony_draft) draft = { .sl = sl };
     SL_AUTO_WIPED file = { 0 };

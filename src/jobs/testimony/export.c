@@ -31,14 +31,14 @@ struct export_item {
 
 struct exporter {
     struct sl *sl;
-    const struct sl_record_export *job;
+    const struct sl_testimony_export *job;
     struct sl_testimony_record record;
     struct export_item *selected;
     struct sl_export_view_item *view_items; /* one for each element of `selected` */
     size_t count;
     struct sl_export_proofs proofs;
     struct sl_majority_coverage coverage;
-    struct sl_record_exported *result;
+    struct sl_testimony_exported *result;
     sl_consent_each_held *each_held;
     void *ctx;
 };
@@ -98,7 +98,7 @@ static bool is_selected(const struct exporter *e, const struct sl_testimony_item
 
 static sl_rc select_by_ids_requiring_consent(struct exporter *e, struct sl_err *err)
 {
-    const struct sl_record_export *job = e->job;
+    const struct sl_testimony_export *job = e->job;
     struct sl_err first = { 0 };
 
     for (size_t i = 0; i < job->id_count; i++) {
@@ -217,7 +217,7 @@ static void warn_of_omitted_additions(const struct exporter *e,
 static int compare_by_timestamp_then_event(const void *a, const void *b)
 {
     const struct export_item *x = a, *y = b;
-    const char *day[] = { x->view.line.as.date, y->view.line.as.date };
+    const char *day[] = { x->view.line.review.date, y->view.line.review.date };
 
     if (x->verified_time != y->verified_time)
         return y->verified_time == 0 ||
@@ -236,10 +236,10 @@ static sl_rc find_exported_timestamp(const struct exporter *e, struct export_ite
                                      struct sl_err *err)
 {
     struct sl_timestamps_hashes hashes;
-    int64_t unverified_time = e->job->court ? item->view.line.dated_unchecked : 0;
+    int64_t unverified_time = e->job->court ? item->view.line.timestamp_unchecked : 0;
 
-    item->verified_time = e->job->court ? item->view.line.dated : 0;
-    if (!e->job->court && item->view.line.as.summary[0] != '\0') {
+    item->verified_time = e->job->court ? item->view.line.timestamp : 0;
+    if (!e->job->court && item->view.line.review.summary[0] != '\0') {
         SL_TRY(sl_timestamps_hash_testimony(e->record.prod.vault, item->testimony->review, &hashes,
                                             err));
         const struct sl_timestamps_match date =
@@ -263,7 +263,7 @@ static sl_rc build_export_list(struct exporter *e, struct sl_err *err)
     e->view_items = calloc(e->count + 1, sizeof *e->view_items);
     SL_TRY(sl_check_alloc(e->view_items, err));
     for (size_t i = 0; i < e->count; i++) {
-        const struct sl_record_line *line = &e->selected[i].view.line;
+        const struct sl_testimony_line *line = &e->selected[i].view.line;
         e->view_items[i] =
             (struct sl_export_view_item){ .line = line,
                                           .verified_day = e->selected[i].verified_day.text };
@@ -328,7 +328,7 @@ static sl_rc write_scrubbed_attachments(struct exporter *e, struct sl_export_out
         if (copy->name[0] == '\0')
             continue;
         item->view.files[(*copy_count)++] =
-            (struct sl_record_file){ .name = copy->name, .sha256 = "", .bytes = copy->bytes };
+            (struct sl_attachment){ .name = copy->name, .sha256 = "", .bytes = copy->bytes };
         e->result->files++;
     }
     return SL_OK;
@@ -337,13 +337,13 @@ static sl_rc write_scrubbed_attachments(struct exporter *e, struct sl_export_out
 static sl_rc write_text_with_proof(struct exporter *e, struct sl_export_output *output, size_t i,
                                    struct sl_err *err)
 {
-    const struct sl_record_line *line = &e->selected[i].view.line;
+    const struct sl_testimony_line *line = &e->selected[i].view.line;
     const struct sl_testimony_item *testimony = e->selected[i].testimony;
     SL_AUTO_WIPED text = { 0 };
     char path[40];
 
-    SL_TRY(sl_testimony_wiped_buf_new(SL_RECORD_TEXT, &text, err));
-    SL_TRY(sl_buf_put(&text, sl_view_of(e->job->court ? line->text : line->as.summary), err));
+    SL_TRY(sl_testimony_wiped_buf_new(SL_TESTIMONY_TEXT, &text, err));
+    SL_TRY(sl_buf_put(&text, sl_view_of(e->job->court ? line->text : line->review.summary), err));
     if (text.len == 0)
         return SL_OK;
     SL_TRY(sl_buf_put(&text, sl_view_of("\n"), err));
@@ -386,13 +386,13 @@ static sl_rc write_export(struct exporter *e, struct sl_export_output *output, s
 }
 
 /* These checks run before a passphrase is asked for and before anything is written. */
-static sl_rc check_export_options(struct sl *sl, const struct sl_record_export *job,
+static sl_rc check_export_options(struct sl *sl, const struct sl_testimony_export *job,
                                   struct sl_err *err)
 {
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("give a destination for the export with --out"));
     /* Only an output file is checked here. An output folder is checked when it is created. */
-    if (job->card != NULL)
+    if (job->contact != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     const char *problem =
         job->files && !job->court
@@ -404,14 +404,14 @@ static sl_rc check_export_options(struct sl *sl, const struct sl_record_export *
 }
 
 /* Exports the testimonies whose authors have given their consent. */
-sl_rc sl_consent_export(struct sl *sl, const struct sl_record_export *job,
-                        sl_consent_each_held *each, void *ctx, struct sl_record_exported *ret,
-                        struct sl_err *err)
+sl_rc sl_testimony_export(struct sl *sl, const struct sl_testimony_export *job,
+                          sl_consent_each_held *each, void *ctx, struct sl_testimony_exported *ret,
+                          struct sl_err *err)
 {
     AUTO_EXPORTER e = { .sl = sl, .job = job, .result = ret, .each_held = each, .ctx = ctx };
     SL_AUTO_CLEAR(export_output) output = { .out.fd = -1 };
 
-    *ret = (struct sl_record_exported){ 0 };
+    *ret = (struct sl_testimony_exported){ 0 };
     SL_TRY(check_export_options(sl, job, err));
     SL_TRY(sl_testimony_record_load(sl, &job->at, &e.record, err));
     SL_TRY(sl_majority_require_keepers_read(sl, &e.record, job->incomplete, &e.coverage, err));
@@ -423,13 +423,13 @@ sl_rc sl_consent_export(struct sl *sl, const struct sl_record_export *job,
     SL_TRY(sl_export_proofs_init(&e.record, &output, job->court, &e.proofs, err));
     const struct sl_production_state state =
         sl_production_state_of(&e.record.prod, e.record.journal);
-    SL_TRY(job->card != NULL
-               ? sl_export_output_open_encrypted_tar(sl, &state, job->card, job->out, &output, err)
-               : sl_export_output_open_folder(sl, job->out, true, &output, err));
+    SL_TRY(job->contact != NULL ? sl_export_output_open_encrypted_tar(sl, &state, job->contact,
+                                                                      job->out, &output, err)
+                                : sl_export_output_open_folder(sl, job->out, true, &output, err));
     sl_rc rc = write_export(&e, &output, err);
     ret->texts = (unsigned)e.count;
-    ret->undated = e.proofs.no_timestamp_count;
-    if (rc == SL_OK || job->card != NULL)
+    ret->without_timestamp = e.proofs.no_timestamp_count;
+    if (rc == SL_OK || job->contact != NULL)
         return rc;
     return sl_note(err, rc, _("writing '%s', which is incomplete: delete it and start again"),
                    sl_printable(job->out).text);

@@ -68,7 +68,7 @@ static void put_number_unless_zero(struct sl_writer *writer, unsigned number)
 static void put_attachment_cells(struct sl_writer *writer, const struct sl_export_views *views,
                                  unsigned number)
 {
-    const struct sl_record_line *line = views->items[number - 1].line;
+    const struct sl_testimony_line *line = views->items[number - 1].line;
     char text[64];
 
     put_raw(writer, "\"");
@@ -113,23 +113,23 @@ sl_rc sl_export_view_write_csv(const struct sl_export_views *views, struct sl_bu
                                struct sl_err *err)
 {
     struct sl_writer writer = sl_writer_to(out, err);
-    char solar[SL_RECORD_DAY];
+    char solar[SL_DAY_TEXT];
 
     put_raw(&writer, UTF8_BOM HEADER_ROW);
     for (size_t i = 0; i < views->count; i++) {
-        const struct sl_record_line *line = views->items[i].line;
+        const struct sl_testimony_line *line = views->items[i].line;
         const char *code = "";
-        const char *act = sl_export_view_describe_abuse(line->as.act, &code);
-        sl_record_solar(line->as.date, solar);
+        const char *act = sl_export_view_describe_abuse(line->review.act, &code);
+        sl_day_to_solar_hijri(line->review.date, solar);
         put_number_unless_zero(&writer, (unsigned)i + 1);
         put_raw(&writer, ",");
-        put_csv_cell(&writer, line->as.date);
-        put_csv_cell(&writer, line->as.until);
+        put_csv_cell(&writer, line->review.date);
+        put_csv_cell(&writer, line->review.until);
         put_csv_cell(&writer, solar);
         put_csv_cell(&writer, act);
         put_csv_cell(&writer, code);
-        put_csv_cell(&writer, line->as.who);
-        put_quoted_without_formula(&writer, views->for_court ? line->text : line->as.summary,
+        put_csv_cell(&writer, line->review.people);
+        put_quoted_without_formula(&writer, views->for_court ? line->text : line->review.summary,
                                    SL_CSV_PROSE);
         put_raw(&writer, ",");
         put_number_unless_zero(&writer, views->items[i].adds_to);
@@ -138,8 +138,8 @@ sl_rc sl_export_view_write_csv(const struct sl_export_views *views, struct sl_bu
         put_raw(&writer, ",");
         put_timestamp_dates(&writer, &views->items[i]);
         put_raw(&writer, ",");
-        put_title_cell(&writer, (unsigned)i + 1, act, line->as.date);
-        put_quoted_without_formula(&writer, line->as.summary, SL_CSV_PROSE);
+        put_title_cell(&writer, (unsigned)i + 1, act, line->review.date);
+        put_quoted_without_formula(&writer, line->review.summary, SL_CSV_PROSE);
         put_raw(&writer, "\r\n");
     }
     return sl_writer_finish(&writer);

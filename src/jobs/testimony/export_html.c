@@ -23,13 +23,13 @@ static const char HTML_HEAD[] =
 
 const char *sl_export_view_describe_abuse(const char *act_name, const char **code)
 {
-    struct sl_record_act act;
+    struct sl_abuse_type act;
 
-    for (size_t i = 0; sl_record_act_at(i, &act); i++) {
-        if (strcmp(act.word, act_name) != 0)
+    for (size_t i = 0; sl_abuse_type_at(i, &act); i++) {
+        if (strcmp(act.id, act_name) != 0)
             continue;
         *code = act.code;
-        return act.says;
+        return act.description;
     }
     return act_name;
 }
@@ -62,13 +62,13 @@ static void put_html_paragraph(struct sl_writer *writer, const char *text)
     put_raw(writer, "</p>\n");
 }
 
-static void put_event_dates(struct sl_writer *writer, const struct sl_record_sorted *review)
+static void put_event_dates(struct sl_writer *writer, const struct sl_review *review)
 {
-    char solar[SL_RECORD_DAY], text[80];
+    char solar[SL_DAY_TEXT], text[80];
 
     if (review->date[0] == '\0')
         return;
-    sl_record_solar(review->date, solar);
+    sl_day_to_solar_hijri(review->date, solar);
     (void)snprintf(text, sizeof text, "%s%s%s (%s)", review->date,
                    review->until[0] != '\0' ? " - " : "", review->until, solar);
     put_html_paragraph(writer, text);
@@ -89,11 +89,11 @@ static bool has_image_extension(const char *name)
 static void put_attachment_links(struct sl_writer *writer, const struct sl_export_views *views,
                                  unsigned number)
 {
-    const struct sl_record_line *line = views->items[number - 1].line;
+    const struct sl_testimony_line *line = views->items[number - 1].line;
     char path[64];
 
     for (size_t i = 0; i < line->file_count; i++) {
-        const struct sl_record_file *f = &line->files[i];
+        const struct sl_attachment *f = &line->files[i];
         (void)snprintf(path, sizeof path, "%s%u/%.32s", SL_EXPORT_FILES_PREFIX(views->for_court),
                        number, f->name);
         put_raw(writer, "<p><a href=\"");
@@ -115,13 +115,14 @@ static void put_attachment_links(struct sl_writer *writer, const struct sl_expor
 
 /* A court gets the summary too, because a lawyer may not know the author's language. The labels
  * prevent it from being mistaken for the testimony. */
-static void put_reviewer_summary_html(struct sl_writer *writer, const struct sl_record_line *line)
+static void put_reviewer_summary_html(struct sl_writer *writer,
+                                      const struct sl_testimony_line *line)
 {
-    if (line->as.summary[0] == '\0')
+    if (line->review.summary[0] == '\0')
         return;
     put_html_paragraph(writer, _("Summary by the person who reviewed this testimony:"));
     put_raw(writer, "<div class=\"text\">");
-    put_html_paragraph(writer, line->as.summary);
+    put_html_paragraph(writer, line->review.summary);
     put_raw(writer, "</div>\n");
     if (line->text[0] != '\0')
         put_html_paragraph(writer, _("In the author's own words:"));
@@ -130,16 +131,16 @@ static void put_reviewer_summary_html(struct sl_writer *writer, const struct sl_
 static void put_testimony_section(struct sl_writer *writer, const struct sl_export_views *views,
                                   size_t i)
 {
-    const struct sl_record_line *line = views->items[i].line;
+    const struct sl_testimony_line *line = views->items[i].line;
     const char *code = "";
     char text[320];
 
     (void)snprintf(text, sizeof text, "<section><h2>%zu. ", i + 1);
     put_raw(writer, text);
-    put_html_escaped(writer, sl_export_view_describe_abuse(line->as.act, &code));
+    put_html_escaped(writer, sl_export_view_describe_abuse(line->review.act, &code));
     put_raw(writer, "</h2>\n");
-    put_event_dates(writer, &line->as);
-    put_html_paragraph(writer, line->as.who);
+    put_event_dates(writer, &line->review);
+    put_html_paragraph(writer, line->review.people);
     if (views->items[i].adds_to > 0) {
         (void)snprintf(text, sizeof text, _("This testimony adds to testimony number %u."),
                        views->items[i].adds_to);
@@ -148,7 +149,7 @@ static void put_testimony_section(struct sl_writer *writer, const struct sl_expo
     if (views->for_court)
         put_reviewer_summary_html(writer, line);
     put_raw(writer, "<div class=\"text\">");
-    put_html_paragraph(writer, views->for_court ? line->text : line->as.summary);
+    put_html_paragraph(writer, views->for_court ? line->text : line->review.summary);
     put_raw(writer, "</div>\n");
     put_attachment_links(writer, views, (unsigned)i + 1);
     if (views->items[i].unverified_day[0] != '\0') {

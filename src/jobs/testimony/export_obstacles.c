@@ -11,7 +11,7 @@
 #define SHORT_ID_DIGITS 12
 
 struct testimony_name {
-    char text[2 * SL_RECORD_ID_TEXT];
+    char text[2 * SL_TESTIMONY_HEX_TEXT];
 };
 
 static struct testimony_name make_name(const struct sl_testimony_item *testimony, int digits)
@@ -124,7 +124,7 @@ void sl_export_obstacles_report_held(const struct sl_testimony_item *testimony, 
                                      sl_consent_each_held *each, void *ctx)
 {
     const struct open_question question = find_open_question(testimony, consent);
-    const struct testimony_name name = make_name(testimony, (int)SL_RECORD_ID_TEXT - 1);
+    const struct testimony_name name = make_name(testimony, (int)SL_TESTIMONY_HEX_TEXT - 1);
     char entry[SL_DECISION_ID_DIGITS + 1] = "";
 
     if (each != NULL && question.entry == NULL &&

@@ -159,7 +159,7 @@ sl_rc sl_export_proofs_choose_timestamps(struct sl *sl, struct sl_export_proofs 
         dropped |= replace_with_same_day_page(proofs, i);
     if (dropped) {
         collect_used_timestamp_pages(proofs);
-        sl_log(sl, SL_SAY_INFO, "%s",
+        sl_log(sl, SL_LEVEL_INFO, "%s",
                _("some testimonies were timestamped twice on one day: only the later timestamp is "
                  "exported, because the recipient could compare the two and work out how many "
                  "other testimonies exist"));

@@ -5,12 +5,12 @@
  */
 #pragma once
 
-#include <safelight/record.h>
+#include <safelight.h>
 
 #include "base/bytes.h"
 
 struct sl_export_view_item { /* one testimony, as it is shown */
-    const struct sl_record_line *line;
+    const struct sl_testimony_line *line;
     unsigned adds_to; /* the number, in this export, of the testimony that it adds to; 0: none */
     const char *verified_day; /* the day by which two timestamp authorities had signed it, or "" */
     const char *unverified_day; /* the day of a timestamp that could not be verified, or "" */

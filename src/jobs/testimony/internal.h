@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/record.h>
+#include <safelight.h>
 
 #include "base/own.h"
 #include "context/production.h"
@@ -48,8 +48,8 @@ struct sl_testimony_draft {
     int locker;
     enum sl_testimony_audience audience;
     struct sl_age_recipient recipient; /* for SL_AUDIENCE_PERSON */
-    char id[SL_RECORD_ID_TEXT];        /* random */
-    char about[SL_RECORD_ID_TEXT];
+    char id[SL_TESTIMONY_HEX_TEXT];    /* random */
+    char about[SL_TESTIMONY_HEX_TEXT];
     struct sl_buf text; /* as it will be submitted */
     struct sl_testimony_attachment *files;
     size_t file_count, file_capacity;
@@ -103,7 +103,7 @@ sl_rc sl_testimony_encrypt_attachments(struct sl_testimony_draft *draft,
 /* Submit the testimony: first the text, then the attachments. The journal may be NULL. After a
  * failure, *ret describes the steps that succeeded. */
 sl_rc sl_testimony_draft_submit(struct sl_testimony_draft *draft, struct sl_production *prod,
-                                struct sl_journal *j, struct sl_record_added *ret,
+                                struct sl_journal *j, struct sl_testimony_added *ret,
                                 struct sl_err *err);
 
 /* ---- Reading testimonies ---- */
@@ -119,7 +119,7 @@ struct sl_testimony_entry {
     struct sl_testimony content;
     struct sl_view id, about, kind; /* values of its header fields */
     /* Unlike the id, the fingerprint cannot be copied to another text (TELL-10). */
-    char fingerprint[SL_RECORD_ID_TEXT];
+    char fingerprint[SL_TESTIMONY_HEX_TEXT];
 };
 /* Returns whether a text or a file is trusted, or has the administrator's Yes (ARREST-2). */
 bool sl_testimony_entry_is_trusted(const struct sl_testimony_entry *item);
@@ -201,8 +201,8 @@ bool sl_testimony_find_attachment_roll(const struct sl_journal *j,
 
 /* A testimony in the form of the public API, with its own NUL-terminated copies of the strings. */
 struct sl_testimony_view {
-    struct sl_record_line line;
-    struct sl_record_file *files;
+    struct sl_testimony_line line;
+    struct sl_attachment *files;
     struct sl_buf strings;
 };
 struct sl_testimony_record;
@@ -221,7 +221,7 @@ struct sl_testimony_record {
     struct sl_timestamp_roots saved_roots;
     struct sl_timestamps timestamps;
 };
-sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_home_at *at,
+sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_key_location *at,
                                struct sl_testimony_record *ret, struct sl_err *err);
 void sl_testimony_record_clear(struct sl_testimony_record *record);
 

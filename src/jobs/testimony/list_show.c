@@ -24,7 +24,7 @@ void sl_testimony_record_clear(struct sl_testimony_record *record)
     sl_production_clear(&record->prod);
 }
 
-sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_home_at *at,
+sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_key_location *at,
                                struct sl_testimony_record *ret, struct sl_err *err)
 {
     char home[SL_PATH_MAX + 1];
@@ -47,8 +47,8 @@ sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_home_at *at,
 }
 
 static sl_rc report_testimony(struct sl *sl, const struct sl_testimony_record *record,
-                              const struct sl_testimony_item *testimony, sl_record_each *callback,
-                              void *ctx, struct sl_err *err)
+                              const struct sl_testimony_item *testimony,
+                              sl_testimony_each *callback, void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(testimony_view) view = { 0 };
     struct sl_err cause = { 0 };
@@ -83,13 +83,13 @@ static sl_rc list_locked_statements(struct sl *sl, const struct sl_testimony_rec
         if (rc != SL_OK || is_false_claim)
             continue;
         sl_testimony_key_short_name(&ids, &key.locker, name);
-        sl_log(sl, SL_SAY_INFO,
+        sl_log(sl, SL_LEVEL_INFO,
                _("a testimony by '%s' is locked, and the trustees can unlock it: safelight unlock "
                  "%s --reason TEXT"),
                e->fields->author.role != 0 ? sl_printable(e->fields->author.alias).text : "?",
                name);
         if (!sl_testimony_key_is_confirmed(e))
-            sl_log(sl, SL_SAY_INFO,
+            sl_log(sl, SL_LEVEL_INFO,
                    e->decision == SL_REJECTED
                        ? _("%s is blocked as a thief's work: the trustees must vouch for it")
                        : _("%s is unconfirmed: the trustees must vouch for it"),
@@ -98,8 +98,9 @@ static sl_rc list_locked_statements(struct sl *sl, const struct sl_testimony_rec
     return SL_OK;
 }
 
-sl_rc sl_record_list(struct sl *sl, const struct sl_home_at *at, sl_record_each *callback,
-                     void *ctx, uint64_t *locked_count, struct sl_err *err)
+sl_rc sl_list_testimony(struct sl *sl, const struct sl_key_location *at,
+                        sl_testimony_each *callback, void *ctx, uint64_t *locked_count,
+                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(testimony_record) record = { 0 };
 
@@ -130,8 +131,8 @@ static sl_rc fetch_all_attachments(struct sl *sl, struct sl_testimony_record *re
     return SL_OK;
 }
 
-sl_rc sl_record_show(struct sl *sl, const struct sl_home_at *at, const char *id, const char *out,
-                     sl_record_each *callback, void *ctx, struct sl_err *err)
+sl_rc sl_testimony_show(struct sl *sl, const struct sl_key_location *at, const char *id,
+                        const char *out, sl_testimony_each *callback, void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(testimony_record) record = { 0 };
     const struct sl_testimony_item *testimony = NULL;

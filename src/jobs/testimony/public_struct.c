@@ -75,15 +75,15 @@ static void describe_attachments(const struct sl_testimony_record *record,
         struct sl_roll roll;
         const bool found =
             sl_testimony_find_attachment_roll(record->journal, testimony->files[i], 0, &roll);
-        view->files[i] = (struct sl_record_file){
+        view->files[i] = (struct sl_attachment){
             .name = copy_field(view, testimony->files[i], "name"),
             .sha256 = copy_field(view, testimony->files[i], "sha256"),
             .bytes = parse_number_or_zero(
                 sl_testimony_get_field(&testimony->files[i]->content, "bytes")),
             .there = found,
-            .shut = !found &&
-                    sl_testimony_get_field(&testimony->files[i]->content, "sealed").len > 0 &&
-                    has_locked_locker(record->journal),
+            .locked = !found &&
+                      sl_testimony_get_field(&testimony->files[i]->content, "sealed").len > 0 &&
+                      has_locked_locker(record->journal),
         };
     }
 }
@@ -115,7 +115,7 @@ sl_rc sl_testimony_convert_to_api_struct(const struct sl_testimony_record *recor
     SL_TRY(sl_testimony_wiped_buf_new(string_buffer_size(testimony), &ret->strings, err));
     describe_attachments(record, testimony, ret);
     SL_TRY(sl_journal_io_status(record->journal, err));
-    ret->line = (struct sl_record_line){
+    ret->line = (struct sl_testimony_line){
         .id = copy_field(ret, testimony->submission, "id"),
         .about = copy_field(ret, testimony->submission, "about"),
         .text = copy_string(ret, testimony->submission->content.text),
@@ -124,21 +124,21 @@ sl_rc sl_testimony_convert_to_api_struct(const struct sl_testimony_record *recor
                       : "",
         .author = e->fields->author.alias,
         .day = e->claimed_time,
-        .dated = date.verified != NULL ? date.verified->verified_time : 0,
-        .dated_unchecked = date.unverified != NULL ? date.unverified->unverified_time : 0,
-        .sorted = testimony->review != NULL,
+        .timestamp = date.verified != NULL ? date.verified->verified_time : 0,
+        .timestamp_unchecked = date.unverified != NULL ? date.unverified->unverified_time : 0,
+        .reviewed = testimony->review != NULL,
         .twice = testimony->duplicate_id,
-        .believed = sl_testimony_entry_is_trusted(testimony->submission) ||
-                    (e->decision == SL_UNDECIDED && testimony->consent != 0),
-        .as = { .date = copy_field(ret, testimony->review, "date"),
-                .until = copy_field(ret, testimony->review, "until"),
-                .act = copy_field(ret, testimony->review, "act"),
-                .who = copy_field(ret, testimony->review, "who"),
-                .heard = copy_field(ret, testimony->review, "heard"),
-                .may = consent_to_string(ret, testimony),
-                .summary = testimony->review != NULL
-                               ? copy_string(ret, testimony->review->content.text)
-                               : "" },
+        .trusted = sl_testimony_entry_is_trusted(testimony->submission) ||
+                   (e->decision == SL_UNDECIDED && testimony->consent != 0),
+        .review = { .date = copy_field(ret, testimony->review, "date"),
+                    .until = copy_field(ret, testimony->review, "until"),
+                    .act = copy_field(ret, testimony->review, "act"),
+                    .people = copy_field(ret, testimony->review, "who"),
+                    .heard = copy_field(ret, testimony->review, "heard"),
+                    .may = consent_to_string(ret, testimony),
+                    .summary = testimony->review != NULL
+                                   ? copy_string(ret, testimony->review->content.text)
+                                   : "" },
         .files = ret->files,
         .file_count = testimony->file_count,
     };

@@ -62,7 +62,7 @@ const char *sl_testimony_entry_author(const struct sl_testimony_entry *item)
  * reviews are exported and must not identify a journal entry (TELL-4). */
 static sl_rc compute_testimony_fingerprint(const struct sl_age_identity *identity,
                                            const struct sl_journal_entry *e,
-                                           char ret[SL_RECORD_ID_TEXT], struct sl_err *err)
+                                           char ret[SL_TESTIMONY_HEX_TEXT], struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *key = NULL;
     uint8_t bytes[SL_ID_BYTES];
@@ -72,7 +72,7 @@ static sl_rc compute_testimony_fingerprint(const struct sl_age_identity *identit
                    (struct sl_view){ e->fields->hash, sizeof e->fields->hash },
                    sl_view_of("safelight/1 text fingerprint"), bytes, sizeof bytes);
     sl_hex_encode((struct sl_view){ bytes, sizeof bytes }, ret);
-    ret[SL_RECORD_ID_TEXT - 1] = '\0';
+    ret[SL_TESTIMONY_HEX_TEXT - 1] = '\0';
     return SL_OK;
 }
 

@@ -32,11 +32,11 @@ static sl_rc validate_choice(const char *text, const char *const *choices, const
 
 static sl_rc validate_date(const char *day, struct sl_err *err)
 {
-    char first[SL_RECORD_DAY], last[SL_RECORD_DAY];
+    char first[SL_DAY_TEXT], last[SL_DAY_TEXT];
 
     if (day[0] == '\0')
         return SL_OK;
-    SL_TRY(sl_record_days(day, first, last, err));
+    SL_TRY(sl_parse_date_range(day, first, last, err));
     return strcmp(day, first) == 0 && strcmp(day, last) == 0
                ? SL_OK
                : sl_fail(err, SL_E_USAGE, _("'%.40s' is not a date in the form 2026-05-14"), day);
@@ -44,10 +44,10 @@ static sl_rc validate_date(const char *day, struct sl_err *err)
 
 static sl_rc validate_abuse_type(const char *name, struct sl_err *err)
 {
-    struct sl_record_act act;
+    struct sl_abuse_type act;
 
-    for (size_t i = 0; sl_record_act_at(i, &act); i++)
-        if (strcmp(name, act.word) == 0)
+    for (size_t i = 0; sl_abuse_type_at(i, &act); i++)
+        if (strcmp(name, act.id) == 0)
             return SL_OK;
     return name[0] == '\0' ? SL_OK
                            : sl_fail(err, SL_E_USAGE,
@@ -56,7 +56,7 @@ static sl_rc validate_abuse_type(const char *name, struct sl_err *err)
                                      name);
 }
 
-static sl_rc validate_date_range(const struct sl_record_sorted *review, struct sl_err *err)
+static sl_rc validate_date_range(const struct sl_review *review, struct sl_err *err)
 {
     SL_TRY(validate_date(review->date, err));
     SL_TRY(validate_date(review->until, err));
@@ -79,9 +79,8 @@ static sl_rc validate_consent(const char *consent, struct sl_err *err)
 /* Only changed fields are validated, so that a forged value or one from a newer version cannot
  * prevent a withdrawal. Consent requires that somebody has spoken with the witness; otherwise the
  * police could plant a testimony and have it published. */
-static sl_rc validate_changed_review_fields(const struct sl_record_sorted *previous,
-                                            const struct sl_record_sorted *review,
-                                            struct sl_err *err)
+static sl_rc validate_changed_review_fields(const struct sl_review *previous,
+                                            const struct sl_review *review, struct sl_err *err)
 {
     static const char *const sources[] = { "", "self", "colleague", "public", "unheard", NULL };
 
@@ -112,11 +111,11 @@ static bool has_same_id(const struct sl_testimony_entry *a, const struct sl_test
  * id is genuine. New names or a new summary must not reach the locker of a forged testimony. */
 static bool can_apply_to_all_duplicates(const struct sl_testimony_list *list,
                                         const struct sl_testimony_entry *target,
-                                        const struct sl_record_sorted *previous,
-                                        const struct sl_record_sorted *review)
+                                        const struct sl_review *previous,
+                                        const struct sl_review *review)
 {
-    const bool adds_details =
-        strcmp(review->summary, previous->summary) != 0 || strcmp(review->who, previous->who) != 0;
+    const bool adds_details = strcmp(review->summary, previous->summary) != 0 ||
+                              strcmp(review->people, previous->people) != 0;
 
     for (size_t i = 0; i < list->count && adds_details; i++)
         if (has_same_id(list->at[i].submission, target) &&
@@ -127,12 +126,12 @@ static bool can_apply_to_all_duplicates(const struct sl_testimony_list *list,
 
 /* An earlier reviewer may have filled the entry completely, so that a withdrawal with the same
  * fields would not fit. */
-static void drop_long_fields(struct sl *sl, const struct sl_record_sorted *previous,
-                             struct sl_record_sorted *review)
+static void drop_long_fields(struct sl *sl, const struct sl_review *previous,
+                             struct sl_review *review)
 {
-    const char *const old[] = { previous->date, previous->until, previous->act, previous->who,
+    const char *const old[] = { previous->date, previous->until, previous->act, previous->people,
                                 previous->heard };
-    const char **const fields[] = { &review->date, &review->until, &review->act, &review->who,
+    const char **const fields[] = { &review->date, &review->until, &review->act, &review->people,
                                     &review->heard };
 
     for (size_t i = 0; i < sizeof old / sizeof *old; i++) {
@@ -149,11 +148,11 @@ static void drop_long_fields(struct sl *sl, const struct sl_record_sorted *previ
 /* If several testimonies have this id, the withdrawal is written to each locker that has one
  * (TELL-11). It succeeds only when more than half of the keepers list it (TELL-13). */
 static sl_rc withdraw_consent(struct sl *sl, struct sl_testimony_record *record,
-                              const struct sl_review_target *named,
-                              const struct sl_record_sorted *review, struct sl_err *err)
+                              const struct sl_review_target *named, const struct sl_review *review,
+                              struct sl_err *err)
 {
     const struct sl_testimony_entry *target = named->testimony->submission;
-    const struct sl_record_sorted empty_review = { "", "", "", "", "", "", "" };
+    const struct sl_review empty_review = { "", "", "", "", "", "", "" };
     /* `done` is indexed by the locker's index plus 1. Index 0 is for the user's personal key. */
     bool done[SL_LOCKERS_MAX + 1] = { false };
     struct sl_majority_withdrawal written = { 0 };
@@ -180,14 +179,14 @@ static sl_rc withdraw_consent(struct sl *sl, struct sl_testimony_record *record,
  * because a user who can write to only a few keepers is waiting for others to copy that entry to
  * the rest. */
 static bool is_withdrawal_already_written(const struct sl_testimony_item *testimony,
-                                          const struct sl_record_sorted *previous,
-                                          const struct sl_record_sorted *review)
+                                          const struct sl_review *previous,
+                                          const struct sl_review *review)
 {
     return testimony->withdrawn && testimony->review_count == 1 && testimony->review != NULL &&
            !sl_consent_must_ask_again(testimony) && strcmp(review->date, previous->date) == 0 &&
            strcmp(review->until, previous->until) == 0 && strcmp(review->act, previous->act) == 0 &&
-           strcmp(review->who, previous->who) == 0 && strcmp(review->heard, previous->heard) == 0 &&
-           strcmp(review->may, previous->may) == 0 &&
+           strcmp(review->people, previous->people) == 0 &&
+           strcmp(review->heard, previous->heard) == 0 && strcmp(review->may, previous->may) == 0 &&
            strcmp(review->summary, previous->summary) == 0;
 }
 
@@ -197,7 +196,7 @@ static sl_rc check_majority_has_withdrawal(struct sl *sl, struct sl_testimony_re
 {
     struct sl_majority_withdrawal written = { .count = 1 };
 
-    memcpy(written.ids[0], review->id.at, SL_RECORD_ID_TEXT - 1);
+    memcpy(written.ids[0], review->id.at, SL_TESTIMONY_HEX_TEXT - 1);
     return sl_majority_check_consent_withdrawal_stored(sl, &record->prod, &written, err);
 }
 
@@ -213,7 +212,7 @@ static bool may_have_missed_entries(const struct sl_testimony_record *record)
 /* Withdraws consent when the testimony cannot be looked up, for every id with the given prefix
  * (ASK-6). That is never a success, because the id may be mistyped. */
 static sl_rc withdraw_by_id_prefix(struct sl *sl, struct sl_testimony_record *record,
-                                   const struct sl_record_sorting *job, const struct sl_err *cause,
+                                   const struct sl_review_job *job, const struct sl_err *cause,
                                    struct sl_err *err)
 {
     struct sl_view prefix;
@@ -278,7 +277,7 @@ static bool may_be_out_of_sight(const struct sl_testimony_record *record, sl_rc 
            (may_have_missed_entries(record) || record->entries.locked_count > 0);
 }
 
-static sl_rc load_testimony_to_review(struct sl *sl, const struct sl_record_sorting *job,
+static sl_rc load_testimony_to_review(struct sl *sl, const struct sl_review_job *job,
                                       struct sl_testimony_record *record,
                                       const struct sl_testimony_item **ret, size_t *count,
                                       struct sl_err *err)
@@ -297,11 +296,11 @@ static sl_rc load_testimony_to_review(struct sl *sl, const struct sl_record_sort
 
 static sl_rc write_checked_review(struct sl *sl, struct sl_testimony_record *record,
                                   const struct sl_review_target *target,
-                                  const struct sl_record_sorted *previous,
-                                  struct sl_record_sorted *review, struct sl_err *err)
+                                  const struct sl_review *previous, struct sl_review *review,
+                                  struct sl_err *err)
 {
     const struct sl_testimony_item *testimony = target->testimony;
-    char written[SL_RECORD_ID_TEXT];
+    char written[SL_TESTIMONY_HEX_TEXT];
 
     if (target->consent_chosen && review->may[0] != '\0')
         warn_if_own_key_unconfirmed(sl, record);
@@ -318,12 +317,12 @@ static sl_rc write_checked_review(struct sl *sl, struct sl_testimony_record *rec
 }
 
 /* Records a review of a testimony, which may give or withdraw consent. */
-sl_rc sl_consent_review(struct sl *sl, const struct sl_record_sorting *job, bool *ask_again,
-                        struct sl_err *err)
+sl_rc sl_review_testimony(struct sl *sl, const struct sl_review_job *job, bool *ask_again,
+                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(testimony_record) record = { 0 };
     SL_AUTO_CLEAR(testimony_view) view = { 0 };
-    const struct sl_record_sorted *previous = &view.line.as;
+    const struct sl_review *previous = &view.line.review;
     const struct sl_testimony_item *testimony = NULL;
     struct sl_err cause = { 0 };
     size_t count = 0;
@@ -340,10 +339,10 @@ sl_rc sl_consent_review(struct sl *sl, const struct sl_record_sorting *job, bool
         return rc;
 
     SL_TRY(sl_testimony_convert_to_api_struct(&record, testimony, &view, err));
-    struct sl_record_sorted review = *previous;
+    struct sl_review review = *previous;
     review.may = job->may != NULL ? job->may : review.may;
     *ask_again = sl_consent_must_ask_again(testimony);
-    SL_TRY(job->ask(job->who, &view.line, &review, err));
+    SL_TRY(job->ask(job->ctx, &view.line, &review, err));
     const struct sl_review_target target = { .testimony = testimony,
                                              .every_text = count > 1,
                                              .consent_chosen = review.may != previous->may };

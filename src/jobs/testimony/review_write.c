@@ -17,27 +17,27 @@
 
 /* One entry lists at most this many replaced reviews, plus the entry written just before it. */
 #define REPLACED_IDS_MAX 15u
-#define ID_LIST_BYTES    ((size_t)(REPLACED_IDS_MAX + 1) * SL_RECORD_ID_TEXT)
+#define ID_LIST_BYTES    ((size_t)(REPLACED_IDS_MAX + 1) * SL_TESTIMONY_HEX_TEXT)
 
 /* the fields that identify one review entry and link it to the reviews that it replaces */
 struct review_header {
-    char id[SL_RECORD_ID_TEXT], replaced_ids[ID_LIST_BYTES];
+    char id[SL_TESTIMONY_HEX_TEXT], replaced_ids[ID_LIST_BYTES];
     char answered_ids[ID_LIST_BYTES]; /* the doubtful ones among them, and an unconfirmed file */
     uint64_t sequence;
 };
 
-static void generate_hex_id(char ret[SL_RECORD_ID_TEXT])
+static void generate_hex_id(char ret[SL_TESTIMONY_HEX_TEXT])
 {
     struct sl_id id;
 
     sl_id_generate(&id);
     sl_hex_encode((struct sl_view){ id.bytes, sizeof id.bytes }, ret);
-    ret[SL_RECORD_ID_TEXT - 1] = '\0';
+    ret[SL_TESTIMONY_HEX_TEXT - 1] = '\0';
 }
 
 static sl_rc write_review_entry(struct sl *sl, struct sl_testimony_record *record,
                                 const struct sl_testimony_entry *submission,
-                                const char *fingerprint, const struct sl_record_sorted *review,
+                                const char *fingerprint, const struct sl_review *review,
                                 struct review_header *header, struct sl_err *err)
 {
     char sequence[24];
@@ -57,7 +57,7 @@ static sl_rc write_review_entry(struct sl *sl, struct sl_testimony_record *recor
         { "text", sl_view_of(fingerprint) },
         { "turn", sl_view_of(sequence) },
         { "until", sl_view_of(strcmp(review->until, review->date) == 0 ? "" : review->until) },
-        { "who", sl_view_of(review->who) },
+        { "who", sl_view_of(review->people) },
     };
     return sl_testimony_submit_entry(sl, &record->prod, record->journal, submission->locker, fields,
                                      sizeof fields / sizeof *fields, sl_view_of(review->summary),
@@ -111,8 +111,8 @@ static size_t find_review_to_replace(const struct sl_review_history *history,
 /* If there are more current reviews than one entry can list, several entries are written, each
  * replacing the one before. */
 sl_rc sl_review_write(struct sl *sl, struct sl_testimony_record *record,
-                      const struct sl_review_target *target, const struct sl_record_sorted *review,
-                      char id[SL_RECORD_ID_TEXT], struct sl_err *err)
+                      const struct sl_review_target *target, const struct sl_review *review,
+                      char id[SL_TESTIMONY_HEX_TEXT], struct sl_err *err)
 {
     SL_AUTO_CLEAR(review_history) history = { 0 };
     const struct sl_testimony_entry *submission = target->testimony->submission;
@@ -148,7 +148,7 @@ sl_rc sl_review_write(struct sl *sl, struct sl_testimony_record *record,
 
 struct consent_limit {
     /* All copies have one id, so that a review which replaces one of them replaces all. */
-    char id[SL_RECORD_ID_TEXT];
+    char id[SL_TESTIMONY_HEX_TEXT];
     struct sl_view prefix;
     const char *consent;
 };

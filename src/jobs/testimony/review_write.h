@@ -17,8 +17,8 @@ struct sl_review_target {
 /* Write a review that replaces the testimony's current reviews (TELL-8). *id receives the id of the
  * last entry written. SL_E_RETRY: it is written, but no keeper has it. */
 sl_rc sl_review_write(struct sl *sl, struct sl_testimony_record *record,
-                      const struct sl_review_target *target, const struct sl_record_sorted *review,
-                      char id[SL_RECORD_ID_TEXT], struct sl_err *err);
+                      const struct sl_review_target *target, const struct sl_review *review,
+                      char id[SL_TESTIMONY_HEX_TEXT], struct sl_err *err);
 
 /* Allow at most `consent` for every testimony whose id begins with `prefix` (ASK-6). The record's
  * journal may be NULL. It succeeds even if no keeper accepts the entries. */

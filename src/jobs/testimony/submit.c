@@ -113,7 +113,7 @@ static sl_rc write_attachment_entry(struct sl_testimony_draft *draft,
                                     struct sl_entry_writer *writer, const struct entry_keys *keys,
                                     const struct sl_testimony_attachment *file, struct sl_err *err)
 {
-    char id[SL_RECORD_ID_TEXT] = "", sha256[SL_HEX_LEN(SL_SHA256_BYTES) + 1] = "", bytes[24];
+    char id[SL_TESTIMONY_HEX_TEXT] = "", sha256[SL_HEX_LEN(SL_SHA256_BYTES) + 1] = "", bytes[24];
     char roll[SL_ALIAS_MAX + 1];
     struct sl_id random_id;
 
@@ -161,7 +161,7 @@ static void forward_unless_info(void *ctx, enum sl_level level, const char *text
 {
     const struct report_filter *filter = ctx;
 
-    if (level != SL_SAY_INFO)
+    if (level != SL_LEVEL_INFO)
         filter->target->report(filter->target->ctx, level, text, meaning);
 }
 
@@ -304,7 +304,7 @@ static sl_rc check_can_submit(const struct sl_testimony_draft *draft, const stru
 }
 
 sl_rc sl_testimony_draft_submit(struct sl_testimony_draft *draft, struct sl_production *prod,
-                                struct sl_journal *j, struct sl_record_added *ret,
+                                struct sl_journal *j, struct sl_testimony_added *ret,
                                 struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
@@ -325,7 +325,7 @@ sl_rc sl_testimony_draft_submit(struct sl_testimony_draft *draft, struct sl_prod
         return SL_OK;
     /* Print this now, because the upload may take hours and be cut off without any message. */
     if (draft->text.len > 0 && !ret->waits)
-        sl_log(draft->sl, SL_SAY_INFO,
+        sl_log(draft->sl, SL_LEVEL_INFO,
                _("the text is safe; if the upload of the testimony's files fails, add them again "
                  "with: --about %s"),
                draft->id);

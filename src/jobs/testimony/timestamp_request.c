@@ -28,7 +28,7 @@ struct timestamp_run {
     /* number of texts on the page that already have an unverified timestamp */
     unsigned unverified_count;
     int64_t earliest_unverified;
-    struct sl_record_dated *result;
+    struct sl_timestamped *result;
 };
 
 static void timestamp_run_free(struct timestamp_run **ptr)
@@ -361,12 +361,12 @@ static sl_rc publish_verified_timestamps(struct timestamp_run *run, struct sl_er
 }
 
 /* Requests timestamps for the testimonies that have no verified one. */
-sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_record_dated *ret,
-                     struct sl_err *err)
+sl_rc sl_timestamp_testimony(struct sl *sl, const struct sl_key_location *at,
+                             struct sl_timestamped *ret, struct sl_err *err)
 {
     AUTO_TIMESTAMP_RUN *run = calloc(1, sizeof *run);
 
-    *ret = (struct sl_record_dated){ 0 };
+    *ret = (struct sl_timestamped){ 0 };
     SL_TRY(sl_check_alloc(run, err));
     run->sl = sl;
     run->result = ret;

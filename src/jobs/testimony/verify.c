@@ -22,7 +22,7 @@
 
 struct statement {
     /* "" until one of its texts or files is found on a timestamped page */
-    char id[SL_RECORD_ID_TEXT];
+    char id[SL_TESTIMONY_HEX_TEXT];
     bool has_text;
     uint8_t text_hash[SL_SHA256_BYTES];
 };
@@ -201,8 +201,8 @@ static sl_rc verify_export_item(struct sl_verify_state *v, struct statements *al
     if (fault != NULL)
         return sl_verify_report_wrong(v, item.path, fault, err);
 
-    const struct sl_record_finding finding = { .path = item.path,
-                                               .result = SL_RECORD_UNALTERED,
+    const struct sl_export_finding finding = { .path = item.path,
+                                               .result = SL_EXPORT_UNALTERED,
                                                .reason = "",
                                                .statement = item.proof.statement,
                                                .summary = item.proof.is_summary,
@@ -312,8 +312,8 @@ static sl_rc read_root_certificates(struct sl_verify_state *v, const char *path,
     return SL_OK;
 }
 
-sl_rc sl_record_verify(struct sl *sl, const struct sl_record_verify *job,
-                       sl_record_each_finding *callback, void *ctx, struct sl_record_verified *ret,
+sl_rc sl_export_verify(struct sl *sl, const struct sl_export_verify *job,
+                       sl_export_each_finding *callback, void *ctx, struct sl_export_verified *ret,
                        struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
@@ -324,7 +324,7 @@ sl_rc sl_record_verify(struct sl *sl, const struct sl_record_verify *job,
                             .ctx = ctx,
                             .result = ret };
 
-    *ret = (struct sl_record_verified){ 0 };
+    *ret = (struct sl_export_verified){ 0 };
     v.export_dir.fd = os->open(os->self, SL_OS_CWD, job->folder, O_RDONLY | O_DIRECTORY, 0, 0);
     if (v.export_dir.fd < 0)
         return sl_fail(err, SL_E_USAGE,

@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include <safelight/record.h>
+#include <safelight.h>
 
 #include "base/os.h"
 #include "crypto/timestamp.h"
@@ -45,7 +45,7 @@ bool sl_verify_hash_list_contains(struct sl_view page, const uint8_t salted_hash
 struct sl_verify_proof {
     struct sl_testimony content;
     bool is_file, is_summary;
-    char statement[SL_RECORD_ID_TEXT];
+    char statement[SL_TESTIMONY_HEX_TEXT];
     uint8_t hash[SL_SHA256_BYTES]; /* the salted hash of the body (DATED-3) */
     /* the line that is timestamped: `hash`, or the entry's line (DATED-2) */
     uint8_t line[SL_SHA256_BYTES];
@@ -62,7 +62,7 @@ struct sl_verify_page {
     struct sl_buf lines; /* empty if page.txt is missing or malformed */
     bool used;
     size_t count; /* number of different timestamp authorities */
-    struct sl_record_timestamp timestamps[SL_TIMESTAMP_PROOFS_MAX];
+    struct sl_export_timestamp timestamps[SL_TIMESTAMP_PROOFS_MAX];
 };
 
 struct sl_verify_state {
@@ -70,9 +70,9 @@ struct sl_verify_state {
     struct sl_fd export_dir;
     struct sl_buf roots;
     struct stat roots_file; /* st_mode 0: there is none */
-    sl_record_each_finding *callback;
+    sl_export_each_finding *callback;
     void *ctx;
-    struct sl_record_verified *result;
+    struct sl_export_verified *result;
     struct sl_verify_name *names; /* sorted: each page or statement, then what it holds */
     size_t name_count, name_capacity;
     struct sl_verify_page *pages;

@@ -20,7 +20,7 @@
 /* ---- Reporting findings ---- */
 
 static sl_rc report_finding(struct sl_verify_state *v, const char *path,
-                            enum sl_record_result result, const char *reason, struct sl_err *err)
+                            enum sl_export_result result, const char *reason, struct sl_err *err)
 {
     char safe_path[PATH_TEXT];
 
@@ -30,7 +30,7 @@ static sl_rc report_finding(struct sl_verify_state *v, const char *path,
     for (char *at = safe_path; *at != '\0'; at++)
         if (strchr(SAFE_NAME_CHARS, *at) == NULL)
             *at = '?';
-    const struct sl_record_finding finding = {
+    const struct sl_export_finding finding = {
         .path = safe_path, .result = result, .reason = reason, .statement = ""
     };
     return v->callback(v->ctx, &finding, err);
@@ -40,14 +40,14 @@ sl_rc sl_verify_report_wrong(struct sl_verify_state *v, const char *path, const 
                              struct sl_err *err)
 {
     v->result->wrong++;
-    return report_finding(v, path, SL_RECORD_WRONG, reason, err);
+    return report_finding(v, path, SL_EXPORT_WRONG, reason, err);
 }
 
 sl_rc sl_verify_report_unverified(struct sl_verify_state *v, const char *path, const char *reason,
                                   struct sl_err *err)
 {
-    v->result->unproved++;
-    return report_finding(v, path, SL_RECORD_UNPROVED, reason, err);
+    v->result->unverified++;
+    return report_finding(v, path, SL_EXPORT_UNVERIFIED, reason, err);
 }
 
 sl_rc sl_verify_check_numbering(struct sl_verify_state *v, unsigned *last, unsigned number,

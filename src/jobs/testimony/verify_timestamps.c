@@ -59,7 +59,7 @@ static sl_rc verify_timestamp_reply(struct sl_verify_state *v, struct sl_verify_
     if (counted)
         return sl_verify_report_unverified(v, path, _("its authority has been counted already"),
                                            err);
-    struct sl_record_timestamp *timestamp = &page->timestamps[page->count++];
+    struct sl_export_timestamp *timestamp = &page->timestamps[page->count++];
     timestamp->time = stamp.time;
     (void)snprintf(timestamp->signer, sizeof timestamp->signer, "%s", signer.subject);
     return SL_OK;

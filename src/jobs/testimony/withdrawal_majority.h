@@ -22,7 +22,7 @@ sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record
 
 /* the ids of a withdrawal's entries: one for each locker, and the person's own */
 struct sl_majority_withdrawal {
-    char ids[SL_LOCKERS_MAX + 1][SL_RECORD_ID_TEXT];
+    char ids[SL_LOCKERS_MAX + 1][SL_TESTIMONY_HEX_TEXT];
     size_t count;
 };
 

@@ -4,7 +4,7 @@
  * with a locker's public key in it. Anyone who has the page can write to that locker, but cannot
  * read anything.
  */
-#include <safelight/page.h>
+#include <safelight.h>
 
 #include <stdio.h>
 
@@ -22,7 +22,7 @@
 /* Testimony must not be encrypted to a locker that too few trustees can unlock. If that may be so,
  * `ret` receives a warning. */
 static void describe_missing_acceptances(const struct sl_production_state *state, int locker,
-                                         struct sl_tell_page_made *ret)
+                                         struct sl_testimony_page_made *ret)
 {
     const struct sl_vault *v = state->prod->vault;
     struct sl_err doubt = { 0 };
@@ -33,7 +33,7 @@ static void describe_missing_acceptances(const struct sl_production_state *state
 }
 
 static sl_rc write_witness_page(struct sl *sl, const struct sl_age_recipient *to, const char *out,
-                                struct sl_tell_page_made *ret, struct sl_err *err)
+                                struct sl_testimony_page_made *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(PAGE_BYTES_MAX);
     char recipient[SL_AGE_RECIPIENT_TEXT];
@@ -41,21 +41,21 @@ static sl_rc write_witness_page(struct sl *sl, const struct sl_age_recipient *to
     sl_age_recipient_to_text(to, recipient);
     SL_TRY(sl_browser_page_write_testimony_form(sl_view_of(recipient), &page, err));
     SL_TRY(sl_file_write_new(sl, out, sl_buf_view(&page), err));
-    sl_signers_fingerprint(sl_buf_view(&page), ret->digits);
+    sl_signers_fingerprint(sl_buf_view(&page), ret->fingerprint);
     sl_letter_sha256_hex(sl_buf_view(&page), ret->sha256);
     return SL_OK;
 }
 
 /* Writes tell.html, the page for submitting testimony to one locker. */
-sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
-                        struct sl_tell_page_made *ret, struct sl_err *err)
+sl_rc sl_make_testimony_page(struct sl *sl, const struct sl_testimony_page *job,
+                             struct sl_testimony_page_made *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(production_state) state = { 0 };
     const char *name = job->locker;
     int locker = -1;
 
-    *ret = (struct sl_tell_page_made){ 0 };
+    *ret = (struct sl_testimony_page_made){ 0 };
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("specify where to write the page: --out FILE"));
     SL_TRY(sl_file_must_be_new(sl, job->out, err));

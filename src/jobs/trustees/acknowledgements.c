@@ -34,7 +34,7 @@ static sl_rc write_journal_entry(struct ack_import *import, uint32_t kind,
 }
 
 static void set_result_trustee(const struct ack_import *import, unsigned number, bool known,
-                               struct sl_ack_taken *ret)
+                               struct sl_ack_imported *ret)
 {
     (void)snprintf(ret->alias, sizeof ret->alias, "%s",
                    import->prod.vault->trustees[number - 1].alias);
@@ -42,7 +42,7 @@ static void set_result_trustee(const struct ack_import *import, unsigned number,
 }
 
 static sl_rc import_signing_key(struct ack_import *import, struct sl_view body,
-                                struct sl_ack_taken *ret, struct sl_err *err)
+                                struct sl_ack_imported *ret, struct sl_err *err)
 {
     unsigned number = 0;
     bool known = false;
@@ -51,13 +51,13 @@ static sl_rc import_signing_key(struct ack_import *import, struct sl_view body,
                                           &known, err));
     known = known || (import->announced >> number & 1) != 0;
     set_result_trustee(import, number, known, ret);
-    ret->voice = true;
+    ret->signing_key = true;
     import->announced |= 1u << number;
     return known ? SL_OK : write_journal_entry(import, SL_ENTRY_SIGNING_KEY, body, err);
 }
 
 static sl_rc import_acceptance(struct ack_import *import, struct sl_view answer,
-                               struct sl_ack_taken *ret, struct sl_err *err)
+                               struct sl_ack_imported *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
     struct sl_acceptance_body fields = { answer };
@@ -75,7 +75,7 @@ static sl_rc import_acceptance(struct ack_import *import, struct sl_view answer,
 }
 
 static sl_rc import_encrypted_ack(struct ack_import *import, struct sl_view encrypted,
-                                  struct sl_ack_taken *ret, struct sl_err *err)
+                                  struct sl_ack_imported *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANSWER_BYTES);
     /* An older acknowledgement may be encrypted only to the first administrator's own key. */
@@ -92,12 +92,12 @@ static sl_rc import_encrypted_ack(struct ack_import *import, struct sl_view encr
     return rc == SL_E_MISSING ? import_acceptance(import, sl_buf_view(&body), ret, err) : rc;
 }
 
-static sl_rc import_ack_file(struct ack_import *import, const char *path, struct sl_ack_taken *ret,
-                             struct sl_err *err)
+static sl_rc import_ack_file(struct ack_import *import, const char *path,
+                             struct sl_ack_imported *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(incoming) file_text = { 0 };
 
-    *ret = (struct sl_ack_taken){ .known = true };
+    *ret = (struct sl_ack_imported){ .known = true };
     SL_TRY(sl_incoming_read(import->sl, path, SL_INCOMING_ANSWER, 0, &file_text, err));
     for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
         SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(SL_ARMOR_TEXT_MAX);
@@ -110,7 +110,7 @@ static sl_rc import_ack_file(struct ack_import *import, const char *path, struct
         if (rc != SL_OK)
             return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
     }
-    if (ret->accepted || ret->voice)
+    if (ret->accepted || ret->signing_key)
         return SL_OK;
     sl_rc rc =
         sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other"),
@@ -119,8 +119,8 @@ static sl_rc import_ack_file(struct ack_import *import, const char *path, struct
     return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
 }
 
-static sl_rc import_ack_files(struct ack_import *import, const struct sl_home_at *at,
-                              const char *const *files, size_t count, struct sl_ack_taken *ret,
+static sl_rc import_ack_files(struct ack_import *import, const struct sl_key_location *at,
+                              const char *const *files, size_t count, struct sl_ack_imported *ret,
                               struct sl_err *err)
 {
     SL_TRY(sl_production_open_requiring_role(import->sl, at, SL_ROLE_ADMIN, &import->prod, err));
@@ -137,8 +137,9 @@ static sl_rc import_ack_files(struct ack_import *import, const struct sl_home_at
 }
 
 /* Implements `acks`: imports the trustees' acknowledgements from files. */
-sl_rc sl_acks_take(struct sl *sl, const struct sl_home_at *at, const char *const *files,
-                   size_t count, struct sl_ack_taken *ret, struct sl_err *err)
+sl_rc sl_import_acknowledgements(struct sl *sl, const struct sl_key_location *at,
+                                 const char *const *files, size_t count,
+                                 struct sl_ack_imported *ret, struct sl_err *err)
 {
     struct ack_import import = { .sl = sl };
 

@@ -32,7 +32,7 @@ static sl_rc require_enough_keepers(struct sl *sl, const struct sl_production *p
 }
 
 /* Writes this person's check-in to the journal. */
-sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *err)
+sl_rc sl_check_in(struct sl *sl, const struct sl_key_location *at, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_AUTO_CLEAR(production) prod = { 0 };

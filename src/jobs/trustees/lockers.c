@@ -30,11 +30,11 @@ static enum sl_locker_state get_locker_state(const struct sl_vault *v, const str
                                              int locker)
 {
     if (v->locker_identities[locker] == NULL)
-        return SL_LOCKER_SHUT;
+        return SL_LOCKER_LOCKED;
     if (is_locker_granted_to_me(v, j, locker) &&
         !(v->later[locker].is_later && sl_vault_is_admin_without_trustees(v)))
         return SL_LOCKER_GRANTED;
-    return v->quorum_bytes > 0 ? SL_LOCKER_OPENED : SL_LOCKER_HELD;
+    return v->quorum_bytes > 0 ? SL_LOCKER_UNLOCKED : SL_LOCKER_HELD;
 }
 
 static sl_rc list_vault_locker(const struct sl_vault *v, struct sl_journal *j, int locker,
@@ -86,7 +86,7 @@ static sl_rc list_journal_locker(const struct sl_journal *j,
     const struct sl_locker_line line = {
         .alias = l->local_name,
         .recipient = recipient,
-        .state = SL_LOCKER_SHUT,
+        .state = SL_LOCKER_LOCKED,
         .quorum = j->vault->quorum_bytes > 0,
         .later = true,
         .untrusted = !l->trusted,
@@ -97,8 +97,8 @@ static sl_rc list_journal_locker(const struct sl_journal *j,
     return each(ctx, &line, err);
 }
 
-sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each *each, void *ctx,
-                     struct sl_err *err)
+sl_rc sl_locker_list(struct sl *sl, const struct sl_key_location *at, sl_locker_each *each,
+                     void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -141,7 +141,7 @@ static sl_rc find_ways_to_unlock_again(struct sl *sl, struct sl_production *prod
 }
 
 /* Locks a locker again: deletes its key, and the keys of its requests, from this key folder. */
-sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *locker,
+sl_rc sl_close_locker(struct sl *sl, const struct sl_key_location *at, const char *locker,
                       struct sl_closed_locker *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -162,7 +162,7 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
                           _("locker '%s' cannot be locked: the production has no trustees, so this "
                             "key folder holds its key"),
                           locker);
-    ret->was_open = prod.vault->locker_identities[index] != NULL;
+    ret->was_unlocked = prod.vault->locker_identities[index] != NULL;
     sl_rc rc = sl_locker_keys_replace_with_lock_mark(prod.home, prod.vault, index, err);
     sl_rc delete_rc = sl_unlock_delete_requests_answers_keys(&prod, index, &ret->requests,
                                                              rc == SL_OK ? err : NULL);

@@ -163,7 +163,7 @@ static uint32_t awaited_trustees_mask(const struct sl_quorum_chain *chain,
 }
 
 static void format_awaited_names(const struct sl_motion_handover *handover, uint32_t awaited,
-                                 struct sl_order_shown *ret)
+                                 struct sl_motion_shown *ret)
 {
     size_t used = 0;
 
@@ -177,20 +177,20 @@ static void format_awaited_names(const struct sl_motion_handover *handover, uint
 }
 
 static sl_rc describe_new_trustee(const struct sl_motion_trustee *t, bool accepted,
-                                  struct sl_order_newcomer *ret, struct sl_err *err)
+                                  struct sl_motion_newcomer *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CONTACT_BYTES_MAX);
 
-    *ret = (struct sl_order_newcomer){ .accepted = accepted };
+    *ret = (struct sl_motion_newcomer){ .accepted = accepted };
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", t->alias);
     SL_TRY(sl_contact_file_write(&t->contact, &bytes, err));
-    sl_verification_code_compute("card", sl_buf_view(&bytes), ret->words);
+    sl_verification_code_compute("card", sl_buf_view(&bytes), ret->code);
     return SL_OK;
 }
 
 sl_rc sl_motion_handover_describe(const struct sl_vault *v, struct sl_journal *j,
                                   const struct sl_journal_motion *motion,
-                                  struct sl_order_shown *ret, struct sl_err *err)
+                                  struct sl_motion_shown *ret, struct sl_err *err)
 {
     static const char *const step_names[] = { "yes", "deal", "accept", "hand-over", "done" };
     const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
@@ -381,7 +381,7 @@ static sl_rc publish_handover_vote(struct sl *sl, struct sl_production *prod, st
 /* ---- `approve` for a motion that has passed ---- */
 
 static sl_rc fail_nothing_to_do(const struct sl_motion_handover *handover,
-                                const struct sl_order_shown *line, struct sl_err *err)
+                                const struct sl_motion_shown *line, struct sl_err *err)
 {
     if (handover->dealing_error.rc != SL_OK)
         return sl_fail_as(err, SL_E_REFUSED, SL_CAUSE(&handover->dealing_error),
@@ -400,7 +400,7 @@ static sl_rc fail_nothing_to_do(const struct sl_motion_handover *handover,
 sl_rc sl_motion_handover_do_next_step(struct sl *sl, struct sl_production *prod,
                                       struct sl_journal *j, const struct sl_journal_motion *motion,
                                       const struct sl_answer_job *job,
-                                      const struct sl_order_shown *line, struct sl_answered *ret,
+                                      const struct sl_motion_shown *line, struct sl_answered *ret,
                                       struct sl_err *err)
 {
     SL_AUTO_CLEAR(motion_handover) handover = { 0 };
@@ -420,8 +420,8 @@ sl_rc sl_motion_handover_do_next_step(struct sl *sl, struct sl_production *prod,
         return fail_nothing_to_do(&handover, line, err);
     if (handover.next_step == SL_HANDOVER_STEP_HAND_OVER)
         SL_TRY(check_can_hand_over(sl, prod->vault, j, &handover, err));
-    if (job->confirm_order != NULL)
-        SL_TRY(job->confirm_order(job->who, line, err));
+    if (job->confirm_motion != NULL)
+        SL_TRY(job->confirm_motion(job->ctx, line, err));
     ret->did = handover.next_step == SL_HANDOVER_STEP_RESHARE ? "dealt" : "handed-over";
     sl_rc rc = handover.next_step == SL_HANDOVER_STEP_RESHARE
                    ? reshare_own_share(sl, prod, j, &handover, err)

@@ -37,14 +37,14 @@ void sl_motion_handover_clear(struct sl_motion_handover *handover);
 /* Fills in the display fields of a motion for new trustees. */
 sl_rc sl_motion_handover_describe(const struct sl_vault *v, struct sl_journal *j,
                                   const struct sl_journal_motion *motion,
-                                  struct sl_order_shown *ret, struct sl_err *err);
+                                  struct sl_motion_shown *ret, struct sl_err *err);
 
 /* Performs an old trustee's next step after the motion has passed: re-sharing or handing over.
  * Returns SL_E_RETRY if there is nothing to do yet, or if the entry reached no keeper. */
 sl_rc sl_motion_handover_do_next_step(struct sl *sl, struct sl_production *prod,
                                       struct sl_journal *j, const struct sl_journal_motion *motion,
                                       const struct sl_answer_job *job,
-                                      const struct sl_order_shown *line, struct sl_answered *ret,
+                                      const struct sl_motion_shown *line, struct sl_answered *ret,
                                       struct sl_err *err);
 /* Returns true if this home's trustee has handed over to other trustees, who decide all later
  * motions. */

@@ -103,12 +103,12 @@ sl_rc sl_motion_accept_new_share(struct sl *sl, struct sl_production *prod, stru
 {
     SL_AUTO_FREE(journal_motion) *motion = NULL;
     SL_AUTO_CLEAR(share) share = { 0 };
-    struct sl_order_shown line = { 0 };
+    struct sl_motion_shown line = { 0 };
     SL_AUTO_CLEAR(motion_handover) handover = { 0 };
     struct sl_quorum new_quorum;
 
     SL_TRY(find_appointing_motion(j, prod->vault, &motion, err));
-    ret->ordered = true;
+    ret->by_motion = true;
     /* This warning must appear before the user is asked whether to store a recovery record. */
     sl_recovery_phrase_warn_trustee(sl);
     SL_TRY(sl_motion_handover_load(j, motion, prod->vault->person, &handover, err));

@@ -83,14 +83,14 @@ static void read_own_revocation(struct sl *sl, struct takeover *takeover)
 
 /* Implements `motion settle`. The keys are closed only if no work can still appear that their
  * owners did (ARREST-5). */
-sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
-                      struct sl_order_settled *ret, struct sl_err *err)
+sl_rc sl_settle_former_admins(struct sl *sl, const struct sl_settle_former_admins *job,
+                              struct sl_settled *ret, struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     AUTO_TAKEOVER takeover = { .revoke.dry_run = job->dry_run };
     struct sl_revoke_result done;
 
-    *ret = (struct sl_order_settled){ 0 };
+    *ret = (struct sl_settled){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &takeover.prod, err));
     takeover.prod.asks_questions = true;
     SL_TRY(sl_production_sync_journal(sl, &takeover.prod, true, &takeover.journal, err));
@@ -107,7 +107,7 @@ sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
     if (rc != SL_OK || job->dry_run)
         return rc;
     ret->undone = (unsigned)done.rejected;
-    ret->makers = (unsigned)takeover.revoke.keys.count;
+    ret->admins = (unsigned)takeover.revoke.keys.count;
     ret->closed = done.closed;
     read_own_revocation(sl, &takeover);
     return SL_OK;

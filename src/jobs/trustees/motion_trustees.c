@@ -14,7 +14,7 @@
 #include "trustees/motion_handover.h"
 
 struct trustee_proposal {
-    const struct sl_order_trustees *job;
+    const struct sl_propose_trustees *job;
     struct sl_production prod;
     struct sl_journal *journal;
     struct sl_motion_text motion;
@@ -92,24 +92,24 @@ static sl_rc parse_dealers_option(const char *option, const struct sl_journal_qu
 
 /* ---- building and proposing the motion ---- */
 
-static sl_rc read_new_trustee_contacts(struct sl *sl, const struct sl_order_trustees *job,
+static sl_rc read_new_trustee_contacts(struct sl *sl, const struct sl_propose_trustees *job,
                                        struct sl_motion_text *motion, struct sl_err *err)
 {
-    if (job->card_count == 0 || job->card_count > SL_TRUSTEES_MAX)
+    if (job->contact_count == 0 || job->contact_count > SL_TRUSTEES_MAX)
         return sl_fail(err, SL_E_USAGE, _("name the contact files of 1 to %u new trustees"),
                        SL_TRUSTEES_MAX);
-    if (job->quorum < 2 || job->quorum > job->card_count)
+    if (job->quorum < 2 || job->quorum > job->contact_count)
         return sl_fail_as(
             err, SL_E_USAGE, SL_TAG("bad-quorum"),
             _("specify how many of these %zu trustees (at least 2) are needed to unlock "
               "a locker: --quorum T"),
-            job->card_count);
+            job->contact_count);
     motion->replaces_trustees = true;
     motion->need = (uint8_t)job->quorum;
-    motion->count = (uint8_t)job->card_count;
-    for (size_t i = 0; i < job->card_count; i++) {
+    motion->count = (uint8_t)job->contact_count;
+    for (size_t i = 0; i < job->contact_count; i++) {
         struct sl_contact_file contact;
-        SL_TRY(sl_file_read_contact(sl, job->cards[i], &contact, err));
+        SL_TRY(sl_file_read_contact(sl, job->contacts[i], &contact, err));
         (void)snprintf(motion->trustees[i].alias, sizeof motion->trustees[i].alias, "%s",
                        contact.alias);
         motion->trustees[i].contact = contact.contact;
@@ -172,7 +172,7 @@ static sl_rc keep_motion_if_same_trustees(void *ctx, const struct sl_journal_mot
     return SL_OK;
 }
 
-static sl_rc fail_unless_motion_carried_out(const struct sl_order_shown *line, struct sl_err *err)
+static sl_rc fail_unless_motion_carried_out(const struct sl_motion_shown *line, struct sl_err *err)
 {
     if (strcmp(line->next, "done") == 0)
         return SL_OK;
@@ -188,7 +188,7 @@ static sl_rc fail_unless_motion_carried_out(const struct sl_order_shown *line, s
 }
 
 static sl_rc propose_new_trustees(struct sl *sl, struct trustee_proposal *proposal,
-                                  struct sl_order_shown *ret, struct sl_err *err)
+                                  struct sl_motion_shown *ret, struct sl_err *err)
 {
     SL_TRY(sl_production_open_requiring_role(sl, &proposal->job->at, 0, &proposal->prod, err));
     SL_TRY(sl_production_sync_journal_or_mail(sl, &proposal->prod, &proposal->journal, err));
@@ -219,13 +219,13 @@ static sl_rc propose_new_trustees(struct sl *sl, struct trustee_proposal *propos
 }
 
 /* Proposes a motion to replace the trustees, or reports the progress of the existing one. */
-sl_rc sl_order_trustees(struct sl *sl, const struct sl_order_trustees *job,
-                        struct sl_order_shown *ret, struct sl_err *err)
+sl_rc sl_propose_trustees(struct sl *sl, const struct sl_propose_trustees *job,
+                          struct sl_motion_shown *ret, struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     struct trustee_proposal proposal = { .job = job };
 
-    *ret = (struct sl_order_shown){ 0 };
+    *ret = (struct sl_motion_shown){ 0 };
     sl_rc rc = read_new_trustee_contacts(sl, job, &proposal.motion, err);
     if (rc == SL_OK)
         rc = propose_new_trustees(sl, &proposal, ret, err);

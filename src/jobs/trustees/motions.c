@@ -49,16 +49,16 @@ static unsigned count_motion_votes(const struct sl_quorum_chain *chain,
     return max_votes;
 }
 
-static void describe_new_admin(const struct sl_motion_admin *admin, struct sl_order_shown *ret)
+static void describe_new_admin(const struct sl_motion_admin *admin, struct sl_motion_shown *ret)
 {
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", admin->alias);
     sl_hex_encode((struct sl_view){ admin->key, sizeof admin->key }, ret->key);
     sl_verification_code_compute("key", (struct sl_view){ admin->key, sizeof admin->key },
-                                 ret->words);
+                                 ret->code);
 }
 
 sl_rc sl_motion_describe(const struct sl_production *prod, struct sl_journal *j,
-                         const struct sl_journal_motion *motion, struct sl_order_shown *ret,
+                         const struct sl_journal_motion *motion, struct sl_motion_shown *ret,
                          struct sl_err *err)
 {
     const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
@@ -66,13 +66,14 @@ sl_rc sl_motion_describe(const struct sl_production *prod, struct sl_journal *j,
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     struct sl_err cause = { 0 };
 
-    *ret = (struct sl_order_shown){ .what = motion->parsed.replaces_trustees ? "trustees" : "maker",
-                                    .claimed = motion->claimed_time,
-                                    .holds = motion->passed,
-                                    .revoked = motion->proposer_revoked,
-                                    .yes = count_motion_votes(chain, motion, &quorum) };
+    *ret =
+        (struct sl_motion_shown){ .what = motion->parsed.replaces_trustees ? "trustees" : "maker",
+                                  .claimed = motion->claimed_time,
+                                  .holds = motion->passed,
+                                  .revoked = motion->proposer_revoked,
+                                  .yes = count_motion_votes(chain, motion, &quorum) };
     sl_hex_encode((struct sl_view){ motion->parsed.hash, sizeof motion->parsed.hash }, ret->id);
-    (void)sl_journal_role_of(j, motion->proposer, ret->who);
+    (void)sl_journal_role_of(j, motion->proposer, ret->proposer);
     if (!motion->parsed.replaces_trustees)
         describe_new_admin(&motion->parsed.new_admin, ret);
     if (quorum == NULL)
@@ -81,7 +82,7 @@ sl_rc sl_motion_describe(const struct sl_production *prod, struct sl_journal *j,
     ret->need = sl_signers_threshold(quorum->block.need, quorum->block.count);
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
     unsigned number = sl_quorum_trustee_number(&quorum->block, own_key);
-    ret->said_yes = number > 0 && (motion->votes[quorum - chain->quorums] >> number & 1) != 0;
+    ret->approved = number > 0 && (motion->votes[quorum - chain->quorums] >> number & 1) != 0;
     if (!motion->passed && sl_motion_check_approvable(j, &motion->parsed,
                                                       motion->has_trustee_support, &cause) != SL_OK)
         SL_SET_MESSAGE(ret->why_not, SL_CAUSE(&cause), "%s", cause.text);
@@ -93,7 +94,7 @@ sl_rc sl_motion_describe(const struct sl_production *prod, struct sl_journal *j,
 struct lister {
     const struct sl_production *prod;
     struct sl_journal *journal;
-    sl_order_each *each;
+    sl_motion_each *each;
     void *ctx;
 };
 
@@ -101,22 +102,22 @@ static sl_rc describe_motion_to_callback(void *ctx, const struct sl_journal_moti
                                          struct sl_err *err)
 {
     const struct lister *lister = ctx;
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
 
     SL_TRY(sl_motion_describe(lister->prod, lister->journal, motion, &line, err));
     return lister->each(lister->ctx, &line, err);
 }
 
 sl_rc sl_motion_describe_each(const struct sl_production *prod, struct sl_journal *j,
-                              sl_order_each *each, void *ctx, struct sl_err *err)
+                              sl_motion_each *each, void *ctx, struct sl_err *err)
 {
     return sl_motions_each_newest_first(j, describe_motion_to_callback,
                                         &(struct lister){ prod, j, each, ctx }, err);
 }
 
 /* Calls `each` for every listed motion of the production. */
-sl_rc sl_order_list(struct sl *sl, const struct sl_home_at *at, sl_order_each *each, void *ctx,
-                    struct sl_err *err)
+sl_rc sl_list_motions(struct sl *sl, const struct sl_key_location *at, sl_motion_each *each,
+                      void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -144,14 +145,14 @@ static sl_rc write_motion_file(struct sl *sl, const struct sl_journal_motion *mo
 
 /* Describes the motion whose id begins with `id`, and writes its text to `out` unless that is
  * NULL. */
-sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id, const char *out,
-                     struct sl_order_shown *ret, struct sl_err *err)
+sl_rc sl_export_motion(struct sl *sl, const struct sl_key_location *at, const char *id,
+                       const char *out, struct sl_motion_shown *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_FREE(journal_motion) *motion = NULL;
 
-    *ret = (struct sl_order_shown){ 0 };
+    *ret = (struct sl_motion_shown){ 0 };
     if (out != NULL)
         SL_TRY(sl_file_must_be_new(sl, out, err));
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
@@ -195,7 +196,7 @@ static sl_rc publish_motion(struct sl *sl, struct sl_production *prod, struct sl
 /* Describes a motion that is not in the journal yet, as if it had been proposed. */
 static sl_rc describe_unpublished_motion(const struct sl_production *prod, struct sl_journal *j,
                                          const struct sl_motion_text *proposal,
-                                         struct sl_order_shown *ret, struct sl_err *err)
+                                         struct sl_motion_shown *ret, struct sl_err *err)
 {
     /* A motion has about 10 KiB, so it is kept off the stack. */
     struct sl_journal_motion *motion = calloc(1, sizeof *motion);
@@ -219,7 +220,7 @@ bool sl_motion_should_propose_again(const struct sl_vault *v, const struct sl_jo
 }
 
 sl_rc sl_motion_propose(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                        struct sl_motion_text *proposal, bool dry_run, struct sl_order_shown *ret,
+                        struct sl_motion_text *proposal, bool dry_run, struct sl_motion_shown *ret,
                         struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MOTION_TEXT_MAX);
@@ -270,8 +271,8 @@ static sl_rc find_admin_appointment(const struct sl_journal *j,
 }
 
 /* Implements `motion maker`: proposes a new administrator. */
-sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_order_shown *ret,
-                     struct sl_err *err)
+sl_rc sl_propose_admin(struct sl *sl, const struct sl_propose_admin *job,
+                       struct sl_motion_shown *ret, struct sl_err *err)
 {
     SL_DRY_RUN_IF(sl, job->dry_run);
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -280,8 +281,8 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
     struct sl_contact_file contact;
     struct sl_motion_text proposal = { 0 };
 
-    *ret = (struct sl_order_shown){ 0 };
-    SL_TRY(sl_file_read_contact(sl, job->card, &contact, err));
+    *ret = (struct sl_motion_shown){ 0 };
+    SL_TRY(sl_file_read_contact(sl, job->contact, &contact, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
     SL_TRY(sl_production_sync_journal_or_mail(sl, &prod, &j, err));
 
@@ -348,10 +349,10 @@ sl_rc sl_motion_answer(struct sl *sl, struct sl_production *prod, struct sl_jour
                        const struct sl_journal_motion *motion, const struct sl_answer_job *job,
                        struct sl_answered *ret, struct sl_err *err)
 {
-    struct sl_order_shown line;
+    struct sl_motion_shown line;
 
     SL_TRY(sl_motion_describe(prod, j, motion, &line, err));
-    ret->order = true;
+    ret->motion = true;
     ret->did = "yes";
     (void)snprintf(ret->line.id, sizeof ret->line.id, "%s", line.id);
     if (job->out != NULL || job->in != NULL)
@@ -360,18 +361,18 @@ sl_rc sl_motion_answer(struct sl *sl, struct sl_production *prod, struct sl_jour
                          "  run the command again without --in and --out"));
     if (!job->yes)
         return sl_fail_as(
-            err, SL_E_USAGE, SL_TAG(line.said_yes ? "already-approved" : NULL),
-            line.said_yes
+            err, SL_E_USAGE, SL_TAG(line.approved ? "already-approved" : NULL),
+            line.approved
                 ? _("you have already given your approval, and an approval cannot be revoked")
                 : _("to oppose a motion, do nothing: only votes in favour are counted"));
     if (line.holds && motion->parsed.replaces_trustees)
         return sl_motion_handover_do_next_step(sl, prod, j, motion, job, &line, ret, err);
     if (!line.holds)
         SL_TRY(sl_motion_check_approvable(j, &motion->parsed, motion->has_trustee_support, err));
-    if (!line.said_yes)
+    if (!line.approved)
         SL_TRY(check_can_vote(sl, prod->vault, j, motion, err));
-    if (!line.said_yes && job->confirm_order != NULL)
-        SL_TRY(job->confirm_order(job->who, &line, err));
-    ret->line.said_yes = ret->line.answered = true;
-    return line.said_yes ? SL_OK : publish_vote(sl, prod, j, &motion->parsed, err);
+    if (!line.approved && job->confirm_motion != NULL)
+        SL_TRY(job->confirm_motion(job->ctx, &line, err));
+    ret->line.approved = ret->line.answered = true;
+    return line.approved ? SL_OK : publish_vote(sl, prod, j, &motion->parsed, err);
 }

@@ -33,10 +33,10 @@ static void describe_statement_author(const struct sl_subject_sources *sources,
         return;
     }
     sl_verification_code_compute("key", (struct sl_view){ text->author, sizeof text->author },
-                                 ret->author_words);
+                                 ret->author_code);
     sl_requester_look_up(sources->requesters, text->author, &author);
     ret->revoked = author.revoked;
-    ret->namesakes = author.lookalike_count;
+    ret->same_name_keys = author.lookalike_count;
     ret->named = author.named_at;
     ret->name_signed =
         match == SL_AUTHOR_MATCH_NAME || (is_first_admin && match == SL_AUTHOR_MATCH_KEY);

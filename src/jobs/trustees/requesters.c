@@ -314,7 +314,7 @@ sl_rc sl_requesters_list_ranked_requests(const struct sl_journal *j, uint32_t ki
     qsort(rows, found, sizeof *rows, compare_by_author_then_newest);
     number_requests_per_author(rows, found);
     for (size_t i = 0; i < found; i++)
-        if (all || rows[i].rank < SL_ASKED_NEWEST)
+        if (all || rows[i].rank < SL_REQUESTS_NEWEST)
             rows[shown++] = rows[i];
 
     /* A text that several people ask to have signed is listed once. An unlock request has only one

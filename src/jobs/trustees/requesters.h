@@ -69,7 +69,7 @@ struct sl_requester_entry {
 };
 /* Lists the trusted and undecided entries of that kind: each author's newest, then each author's
  * next, and so on. An item that several people ask for appears once. With `all`, the list is not
- * limited to SL_ASKED_NEWEST per author. The caller frees *ret. */
+ * limited to SL_REQUESTS_NEWEST per author. The caller frees *ret. */
 sl_rc sl_requesters_list_ranked_requests(const struct sl_journal *j, uint32_t kind, bool all,
                                          struct sl_requester_entry **ret, size_t *count,
                                          struct sl_err *err);

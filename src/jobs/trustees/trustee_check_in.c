@@ -64,7 +64,7 @@ static void describe_check_in_timer(const struct sl_check_in_timer *timer,
 {
     line->wait_days = timer->wait_days;
     line->silent_days = sl_check_in_days_inactive(timer);
-    line->looks = timer->checks;
+    line->observations = timer->checks;
     line->heard = timer->resets;
     line->first_seen = timer->first_check;
     line->early = line->silent_days < timer->wait_days;

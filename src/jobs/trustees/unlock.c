@@ -26,7 +26,8 @@
  * checked later. */
 #define REASON_FILE_MAX  16384u
 
-static void describe_trustee_answers(const struct sl_unlock_state *unlock, struct sl_opening *ret)
+static void describe_trustee_answers(const struct sl_unlock_state *unlock,
+                                     struct sl_unlock_result *ret)
 {
     const struct sl_vault *v = unlock->prod->vault;
 
@@ -36,7 +37,7 @@ static void describe_trustee_answers(const struct sl_unlock_state *unlock, struc
     ret->trustee_count = (unsigned)count;
     ret->yes = ret->no = ret->lied = 0;
     for (unsigned i = 0; i < count; i++) {
-        struct sl_trustee_said *t = &ret->trustees[i];
+        struct sl_trustee_answer *t = &ret->trustees[i];
         uint32_t bit = 1u << (i + 1);
         (void)snprintf(t->alias, sizeof t->alias, "%s", trustees[i].alias);
         t->yes = (unlock->answers.approved & bit) != 0;
@@ -48,32 +49,32 @@ static void describe_trustee_answers(const struct sl_unlock_state *unlock, struc
     }
 }
 
-static void describe_request(const struct sl_unlock_request *r, struct sl_opening *ret)
+static void describe_request(const struct sl_unlock_request *r, struct sl_unlock_result *ret)
 {
     sl_history_request_hash_hex(&r->request, ret->request);
-    sl_verification_code_compute("request", sl_buf_view(&r->bytes), ret->words);
+    sl_verification_code_compute("request", sl_buf_view(&r->bytes), ret->code);
 }
 
 /* Combines a quorum of valid approvals into the locker's private key, checks it against the public
  * key, and stores it in the key folder. */
-static sl_rc complete_unlock(struct sl_unlock_state *unlock, struct sl_opening *ret,
+static sl_rc complete_unlock(struct sl_unlock_state *unlock, struct sl_unlock_result *ret,
                              struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
 
     SL_TRY(sl_combiner_decrypt_locker_key(&unlock->answers, &identity, err));
     SL_TRY(sl_production_save_locker_key(unlock->prod, unlock->locker, identity, err));
-    ret->open = true;
+    ret->unlocked = true;
     return SL_OK;
 }
 
 static sl_rc fail_waiting_for_trustees(const struct sl_unlock_state *unlock,
-                                       const struct sl_opening *ret, struct sl_err *err)
+                                       const struct sl_unlock_result *ret, struct sl_err *err)
 {
     char names[600] = "";
 
     for (unsigned i = 0; i < ret->trustee_count; i++) {
-        const struct sl_trustee_said *t = &ret->trustees[i];
+        const struct sl_trustee_answer *t = &ret->trustees[i];
         size_t used = strlen(names);
         if (!t->yes && !t->no)
             (void)snprintf(names + used, sizeof names - used, " %s", t->alias);
@@ -87,7 +88,7 @@ static sl_rc fail_waiting_for_trustees(const struct sl_unlock_state *unlock,
 }
 
 static sl_rc fail_no_pending_request(const struct sl_unlock_state *unlock,
-                                     const struct sl_open *job, int64_t now, struct sl_err *err)
+                                     const struct sl_unlock *job, int64_t now, struct sl_err *err)
 {
     if (sl_unlock_is_answer_key_lost(unlock, now))
         (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("reason-needed"),
@@ -111,8 +112,8 @@ static sl_rc fail_no_pending_request(const struct sl_unlock_state *unlock,
     return sl_set_error_kind(err, SL_E_USAGE, "no-reason");
 }
 
-static sl_rc ensure_request_sent(struct sl_unlock_state *unlock, const struct sl_open *job,
-                                 struct sl_opening *ret, struct sl_err *err)
+static sl_rc ensure_request_sent(struct sl_unlock_state *unlock, const struct sl_unlock *job,
+                                 struct sl_unlock_result *ret, struct sl_err *err)
 {
     int64_t now = sl_members_unix_time(unlock->sl);
     const struct sl_unlock_request *pending = sl_unlock_find_pending_request(unlock, now);
@@ -145,8 +146,8 @@ static sl_rc ensure_request_sent(struct sl_unlock_state *unlock, const struct sl
     return fail_waiting_for_trustees(unlock, ret, err);
 }
 
-static sl_rc advance_unlock(struct sl_unlock_state *unlock, const struct sl_open *job,
-                            struct sl_opening *ret, struct sl_err *err)
+static sl_rc advance_unlock(struct sl_unlock_state *unlock, const struct sl_unlock *job,
+                            struct sl_unlock_result *ret, struct sl_err *err)
 {
     /* The first error in an answer file is kept for later, so that the other files still count. */
     sl_rc first_rc = SL_OK;
@@ -228,18 +229,18 @@ static sl_rc resolve_locker(struct sl_unlock_state *unlock, const char *name, st
 
 /* Implements `unlock`: sends a request, or unlocks the locker once enough trustees have
  * approved. */
-sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening *ret,
-                     struct sl_err *err)
+sl_rc sl_unlock_locker(struct sl *sl, const struct sl_unlock *job, struct sl_unlock_result *ret,
+                       struct sl_err *err)
 {
     struct sl_err local_err = { 0 };
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(unlock_state) unlock = { .sl = sl, .prod = &prod };
     SL_AUTO_CLEAR(buf) reason = sl_buf_upto(SL_TEXT_OUTPUT_MAX(REASON_FILE_MAX) + 1);
-    struct sl_open with_reason = *job;
+    struct sl_unlock with_reason = *job;
     struct sl_err cause = { 0 };
 
-    *ret = (struct sl_opening){ 0 };
+    *ret = (struct sl_unlock_result){ 0 };
     if (err == NULL)
         err = &local_err;
     if (job->reason_file != NULL) {
@@ -253,8 +254,8 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
     SL_TRY(resolve_locker(&unlock, job->locker, &j, err));
-    ret->open = ret->was_open = prod.vault->locker_identities[unlock.locker] != NULL;
-    if (ret->was_open)
+    ret->unlocked = ret->was_unlocked = prod.vault->locker_identities[unlock.locker] != NULL;
+    if (ret->was_unlocked)
         return SL_OK;
     if (prod.vault->role == SL_ROLE_TRUSTEE)
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("member-needed"),
@@ -273,7 +274,7 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     /* Loading the journal may have imported a grant of this locker. */
     if (prod.vault->locker_identities[unlock.locker] != NULL) {
-        ret->open = ret->was_open = true;
+        ret->unlocked = ret->was_unlocked = true;
         return SL_OK;
     }
     SL_TRY(sl_later_lockers_resolve_name(&prod, j, job->locker, true, &unlock.locker, err));

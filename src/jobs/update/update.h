@@ -18,7 +18,7 @@
  */
 #pragma once
 
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include "format/object_name.h"
 #include "format/session.h"

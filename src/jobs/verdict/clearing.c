@@ -28,11 +28,11 @@ enum sl_clear_refusal sl_clear_check_card_conditions(const struct sl_clear_facts
 static enum sl_clear_refusal check_footage_is_safe(const struct sl_clear_facts *f)
 {
     return f->verdict == NULL || !f->verdict->safe || f->verdict->left_out ? SL_CLEAR_UNSAFE
-           : f->verdict->said_disks > 0 || f->deleted                      ? SL_CLEAR_ONLY_DECLARED
+           : f->verdict->declared_disks > 0 || f->deleted                  ? SL_CLEAR_ONLY_DECLARED
            : f->recheck == NULL || !f->recheck->safe || f->recheck->left_out
                ? SL_CLEAR_TOO_FEW_KEEPERS
-           : f->recheck->said_disks > 0 ? SL_CLEAR_ONLY_DECLARED
-                                        : SL_CLEAR_ALLOWED;
+           : f->recheck->declared_disks > 0 ? SL_CLEAR_ONLY_DECLARED
+                                            : SL_CLEAR_ALLOWED;
 }
 
 enum sl_clear_refusal sl_clear_check_all_conditions(const struct sl_clear_facts *f)

@@ -59,7 +59,7 @@ static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict
                "separately; if they are separate, declare device= for each",
                c->shared),
             c->shared);
-    if (c->unknown > 0 && v->proved > 1)
+    if (c->unknown > 0 && v->verified > 1)
         sl_verdict_add_message(
             v, NULL, SL_TAG("disk-unidentified", .count = SL_NUMBER(c->unknown)),
             N_("the disk of %u keeper cannot be identified: it may be shared with any "
@@ -100,7 +100,7 @@ static unsigned count_relied_on_declared_disks(const struct sl_verdict_facts *f)
 
 static void add_shared_disk_remark(unsigned disks, struct sl_verdict *v)
 {
-    if (disks < v->proved)
+    if (disks < v->verified)
         sl_verdict_add_message(
             v, NULL, SL_TAG("unplugged-together"),
             _("some keepers are on one disk, or were unplugged together, so they count "
@@ -140,19 +140,19 @@ static unsigned judge_verified_disks(const struct sl_verdict_facts *f, struct sl
     struct sl_domain_counts c = { 0 };
     const unsigned disks = count_verified_disks(f, &c);
 
-    v->keepers = v->proved = v->far = 0;
+    v->keepers = v->verified = v->remote = 0;
     for (size_t i = 0; i < f->keeper_count; i++) {
         const struct sl_keeper_facts *k = &f->keepers[i];
         v->keepers += k->left_out ? 0 : 1;
         if (!counts_as_verified(f, k))
             continue;
-        v->proved++;
-        v->far += k->keeper.location->is_remote ? 1 : 0;
+        v->verified++;
+        v->remote += k->keeper.location->is_remote ? 1 : 0;
         declared_uncached += k->keeper.location->declared_uncached ? 1 : 0;
         declared_off_card += k->card_relation == SL_DOMAIN_DECLARED_SEPARATE ? 1 : 0;
     }
     v->may_be_lost = disks > f->need ? disks - f->need : 0;
-    v->said_disks = disks > f->need && !f->guided ? count_relied_on_declared_disks(f) : 0;
+    v->declared_disks = disks > f->need && !f->guided ? count_relied_on_declared_disks(f) : 0;
     if (f->guided || f->unplugged_together)
         add_shared_disk_remark(disks, v);
     else

@@ -142,13 +142,13 @@ struct sl_unplugged sl_verdict_add_unplug_condition(const struct sl_verdict_fact
                                                           : only_proof_is_missing(f, v) };
     const struct sl_unplugged ret = { .card = true,
                                       .disks = f->guided ? disks : f->unplugged_disks,
-                                      .labelled_disks = v->said_disks };
+                                      .labelled_disks = v->declared_disks };
     /* Some programs read only `said_disks` to learn whether a verdict depends on the user's claims,
      * so it must not be 0 here. */
-    if (v->said_disks < ret.disks)
-        v->said_disks = ret.disks;
-    if (v->said_disks == 0)
-        v->said_disks = 1;
+    if (v->declared_disks < ret.disks)
+        v->declared_disks = ret.disks;
+    if (v->declared_disks == 0)
+        v->declared_disks = 1;
     sl_verdict_add_message(
         v, NULL, SL_TAG("unplugging-claimed"),
         _("not checked: whether the card and the disks were really unplugged, and "

@@ -268,23 +268,23 @@ static void add_reason_messages(const struct sl_verdict_facts *f, enum sl_verdic
  * only the user knows that. */
 static void set_verdict_copy_location_text(struct sl_verdict *v)
 {
-    if (v->far == 0)
+    if (v->remote == 0)
         (void)snprintf(
-            v->place, sizeof v->place, "%s",
+            v->raid_note, sizeof v->raid_note, "%s",
             _("all copies are on this machine or its disks: one raid here would take them all"));
-    else if (v->far < v->need)
-        (void)snprintf(v->place, sizeof v->place,
+    else if (v->remote < v->need)
+        (void)snprintf(v->raid_note, sizeof v->raid_note,
                        N_("only %u of the %u keepers needed to restore is on another machine: one "
                           "raid here would take the footage",
                           "only %u of the %u keepers needed to restore are on other machines: one "
                           "raid here would take the footage",
-                          v->far),
-                       v->far, v->need);
+                          v->remote),
+                       v->remote, v->need);
     else
-        (void)snprintf(v->place, sizeof v->place,
+        (void)snprintf(v->raid_note, sizeof v->raid_note,
                        N_("%u of these keepers is on another machine",
-                          "%u of these keepers are on other machines", v->far),
-                       v->far);
+                          "%u of these keepers are on other machines", v->remote),
+                       v->remote);
 }
 
 /* Returns whether this machine's own disk has enough encrypted shards to restore the whole roll.
@@ -322,9 +322,9 @@ static void set_verdict_summary_text(const struct sl_verdict_facts *f, struct sl
     else if (v->safe || v->kept)
         (void)snprintf(to, capacity,
                        _("the footage survives the loss of any %u of the %u verified keepers"),
-                       v->may_be_lost, v->proved);
-    else if (v->proved > 0)
-        (void)snprintf(to, capacity, _("verified at %u of %u keepers, not yet safe"), v->proved,
+                       v->may_be_lost, v->verified);
+    else if (v->verified > 0)
+        (void)snprintf(to, capacity, _("verified at %u of %u keepers, not yet safe"), v->verified,
                        v->keepers);
     else
         (void)snprintf(to, capacity, "%s",
@@ -342,15 +342,15 @@ static void compose_verdict_sentence(struct sl_verdict *v, bool unplugged, bool 
                    : v->kept   ? _("kept: %s; %s")
                    : v->safe   ? _("safe to format: %s; %s")
                                : _("%s: do not format this card"),
-                   v->margin, v->place);
+                   v->margin, v->raid_note);
 }
 
 void sl_verdict_override_as_unsafe(struct sl_verdict *v, const char *code, const char *summary,
                                    const struct sl_err *message)
 {
     v->safe = v->kept = false;
-    v->said_disks = 0;
-    v->place[0] = '\0';
+    v->declared_disks = 0;
+    v->raid_note[0] = '\0';
     sl_verdict_add_message(v, code, SL_CAUSE(message), "%s", message->text);
     (void)snprintf(v->margin, sizeof v->margin, "%s", summary);
     compose_verdict_sentence(v, false, false);
@@ -422,11 +422,11 @@ struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct s
     v->kept = f->source == SL_SOURCE_PROXIES
                   ? can_be_safe && enough && only_originals_are_missing(v)
                   : f->source == SL_SOURCE_FOLDER && v->safe;
-    v->said_disks = v->safe ? v->said_disks : 0;
+    v->declared_disks = v->safe ? v->declared_disks : 0;
     struct sl_unplugged unplugged = sl_verdict_add_unplug_condition(f, disks, v);
     unplugged.clips_not_needed = f->clips_not_needed;
     set_verdict_summary_text(f, v);
-    v->place[0] = '\0';
+    v->raid_note[0] = '\0';
     if (v->safe || v->kept)
         set_verdict_copy_location_text(v);
     compose_verdict_sentence(v, unplugged.card, f->lost_packs + f->lost_entries > 0);

@@ -34,7 +34,7 @@ enum sl_checklist_action {
 
 /* The members are the options of safelight-setup(1). NULL: not given. */
 struct sl_checklist_job {
-    struct sl_home_at at;
+    struct sl_key_location at;
     enum sl_checklist_action action;
     const char *subject; /* the NAME, NAME=PLACE or FILE after the subcommand */
     const char *situation, *role, *language, *lockers, *labels, *access, *proxy;
@@ -48,8 +48,8 @@ struct sl_checklist_person_row {
     char name[SL_ALIAS_MAX + 1];
     const char *role, *language, *next_step, *file_to_send;
     bool has_contact, confirmed, accepted, answered;
-    char contact_name[65], contact_code[SL_WORDS_TEXT], invitation_code[SL_WORDS_TEXT];
-    char request_code[SL_WORDS_TEXT], request_locker[SL_ALIAS_MAX + 1];
+    char contact_name[65], contact_code[SL_CODE_TEXT], invitation_code[SL_CODE_TEXT];
+    char request_code[SL_CODE_TEXT], request_locker[SL_ALIAS_MAX + 1];
     unsigned answers;
     char file_name[SL_ALIAS_MAX + 32], numbered_file_name[32];
 };
@@ -67,7 +67,7 @@ struct sl_checklist_report {
     bool need_chosen, quorum_chosen, journal_reachable, home_copied, phrase_saved;
     bool one_trustee_blocks;
     const char *create_missing[5], *kit_missing[3]; /* each ends with NULL */
-    char administrator_code[SL_WORDS_TEXT];
+    char administrator_code[SL_CODE_TEXT];
     unsigned locker_count, person_count, keeper_count, raid_count, imported_count;
     char lockers[SL_CHECKLIST_LOCKERS_MAX][SL_ALIAS_MAX + 1];
     struct sl_checklist_person_row people[SL_CHECKLIST_PEOPLE_MAX];

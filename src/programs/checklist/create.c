@@ -130,7 +130,7 @@ static sl_rc init_production_from_checklist(struct sl_checklist_cmd *cmd, struct
     const struct sl_checklist *list = cmd->list;
     const bool single_trustee = list->situation == SL_SITUATION_ABROAD;
 
-    (void)snprintf(args->folder, sizeof args->folder, "%s/" SL_SETUP_FOLDER, cmd->at.home);
+    (void)snprintf(args->folder, sizeof args->folder, "%s/" SL_SETUP_FOLDER, cmd->at.key_folder);
     args->job = (struct sl_init){ .at = cmd->at,
                                   .keepers = args->keepers,
                                   .need = cmd->report->need,
@@ -141,7 +141,7 @@ static sl_rc init_production_from_checklist(struct sl_checklist_cmd *cmd, struct
                                   .invitations = args->folder,
                                   .access = args->access,
                                   .proxy = cmd->job->proxy,
-                                  .one_trustee_opens = single_trustee,
+                                  .one_trustee_unlocks = single_trustee,
                                   .one_arrest_blocks = single_trustee };
     for (size_t i = 0; i < list->locker_count; i++)
         args->lockers[i] = list->lockers[i];

@@ -14,7 +14,7 @@ struct sl_checklist_cmd {
     struct sl *sl;
     const struct sl_checklist_job *job;
     struct sl_checklist_report *report;
-    struct sl_home_at at; /* the job's, with the list's production */
+    struct sl_key_location at; /* the job's, with the list's production */
     struct sl_home *home;
     struct sl_identity me;
     struct sl_fd lock;

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <safelight/key_work.h>
+#include <safelight.h>
 
 #include "base/hex.h"
 #include "checklist/internal.h"
@@ -115,11 +115,11 @@ static sl_rc invite_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_per
                            const char *contact, struct sl_err *err)
 {
     const struct sl_checklist_file_names file = sl_checklist_file_names_of(cmd, person);
-    const struct sl_invite job = { .at = cmd->at, .card = contact, .out = file.path };
+    const struct sl_invite job = { .at = cmd->at, .contact = contact, .out = file.path };
     struct sl_invited made;
 
     SL_TRY(sl_invite_person(cmd->sl, &job, &made, err));
-    memcpy(person->progress.invitation_code, made.words, sizeof made.words);
+    memcpy(person->progress.invitation_code, made.code, sizeof made.code);
     return SL_OK;
 }
 
@@ -128,7 +128,7 @@ static sl_rc grant_with_replacements(struct sl_checklist_cmd *cmd, const char *n
 {
     const struct sl_vault *v = cmd->prod.vault;
     const int first = sl_vault_find_locker(v, name);
-    struct sl_grant job = { .at = cmd->at, .locker = name, .card = contact };
+    struct sl_grant job = { .at = cmd->at, .locker = name, .contact = contact };
     struct sl_granted granted;
 
     SL_TRY(sl_grant_locker(cmd->sl, &job, &granted, err));
@@ -212,7 +212,7 @@ sl_rc sl_checklist_revoke_editor(struct sl_checklist_cmd *cmd, struct sl_checkli
     sl_hex_encode((struct sl_view){ person->contact.sign_key, sizeof person->contact.sign_key },
                   key);
     const struct sl_key_revoke job = { .at = cmd->at, .name = key };
-    SL_TRY(sl_key_revoke_one(cmd->sl, &job, &revoked, err));
+    SL_TRY(sl_key_revoke(cmd->sl, &job, &revoked, err));
     if (revoked.locker_count > 0 || person->progress.request_bytes > 0)
         sl_warn(cmd->sl, SL_TAG("revoked-key-reads", .name = name),
                 _("the key of '%s' is revoked, but can still read what it has unlocked\n"

@@ -74,7 +74,7 @@ static sl_rc configure_keeper(struct sl_checklist_cmd *cmd, struct sl_checklist_
     }
     SL_TRY(sl_keeper_kind_of(k->url, &kind, err));
     SL_TRY(sl_credentials_reject_keeper_in_home(cmd->sl, &cmd->at, k, err));
-    SL_TRY(sl_private_path_check_keeper_info(cmd->sl, k, cmd->at.home, err));
+    SL_TRY(sl_private_path_check_keeper_info(cmd->sl, k, cmd->at.key_folder, err));
     if (cmd->job->access != NULL)
         SL_TRY(sl_credentials_load_file(cmd->sl, v, 0, cmd->job->access, NULL, 0, err));
     SL_TRY(sl_credentials_pin_host_key(cmd->sl, &cmd->at, v, 0, err));
@@ -196,12 +196,12 @@ static void describe_planned_keeper(const struct sl_keeper_info *k, struct sl_ke
 {
     const char *host = strstr(k->url, "://");
 
-    line->far = k->url[0] == '\0' || sl_keeper_is_server_url(k->url);
+    line->remote = k->url[0] == '\0' || sl_keeper_is_server_url(k->url);
     (void)sl_keeper_kind_lets_account_erase(k->url, &line->account_empties, NULL);
     sl_keeper_get_label(k->labels, "device", line->device, sizeof line->device);
     sl_keeper_get_label(k->labels, "operator", line->operator_, sizeof line->operator_);
     sl_keeper_get_label(k->labels, "country", line->country, sizeof line->country);
-    if (!line->far || host == NULL)
+    if (!line->remote || host == NULL)
         return;
     host += strlen("://");
     if (host[strcspn(host, "@/")] == '@')
@@ -255,8 +255,8 @@ sl_rc sl_checklist_assess_raids(struct sl_checklist_cmd *cmd, struct sl_err *err
         describe_planned_keeper(&list->keepers[i].info, &p->lines[i]);
         p->lines[i].lost = list->created && (cmd->prod.vault->lost >> i & 1) != 0;
         keepers += p->lines[i].lost ? 0 : 1;
-        report->disks |= p->lines[i].far ? 0 : 1u << i;
-        if (!list->created && !p->lines[i].far &&
+        report->disks |= p->lines[i].remote ? 0 : 1u << i;
+        if (!list->created && !p->lines[i].remote &&
             sl_disk_kind_never_counts(sl_context_os(cmd->sl), list->keepers[i].info.url))
             report->never_counted++;
     }

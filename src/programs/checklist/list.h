@@ -62,7 +62,7 @@ struct sl_checklist_progress { /* of one person in one production; a restart cle
     bool answered;  /* for a trustee: their answer to the requests has been imported */
     bool equipped;  /* the crew's kit exists; without trustees, the editor has the lockers */
     bool revoked;
-    char invitation_code[SL_WORDS_TEXT]; /* "": not invited yet */
+    char invitation_code[SL_CODE_TEXT]; /* "": not invited yet */
     size_t request_bytes;
     uint8_t request[SL_REQUEST_BYTES_MAX];
 };

@@ -2,7 +2,7 @@
  *
  * Runs one `safelight setup` command from beginning to end.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -51,7 +51,7 @@ static sl_rc open_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
         return sl_fail_as(err, SL_E_MISSING, SL_CODE("no-checklist"),
                           _("the key folder '%s' has no checklist\n"
                             "  begin one: safelight setup start NAME --situation trustees"),
-                          sl_printable(cmd->at.home).text);
+                          sl_printable(cmd->at.key_folder).text);
     SL_TRY(rc);
     SL_TRY(sl_identity_load_or_create(cmd->sl, cmd->home, &cmd->at, NULL, &cmd->me, err));
     SL_TRY(sl_setup_files_lock(cmd->home, &cmd->lock, err));
@@ -121,7 +121,7 @@ sl_rc sl_checklist_run(struct sl *sl, const struct sl_checklist_job *job,
     *ret = cmd.report = calloc(1, sizeof *cmd.report);
     SL_TRY(sl_check_alloc(cmd.report, err));
     /* Remember the passphrase, so that the commands that the steps run do not ask for it again. */
-    sl_keep_passphrase(sl);
+    sl_remember_passphrase(sl);
     const sl_rc rc = run_checklist(&cmd, err);
     sl_journal_free(cmd.journal);
     sl_production_clear(&cmd.prod);

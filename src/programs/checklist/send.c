@@ -2,8 +2,7 @@
  *
  * Writes the message and the file that a person is to be sent next, and records that they went out.
  */
-#include <safelight/app.h>
-#include <safelight/page.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -34,7 +34,7 @@ static sl_rc fail_not_authentic(const struct sl_checklist_cmd *cmd, struct sl_er
     return sl_fail_as(err, SL_E_BROKEN, SL_CODE("bad-checklist"),
                       _("the checklist is damaged, or was not written with this key\n"
                         "  delete the folder '%s/" SL_SETUP_FOLDER "', and start a new setup"),
-                      sl_printable(cmd->at.home).text);
+                      sl_printable(cmd->at.key_folder).text);
 }
 
 sl_rc sl_checklist_load(struct sl_checklist_cmd *cmd, struct sl_err *err)
@@ -86,7 +86,8 @@ struct sl_checklist_file_names sl_checklist_file_names_of(const struct sl_checkl
     sl_id_text(&person->file_id, id);
     (void)snprintf(f.contact, sizeof f.contact, "%s.card", id);
     (void)snprintf(f.invitation, sizeof f.invitation, "%s.invite", id);
-    (void)snprintf(f.path, sizeof f.path, "%s/" SL_SETUP_FOLDER "/%s.invite", cmd->at.home, id);
+    (void)snprintf(f.path, sizeof f.path, "%s/" SL_SETUP_FOLDER "/%s.invite", cmd->at.key_folder,
+                   id);
     return f;
 }
 

@@ -4,7 +4,7 @@
  * each item by its content. If one item is bad, the others are still saved before its error is
  * returned.
  */
-#include <safelight/mail.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <string.h>
 

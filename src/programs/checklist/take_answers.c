@@ -99,7 +99,7 @@ struct acceptance_files {
     const char *path_list[SL_ARMOR_TEXTS_MAX];
     struct sl_buf texts[SL_ARMOR_TEXTS_MAX];
     struct sl_memory_file files[SL_ARMOR_TEXTS_MAX + 1];
-    struct sl_ack_taken results[SL_ARMOR_TEXTS_MAX];
+    struct sl_ack_imported results[SL_ARMOR_TEXTS_MAX];
     bool for_admin[SL_ARMOR_TEXTS_MAX]; /* indexed by the text's position in the imported file */
 };
 
@@ -127,8 +127,8 @@ static sl_rc write_acceptances_to_journal(struct sl_checklist_cmd *cmd,
                                           struct acceptance_files *acks, struct sl_err *err)
 {
     SL_AUTO_CLEAR(memory_files) registered = sl_memory_files_register(cmd->sl, acks->files);
-    const sl_rc rc =
-        sl_acks_take(registered.sl, &cmd->at, acks->path_list, acks->count, acks->results, err);
+    const sl_rc rc = sl_import_acknowledgements(registered.sl, &cmd->at, acks->path_list,
+                                                acks->count, acks->results, err);
 
     return rc == SL_E_REFUSED && cmd->journal != NULL ? sl_checklist_fail_foreign_file(err) : rc;
 }
@@ -194,7 +194,7 @@ sl_rc sl_checklist_import_replies(struct sl_checklist_cmd *cmd, const struct sl_
             SL_TRY(store_trustee_answer(cmd, sl_buf_view(&texts[i]), from, err));
             continue;
         }
-        const struct sl_ack_taken *ack = &acks.results[next++];
+        const struct sl_ack_imported *ack = &acks.results[next++];
         from = sl_checklist_find_person(cmd->list, ack->alias);
         if (from != NULL)
             from->progress.accepted |= ack->accepted;

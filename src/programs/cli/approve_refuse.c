@@ -72,7 +72,7 @@ static sl_rc confirm_text_to_sign(void *ctx, const struct sl_text_line *request,
         _("nothing was signed"), err);
 }
 
-static sl_rc confirm_motion(void *ctx, const struct sl_order_shown *motion, struct sl_err *err)
+static sl_rc confirm_motion(void *ctx, const struct sl_motion_shown *motion, struct sl_err *err)
 {
     struct sl_cli *c = ctx;
 
@@ -133,7 +133,7 @@ static sl_rc preview_text_to_sign(void *ctx, const struct sl_text_line *request,
     return end_preview(writer, err);
 }
 
-static sl_rc preview_motion(void *ctx, const struct sl_order_shown *motion, struct sl_err *err)
+static sl_rc preview_motion(void *ctx, const struct sl_motion_shown *motion, struct sl_err *err)
 {
     struct preview *preview = ctx;
     struct sl_json_writer *writer = begin_preview_json(preview, "would_vote");
@@ -150,8 +150,8 @@ static sl_rc dry_run_approval(struct sl_cli *c, struct sl_answer_job job, struct
 
     job.confirm_subject = preview_unlock_request;
     job.confirm_text = preview_text_to_sign;
-    job.confirm_order = preview_motion;
-    job.who = &preview;
+    job.confirm_motion = preview_motion;
+    job.ctx = &preview;
     sl_rc rc = sl_answer_request(c->sl, &job, &result, err);
     if (rc != SL_OK && !preview.shown)
         return rc;
@@ -243,12 +243,12 @@ sl_rc sl_cli_run_answer_command(struct sl_cli *c, bool approve, struct sl_err *e
         return dry_run_approval(c, job, err);
     job.confirm_subject = args.skip_confirmation ? NULL : confirm_unlock_request;
     job.confirm_text = args.skip_confirmation ? NULL : confirm_text_to_sign;
-    job.confirm_order = args.skip_confirmation ? NULL : confirm_motion;
-    job.who = c;
+    job.confirm_motion = args.skip_confirmation ? NULL : confirm_motion;
+    job.ctx = c;
     sl_rc rc = sl_answer_request(c->sl, &job, &result, err);
     if (rc != SL_OK && (rc != SL_E_RETRY || !result.line.answered))
         return rc;
-    if (result.order) {
+    if (result.motion) {
         report_motion_answer(c, args.command, &result, rc == SL_OK);
         return rc;
     }

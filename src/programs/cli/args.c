@@ -3,7 +3,7 @@
  * Command-line parsing with getopt_long(3). Merges a command's own options with those that all
  * commands accept, and reports usage errors in a uniform way.
  */
-#include <safelight/dry_run.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -142,7 +142,7 @@ static sl_rc set_home_path(struct sl_cli *c, const char *path, struct sl_err *er
     if (path[0] == '\0' || strlen(path) > SL_PATH_MAX)
         return sl_fail(err, SL_E_USAGE, _("--home needs a path of 1 to %u bytes"), SL_PATH_MAX);
     (void)snprintf(c->home, sizeof c->home, "%s", path);
-    c->at.home = c->home;
+    c->at.key_folder = c->home;
     c->home_given = true;
     return SL_OK;
 }

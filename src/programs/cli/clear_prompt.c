@@ -44,8 +44,8 @@ static void explain_card_overwrite(struct sl_cli_out *o, const struct sl_clear_a
         o,
         _("  %s; clips %llu; clips deleted from it earlier will also be unrecoverable\n"
           "  all %s will be overwritten: about %u to %u minutes\n"),
-        about->maker, (unsigned long long)about->clips, sl_amount_format_bytes(about->bytes).text,
-        about->least_min, about->most_min);
+        about->vendor, (unsigned long long)about->clips, sl_amount_format_bytes(about->bytes).text,
+        about->min_minutes, about->max_minutes);
 }
 
 /* Without a terminal, --clear itself counts as the confirmation. A card without clips always needs

@@ -22,7 +22,7 @@ struct sl_cli {
     int args_before_command;    /* number of arguments at negative indexes of argv */
     const char **option_values; /* storage for the values of repeatable options */
     struct sl_cli_out out;
-    struct sl_home_at at;                     /* --home and related options */
+    struct sl_key_location at;                /* --home and related options */
     struct sl_passphrase_from env_passphrase; /* from the environment; options override it */
     const char *tmp_dir;                      /* $TMPDIR, or NULL if it is not set */
     const char *user_dir;                     /* $HOME, or NULL if it is unusable */

@@ -174,9 +174,9 @@ void sl_cli_unlock_request_json(struct sl_json_writer *writer,
 
 /* Describes a trustees' motion: as text on standard output or, with `to_stderr`, on standard error
  * before a question; or as fields of an open JSON object. */
-void sl_cli_print_motion(const struct sl_order_shown *motion, struct sl_cli_out *out,
+void sl_cli_print_motion(const struct sl_motion_shown *motion, struct sl_cli_out *out,
                          bool to_stderr);
-void sl_cli_motion_json(struct sl_json_writer *writer, const struct sl_order_shown *motion);
+void sl_cli_motion_json(struct sl_json_writer *writer, const struct sl_motion_shown *motion);
 
 /* Describes a text that is to be signed: in full and NUL-terminated, or as fields of an open JSON
  * object. */
@@ -187,7 +187,7 @@ void sl_cli_text_to_sign_json(struct sl_json_writer *writer, const struct sl_tex
 
 /* Prints which trustees have signed a text, and writes the same as fields of an open JSON object
  * (`writer` NULL: none). */
-void sl_cli_show_which_trustees_signed(struct sl_cli *c, const struct sl_said_letter *result,
+void sl_cli_show_which_trustees_signed(struct sl_cli *c, const struct sl_signed_text *result,
                                        struct sl_json_writer *writer);
 
 /* The `release` subcommands that work on a film's folder. cmd_release.c handles `release check` of

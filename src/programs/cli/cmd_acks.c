@@ -20,7 +20,7 @@ const char *sl_cmd_acks_help(void)
 }
 
 static void show_imported_acks(struct sl_cli *c, const char *const *files, size_t count,
-                               const struct sl_ack_taken *imported)
+                               const struct sl_ack_imported *imported)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "acks");
 
@@ -47,7 +47,7 @@ static void show_imported_acks(struct sl_cli *c, const char *const *files, size_
         sl_cli_json_name(writer, "trustee", "trustee64", imported[i].alias);
         sl_json_put_bool(writer, "known", imported[i].known);
         sl_json_put_bool(writer, "accepted", imported[i].accepted);
-        sl_json_put_bool(writer, "voice", imported[i].voice);
+        sl_json_put_bool(writer, "voice", imported[i].signing_key);
         sl_json_end(writer);
     }
     sl_json_end(writer);
@@ -63,9 +63,9 @@ sl_rc sl_cmd_acks(struct sl_cli *c, struct sl_err *err)
         return sl_fail(err, SL_E_USAGE,
                        _("missing argument: the files in which the trustees confirm that they "
                          "accepted their invitations"));
-    struct sl_ack_taken *imported = calloc(count, sizeof *imported);
+    struct sl_ack_imported *imported = calloc(count, sizeof *imported);
     SL_TRY(sl_check_alloc(imported, err));
-    sl_rc rc = sl_acks_take(c->sl, &c->at, files, count, imported, err);
+    sl_rc rc = sl_import_acknowledgements(c->sl, &c->at, files, count, imported, err);
     if (rc == SL_OK)
         show_imported_acks(c, files, count, imported);
     free(imported);

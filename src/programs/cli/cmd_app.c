@@ -2,7 +2,7 @@
  *
  * safelight app: writes the app page, for people whose computer does not have this program.
  */
-#include <safelight/app.h>
+#include <safelight.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
@@ -42,7 +42,7 @@ sl_rc sl_cmd_app(struct sl_cli *c, struct sl_err *err)
         sl_cli_escape(out).text, page.sha256);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "app");
     sl_cli_json_name(writer, "out", "out64", out);
-    sl_json_put_string(writer, "digits", page.digits);
+    sl_json_put_string(writer, "digits", page.fingerprint);
     sl_json_put_string(writer, "sha256", page.sha256);
     return SL_OK;
 }

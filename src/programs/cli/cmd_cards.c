@@ -3,7 +3,7 @@
  * safelight cards: lists the cards and disks that are plugged in, or tests whether a folder can
  * store footage.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <stdio.h>
 
@@ -42,10 +42,10 @@ static void print_plugged_disk(struct sl_cli_out *o, const struct sl_plugged *p)
         sl_cli_print(o, _("%s\n  cannot be read: %s\n"), folder.text, p->trouble);
     else if (p->card && p->clips > 0)
         sl_cli_print(o, _("%s\n  card: %s; clips %llu, files %llu, %s; roll %s\n"), folder.text,
-                     p->maker, (unsigned long long)p->clips, (unsigned long long)p->files,
+                     p->vendor, (unsigned long long)p->clips, (unsigned long long)p->files,
                      sl_amount_format_bytes(p->bytes).text, p->roll);
     else if (p->card)
-        sl_cli_print(o, _("%s\n  card: %s; no clips on it\n"), folder.text, p->maker);
+        sl_cli_print(o, _("%s\n  card: %s; no clips on it\n"), folder.text, p->vendor);
     else if (p->keepers > 0)
         sl_cli_print(o,
                      _("%s\n"
@@ -80,7 +80,7 @@ static void write_plugged_disk_json(struct sl_json_writer *writer, const struct 
     sl_json_put_bool(writer, "card", p->card);
     if (p->card) {
         sl_json_put_string(writer, "card_type", p->card_type);
-        sl_cli_json_message(writer, "maker", p->maker);
+        sl_cli_json_message(writer, "maker", p->vendor);
         sl_json_put_u64(writer, "clips", p->clips);
         sl_json_put_u64(writer, "files", p->files);
         sl_json_put_u64(writer, "bytes", p->bytes);

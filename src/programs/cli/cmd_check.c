@@ -37,17 +37,17 @@ struct check_output {
 
 static const char *keeper_state_text(const struct sl_checked *r, const struct sl_check_keeper *k)
 {
-    return k->cancelled                       ? _("cancelled, and not counted")
-           : k->lost                          ? _("permanently lost")
-           : k->proved                        ? _("fully verified")
-           : k->on_card                       ? _("is on the card itself: not counted")
-           : k->lied_shards + k->lied_slips   ? _("lied (returned altered data)")
-           : k->lacks_shards + k->lacks_slips ? _("some data is missing")
-           : k->away                          ? _("unreachable")
-           : r->disputed > 0                  ? _("not verified: the keepers disagree")
-           : k->unasked                       ? _("not verified yet")
+    return k->cancelled                             ? _("cancelled, and not counted")
+           : k->lost                                ? _("permanently lost")
+           : k->verified                            ? _("fully verified")
+           : k->on_card                             ? _("is on the card itself: not counted")
+           : k->lied_shards + k->lied_entries       ? _("lied (returned altered data)")
+           : k->missing_shards + k->missing_entries ? _("some data is missing")
+           : k->unreachable                         ? _("unreachable")
+           : r->disputed > 0                        ? _("not verified: the keepers disagree")
+           : k->unasked                             ? _("not verified yet")
            : k->unfilled ? _("the earlier rolls have not been copied to this keeper yet")
-           : k->weak_shards + k->weak_slips
+           : k->weak_shards + k->weak_entries
                ? _("data is correct, but perhaps only in memory, not on disk")
                : _("not verified: there is no other copy to compare with");
 }
@@ -78,7 +78,7 @@ static void print_proxy_roll_verdict(struct sl_cli_out *o, const struct sl_verdi
         sl_cli_print_wrapped(o, _("  note: %s\n"), v->remarks[i]);
     for (unsigned i = 0; i < v->reason_count; i++)
         sl_cli_print_wrapped(o, _("  note: %s\n"), v->reasons[i]);
-    sl_cli_print_wrapped(o, _("  stored at %u of %u keepers\n"), v->proved, v->keepers);
+    sl_cli_print_wrapped(o, _("  stored at %u of %u keepers\n"), v->verified, v->keepers);
 }
 
 static void print_checked_roll(struct sl_cli_out *o, const struct sl_checked *r,
@@ -112,11 +112,11 @@ static void warn_about_keepers(struct sl_cli_out *o, const struct sl_checked *r)
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_check_keeper *k = &r->keepers[i];
         struct sl_keeper_report report = { .lost = k->lost,
-                                           .away = k->away && !k->proved,
+                                           .unreachable = k->unreachable && !k->verified,
                                            .lied_shards = k->lied_shards,
-                                           .lied_slips = k->lied_slips,
-                                           .lacks_shards = k->lacks_shards,
-                                           .lacks_slips = k->lacks_slips };
+                                           .lied_entries = k->lied_entries,
+                                           .missing_shards = k->missing_shards,
+                                           .missing_entries = k->missing_entries };
         (void)snprintf(report.alias, sizeof report.alias, "%s", k->alias);
         SL_SET_FIRST_LINE(report.first_trouble, SL_MESSAGE_AS_ERROR(k->first_trouble));
         sl_cli_warn_about_keeper(o, &report);
@@ -132,19 +132,19 @@ static void write_keepers_json(struct sl_json_writer *writer, const struct sl_ch
             continue;
         sl_json_begin_object(writer, NULL);
         sl_cli_json_name(writer, "name", "name64", k->alias);
-        sl_json_put_bool(writer, "proved", k->proved);
-        sl_json_put_bool(writer, "away", k->away);
+        sl_json_put_bool(writer, "proved", k->verified);
+        sl_json_put_bool(writer, "away", k->unreachable);
         sl_json_put_bool(writer, "lost", k->lost);
-        sl_json_put_bool(writer, "far", k->far);
+        sl_json_put_bool(writer, "far", k->remote);
         sl_json_put_bool(writer, "on_card", k->on_card);
-        sl_json_put_u64(writer, "proved_shards", k->proved_shards);
-        sl_json_put_u64(writer, "proved_slips", k->proved_slips);
+        sl_json_put_u64(writer, "proved_shards", k->verified_shards);
+        sl_json_put_u64(writer, "proved_slips", k->verified_entries);
         sl_json_put_u64(writer, "weak_shards", k->weak_shards);
-        sl_json_put_u64(writer, "weak_slips", k->weak_slips);
+        sl_json_put_u64(writer, "weak_slips", k->weak_entries);
         sl_json_put_u64(writer, "lied_shards", k->lied_shards);
-        sl_json_put_u64(writer, "lied_slips", k->lied_slips);
-        sl_json_put_u64(writer, "lacks_shards", k->lacks_shards);
-        sl_json_put_u64(writer, "lacks_slips", k->lacks_slips);
+        sl_json_put_u64(writer, "lied_slips", k->lied_entries);
+        sl_json_put_u64(writer, "lacks_shards", k->missing_shards);
+        sl_json_put_u64(writer, "lacks_slips", k->missing_entries);
         sl_json_put_u64(writer, "unfilled", k->unfilled);
         sl_json_put_bool(writer, "unasked", k->unasked);
         sl_cli_json_message(writer, "first_trouble", k->first_trouble);
@@ -172,7 +172,7 @@ static void write_roll_json(struct sl_json_writer *writer, const struct sl_check
     } else if (r->good_roll[0] != '\0') {
         sl_cli_json_name(writer, "replaced_by", "replaced_by64", r->good_roll);
     }
-    sl_json_put_bool(writer, "said", r->said);
+    sl_json_put_bool(writer, "said", r->has_findings);
     sl_cli_verdict_json(writer, &r->verdict, &r->unplugged);
     sl_json_put_bool(writer, "kept", r->verdict.kept);
     sl_json_put_u64(writer, "parts", r->verdict.parts);
@@ -193,7 +193,7 @@ static sl_rc show_checked_roll(void *ctx, const struct sl_checked *roll, struct 
     const char *number_or_name =
         roll->verdict.number[0] != '\0' ? roll->verdict.number : roll->roll;
 
-    if (roll->readable && roll->namesakes)
+    if (roll->readable && roll->shares_name)
         (void)snprintf(name, sizeof name, "%s/%s (%s)", roll->locker, roll->roll, number_or_name);
     else if (roll->readable)
         (void)snprintf(name, sizeof name, "%s/%s", roll->locker, roll->roll);
@@ -219,8 +219,8 @@ static sl_rc show_checked_roll(void *ctx, const struct sl_checked *roll, struct 
                                                                    kept || roll->verdict.safe);
     (kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&output->cards, name,
                                                                    kept || roll->verdict.safe);
-    sl_verdict_line_add_conditions(&this_card, roll->verdict.said_disks, &roll->unplugged);
-    sl_verdict_line_add_conditions(&output->cards, roll->verdict.said_disks, &roll->unplugged);
+    sl_verdict_line_add_conditions(&this_card, roll->verdict.declared_disks, &roll->unplugged);
+    sl_verdict_line_add_conditions(&output->cards, roll->verdict.declared_disks, &roll->unplugged);
     sl_cli_erase_progress(output->out);
     sl_cli_set_verdict_line(output->out, &output->cards);
     warn_about_keepers(output->out, roll);
@@ -239,9 +239,10 @@ static void show_journal_check(struct check_output *output,
     sl_cli_erase_progress(output->out);
     for (unsigned i = 0; i < journal->keeper_count; i++) {
         struct sl_keeper_report k = journal->keepers[i];
-        k.away = false; /* Unreachable keepers were already reported when the journal was loaded. */
+        k.unreachable =
+            false; /* Unreachable keepers were already reported when the journal was loaded. */
         sl_cli_warn_about_keeper(output->out, &k);
-        bad_copies += k.lied_slips + k.lacks_slips;
+        bad_copies += k.lied_entries + k.missing_entries;
     }
     sl_cli_print(output->out, _("other journal entries: %llu; damaged or missing copies: %llu\n"),
                  (unsigned long long)journal->entries, (unsigned long long)bad_copies);

@@ -2,7 +2,7 @@
  *
  * safelight check-in: records a check-in, for trustees who count the days since the last one.
  */
-#include <safelight/publish.h>
+#include <safelight.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
@@ -64,7 +64,7 @@ sl_rc sl_cmd_check_in(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     if (dry_run)
         return show_activity(c, err);
-    SL_TRY(sl_say_alive(c->sl, &c->at, err));
+    SL_TRY(sl_check_in(c->sl, &c->at, err));
     sl_cli_print(&c->out, "%s", _("you have checked in\n"));
     (void)sl_cli_json_begin(&c->out, c->command);
     return SL_OK;

@@ -5,7 +5,7 @@
  */
 #include "cli/cmd_confirm.h"
 
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <stdlib.h>
 #include <string.h>
@@ -184,9 +184,9 @@ static void print_also_rejected(struct sl_cli *c, const struct sl_work_list *lis
     sl_cli_work_print_items(&view, _("to see everything, add --verbose"));
 }
 
-static sl_rc confirm_decision(void *who, const struct sl_work_decided *plan, struct sl_err *err)
+static sl_rc confirm_decision(void *ctx, const struct sl_work_decided *plan, struct sl_err *err)
 {
-    const struct decision_run *run = who;
+    const struct decision_run *run = ctx;
     struct sl_cli *c = run->c;
     const bool asks =
         run->job.decision != SL_DECISION_REJECT && !run->job.dry_run && sl_cli_can_ask(&c->out);
@@ -255,7 +255,7 @@ static void write_decision_json(const struct decision_run *run, const struct sl_
     const struct sl_work_item first =
         done->work.count > 0 ? done->work.items[0] : (struct sl_work_item){ 0 };
 
-    sl_cli_json_name(writer, "alias", "alias64", first.who);
+    sl_cli_json_name(writer, "alias", "alias64", first.author);
     sl_json_put_i64(writer, "claimed", first.claimed);
     sl_json_put_u64(writer, "sessions", done->sessions);
     sl_json_put_string(writer, "decision", DECISION_NAMES[run->job.decision]);
@@ -307,7 +307,7 @@ static sl_rc find_id_of_named_key(struct sl_cli *c, struct sl_work_list *list, c
     if (list->items == NULL)
         SL_TRY(load_work(c, false, list, NULL, err));
     for (const struct sl_work_item *item = list->items; item < list->items + list->count; item++) {
-        if (item->who[0] == '\0' || strcmp(item->who, *name) != 0)
+        if (item->author[0] == '\0' || strcmp(item->author, *name) != 0)
             continue;
         if (found != NULL && strcmp(found->key, item->key) != 0)
             return sl_fail(err, SL_E_USAGE,
@@ -335,7 +335,7 @@ static sl_rc decide_by_ids(struct sl_cli *c, enum sl_decision decision, const ch
                                   .decision = decision,
                                   .dry_run = dry_run,
                                   .confirm = confirm_decision,
-                                  .who = &run } };
+                                  .ctx = &run } };
     sl_rc rc = SL_OK;
 
     SL_TRY(split_ids(args, count, &text, &run.job.id_count, err));
@@ -363,7 +363,7 @@ static sl_rc run_confirm(struct sl_cli *c, const struct confirm_args *args, cons
                                       : args->reject       ? SL_DECISION_REJECT
                                                            : SL_DECISION_ACCEPT;
 
-    sl_keep_passphrase(c->sl); /* Each round of questions opens the key folder again. */
+    sl_remember_passphrase(c->sl); /* Each round of questions opens the key folder again. */
     SL_TRY(sl_cli_replies_check_options(&args->reply, err));
     if (args->reject + args->reject_all + args->reject_unknown > 1)
         return sl_fail(err, SL_E_USAGE,

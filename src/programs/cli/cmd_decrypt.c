@@ -26,7 +26,7 @@ const char *sl_cmd_decrypt_help(void)
 
 sl_rc sl_cmd_decrypt(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_unseal job = { 0 };
+    struct sl_decrypt job = { 0 };
     const struct sl_cli_option options[] = {
         { "identity", .letter = 'i', .list = &job.identity_files, .count = &job.identity_file_count,
           .is_path = true },
@@ -40,5 +40,5 @@ sl_rc sl_cmd_decrypt(struct sl_cli *c, struct sl_err *err)
     job.from = c->at.from;
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out == NULL ? "-" : job.out, err));
     sl_cli_json_name(sl_cli_json_begin(&c->out, c->command), "out", "out64", job.out);
-    return sl_unseal_file(c->sl, &job, err);
+    return sl_decrypt_file(c->sl, &job, err);
 }

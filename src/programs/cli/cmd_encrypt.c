@@ -27,7 +27,7 @@ const char *sl_cmd_encrypt_help(void)
 }
 
 /* As in age, an explicit `-o -` allows binary output to a terminal. */
-static sl_rc refuse_binary_on_terminal(const struct sl_seal *job, struct sl_err *err)
+static sl_rc refuse_binary_on_terminal(const struct sl_encrypt *job, struct sl_err *err)
 {
     if (job->out == NULL && !job->armor && isatty(1) == 1)
         return sl_fail(err, SL_E_USAGE,
@@ -38,7 +38,7 @@ static sl_rc refuse_binary_on_terminal(const struct sl_seal *job, struct sl_err 
 
 sl_rc sl_cmd_encrypt(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_seal job = { 0 };
+    struct sl_encrypt job = { 0 };
     const struct sl_cli_option options[] = {
         { "recipient", .letter = 'r', .list = &job.recipients, .count = &job.recipient_count },
         { "recipients-file", .letter = 'R', .list = &job.recipient_files,
@@ -56,5 +56,5 @@ sl_rc sl_cmd_encrypt(struct sl_cli *c, struct sl_err *err)
     SL_TRY(refuse_binary_on_terminal(&job, err));
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out == NULL ? "-" : job.out, err));
     sl_cli_json_name(sl_cli_json_begin(&c->out, c->command), "out", "out64", job.out);
-    return sl_seal_file(c->sl, &job, err);
+    return sl_encrypt_file(c->sl, &job, err);
 }

@@ -30,20 +30,20 @@ const char *sl_cmd_entry_help(void)
 enum { SUB_LIST, SUB_SHOW, SUB_VERIFY };
 static const char *const SUBCOMMANDS[] = { "list", "show", "verify", NULL };
 
-static const char *trust_status_text(enum sl_entry_belief trust)
+static const char *trust_status_text(enum sl_entry_trust trust)
 {
     switch (trust) {
-    case SL_BELIEF_YES: return "";
-    case SL_BELIEF_UNKNOWN_AUTHOR:
+    case SL_ENTRY_TRUST_YES: return "";
+    case SL_ENTRY_TRUST_UNKNOWN_AUTHOR:
         return _("  untrusted: the administrator did not add its author to the production");
-    case SL_BELIEF_REVOKED: return _("  untrusted: its author's key was revoked");
-    case SL_BELIEF_NOT_ALLOWED:
+    case SL_ENTRY_TRUST_REVOKED: return _("  untrusted: its author's key was revoked");
+    case SL_ENTRY_TRUST_NOT_ALLOWED:
         return _("  untrusted: its author may not write this kind of entry");
-    case SL_BELIEF_CONVICTED:
+    case SL_ENTRY_TRUST_CONVICTED:
         return _(
             "  untrusted: its author signed two conflicting journal entries with the same number");
-    case SL_BELIEF_MALFORMED: return _("  untrusted: it is malformed");
-    case SL_BELIEF_UNKNOWN_KIND: return _("  from a newer Safelight");
+    case SL_ENTRY_TRUST_MALFORMED: return _("  untrusted: it is malformed");
+    case SL_ENTRY_TRUST_UNKNOWN_KIND: return _("  from a newer Safelight");
     }
     return "";
 }
@@ -51,25 +51,25 @@ static const char *trust_status_text(enum sl_entry_belief trust)
 static void write_entry_json(struct sl_json_writer *writer, const struct sl_entry_line *entry)
 {
     static const char *const trust_names[] = {
-        [SL_BELIEF_YES] = "believed",
-        [SL_BELIEF_UNKNOWN_AUTHOR] = "unknown-author",
-        [SL_BELIEF_REVOKED] = "revoked",
-        [SL_BELIEF_NOT_ALLOWED] = "not-allowed",
-        [SL_BELIEF_CONVICTED] = "convicted",
-        [SL_BELIEF_MALFORMED] = "malformed",
-        [SL_BELIEF_UNKNOWN_KIND] = "unknown-kind",
+        [SL_ENTRY_TRUST_YES] = "believed",
+        [SL_ENTRY_TRUST_UNKNOWN_AUTHOR] = "unknown-author",
+        [SL_ENTRY_TRUST_REVOKED] = "revoked",
+        [SL_ENTRY_TRUST_NOT_ALLOWED] = "not-allowed",
+        [SL_ENTRY_TRUST_CONVICTED] = "convicted",
+        [SL_ENTRY_TRUST_MALFORMED] = "malformed",
+        [SL_ENTRY_TRUST_UNKNOWN_KIND] = "unknown-kind",
     };
 
     sl_json_begin_object(writer, NULL);
     sl_json_put_string(writer, "entry", entry->id);
     sl_json_put_u64(writer, "kind", entry->kind);
-    sl_json_put_string(writer, "kind_word", entry->kind_word);
+    sl_json_put_string(writer, "kind_word", entry->kind_name);
     sl_cli_json_name(writer, "author", "author64", entry->author);
     sl_json_put_hex(writer, "session", (struct sl_view){ entry->session, sizeof entry->session });
     sl_json_put_u64(writer, "number", entry->number);
     sl_json_put_i64(writer, "claimed", entry->claimed);
     sl_json_put_u64(writer, "keepers", entry->keepers);
-    sl_json_put_string(writer, "belief", trust_names[entry->belief]);
+    sl_json_put_string(writer, "belief", trust_names[entry->trust]);
     sl_json_end(writer);
 }
 
@@ -80,8 +80,8 @@ static sl_rc show_listed_entry(void *ctx, const struct sl_entry_line *entry, str
 
     rows->count++;
     sl_cli_print(rows->out, _("%.12s  %s  %-10s  %s%s\n"), entry->id,
-                 sl_cli_format_local_time(entry->claimed).text, entry->kind_word,
-                 author.text[0] == '\0' ? "?" : author.text, trust_status_text(entry->belief));
+                 sl_cli_format_local_time(entry->claimed).text, entry->kind_name,
+                 author.text[0] == '\0' ? "?" : author.text, trust_status_text(entry->trust));
     write_entry_json(rows->writer, entry);
     return sl_cli_flush_if_full(rows->out, err);
 }
@@ -98,11 +98,11 @@ static sl_rc run_entry_list(struct sl_cli *c, struct sl_err *err)
     return rc;
 }
 
-static sl_rc export_journal_entry(struct sl_cli *c, const struct sl_entry_show *job,
+static sl_rc export_journal_entry(struct sl_cli *c, const struct sl_entry_export *job,
                                   struct sl_err *err)
 {
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job->out == NULL ? "-" : job->out, err));
-    SL_TRY(sl_entry_show_one(c->sl, job, err));
+    SL_TRY(sl_entry_export(c->sl, job, err));
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "entry");
     sl_cli_json_name(writer, "out", "out64", job->out);
     return SL_OK;
@@ -110,7 +110,7 @@ static sl_rc export_journal_entry(struct sl_cli *c, const struct sl_entry_show *
 
 /* The options of all subcommands. `contact` and `body` are only for `entry verify`. */
 struct entry_args {
-    struct sl_entry_show show;
+    struct sl_entry_export show;
     const char *contact, *body;
 };
 
@@ -132,7 +132,7 @@ static sl_rc parse_entry_options(struct sl_cli *c, struct entry_args *args, unsi
 {
     const struct sl_cli_option options[] = {
         { "out", .text = &args->show.out, .is_path = true },
-        { "care", .flag = &args->show.care },
+        { "care", .flag = &args->show.journal_body },
         { "bare", .flag = &args->show.bare },
         { "card", .text = &args->contact, .is_path = true },
         { "body", .text = &args->body, .is_path = true },
@@ -145,15 +145,15 @@ static sl_rc parse_entry_options(struct sl_cli *c, struct entry_args *args, unsi
     bool is_show = *subcommand == SUB_SHOW, is_verify = *subcommand == SUB_VERIFY;
     SL_TRY(sl_cli_check_option_allowed(args->show.out != NULL, is_show, "--out",
                                        SUBCOMMANDS[*subcommand], err));
-    SL_TRY(sl_cli_check_option_allowed(args->show.care, is_show, "--care", SUBCOMMANDS[*subcommand],
-                                       err));
+    SL_TRY(sl_cli_check_option_allowed(args->show.journal_body, is_show, "--care",
+                                       SUBCOMMANDS[*subcommand], err));
     SL_TRY(sl_cli_check_option_allowed(args->show.bare, is_show, "--bare", SUBCOMMANDS[*subcommand],
                                        err));
     SL_TRY(sl_cli_check_option_allowed(args->contact != NULL, is_verify, "--card",
                                        SUBCOMMANDS[*subcommand], err));
     SL_TRY(sl_cli_check_option_allowed(args->body != NULL, is_verify, "--body",
                                        SUBCOMMANDS[*subcommand], err));
-    if (args->show.care && args->show.bare)
+    if (args->show.journal_body && args->show.bare)
         return sl_fail(err, SL_E_USAGE,
                        _("--care and --bare cannot be used together: --care shows more of the "
                          "journal entry's content, and --bare shows none of it"));

@@ -4,7 +4,7 @@
  * production.
  */
 #include <getopt.h>
-#include <safelight/page.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -44,8 +44,8 @@ const char *sl_cmd_hand_over_help(void)
  * WHAT arguments. */
 static struct sl_cli_safe_text format_selection_names(const struct sl_hand_over *job)
 {
-    const char *const *names = job->used_in_count > 0 ? job->used_in : job->words;
-    const size_t count = job->used_in_count > 0 ? job->used_in_count : job->word_count;
+    const char *const *names = job->used_in_count > 0 ? job->used_in : job->paths;
+    const size_t count = job->used_in_count > 0 ? job->used_in_count : job->path_count;
     char text[SL_PATH_MAX + 1] = "";
 
     for (size_t i = 0, used = 0; i < count; i++, used = strlen(text))
@@ -73,16 +73,16 @@ static void print_hand_over_result(struct sl_cli *c, const struct sl_hand_over *
                      out.text);
     for (unsigned i = 1; i < result->tars; i++) {
         char name[SL_PATH_MAX + 1];
-        sl_handed_name(job->out, i, name, sizeof name);
+        sl_hand_over_file_name(job->out, i, name, sizeof name);
         sl_cli_print(&c->out, _("  the encrypted clips continue in the file '%s'\n"),
                      sl_cli_escape(name).text);
     }
     sl_cli_print_verification_code(&c->out, _("verification code (contact file):"),
-                                   result->to.words);
+                                   result->to.code);
     sl_cli_advise_comparing_codes_aloud(
         &c->out, _("Before you send the encrypted file, call the recipient. Make "
                    "sure that you recognise their voice."));
-    if (!result->page_opens)
+    if (!result->page_decrypts)
         sl_cli_print_wrapped(
             &c->out,
             _("A browser can decrypt at most %s. This clip needs a computer with the program age:\n"
@@ -101,17 +101,17 @@ static void show_hand_over_result(struct sl_cli *c, const struct sl_hand_over *j
         sl_cli_json_name(writer, "out", "out64", job->out);
         sl_json_put_bool(writer, "dry_run", job->dry_run);
         sl_cli_json_name(writer, "name", "name64", result->to.name);
-        sl_cli_json_verification_code(writer, "words", result->to.words);
+        sl_cli_json_verification_code(writer, "words", result->to.code);
         sl_json_put_string(writer, "recipient", result->to.recipient);
         sl_json_put_u64(writer, "bytes", result->bytes);
-        sl_json_put_u64(writer, "sealed_bytes", result->sealed_bytes);
-        sl_json_put_bool(writer, "page_opens", result->page_opens);
+        sl_json_put_u64(writer, "sealed_bytes", result->encrypted_bytes);
+        sl_json_put_bool(writer, "page_opens", result->page_decrypts);
         sl_json_put_u64(writer, "files", result->files);
         if (result->tars > 0) {
             sl_json_begin_array(writer, "outs");
             for (unsigned i = 0; i < result->tars; i++) {
                 char name[SL_PATH_MAX + 1];
-                sl_handed_name(job->out, i, name, sizeof name);
+                sl_hand_over_file_name(job->out, i, name, sizeof name);
                 sl_json_begin_object(writer, NULL);
                 sl_cli_json_name(writer, "out", "out64", name);
                 sl_json_end(writer);
@@ -140,10 +140,10 @@ sl_rc sl_cmd_hand_over(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     if (job.used_in_count == 0 || optind < c->argc)
-        SL_TRY(sl_cli_get_one_or_more_args(c, "WHAT", &job.words, &job.word_count, err));
+        SL_TRY(sl_cli_get_one_or_more_args(c, "WHAT", &job.paths, &job.path_count, err));
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
     job.at = c->at;
-    sl_rc rc = sl_hand_over_cut(c->sl, &job, &result, &report, err);
+    sl_rc rc = sl_hand_over_files(c->sl, &job, &result, &report, err);
     sl_cli_erase_progress(&c->out);
     if (report.file_count > 0 && rc != SL_E_CANCELLED)
         sl_cli_show_clips_used_in_cut(&c->out, sl_cli_json_begin(&c->out, "hand-over"), &report,

@@ -37,28 +37,28 @@ const char *sl_cmd_home_help(void)
 enum { SUB_ON_SET, SUB_ABROAD, SUB_FORGET };
 static const char *const SUBCOMMANDS[] = { "on-set", "abroad", "forget", NULL };
 
-static sl_rc check_new_home_options(const struct sl_home_make *job, struct sl_err *err)
+static sl_rc check_new_home_options(const struct sl_key_folder_make *job, struct sl_err *err)
 {
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("--out DIR is missing: where to create the new key folder"));
-    if (job->kind == SL_HOME_ABROAD && job->locker_count > 0)
+    if (job->kind == SL_KEY_FOLDER_ABROAD && job->locker_count > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("--locker is only for `safelight home on-set`: `home abroad` makes a copy "
                          "of this key folder, and that copy cannot be limited to some lockers"));
     return SL_OK;
 }
 
-static sl_rc delete_journal_cache(struct sl_cli *c, const struct sl_home_make *job,
+static sl_rc delete_journal_cache(struct sl_cli *c, const struct sl_key_folder_make *job,
                                   struct sl_err *err)
 {
-    struct sl_home_forgotten deleted;
+    struct sl_forgotten_cache deleted;
 
     if (job->out != NULL || job->alias != NULL || job->locker_count > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("`safelight home forget`, which deletes this key folder's local copy of "
                          "the journal, takes no options"));
-    SL_TRY(sl_home_forget(c->sl, &c->at, &deleted, err));
+    SL_TRY(sl_forget_journal_cache(c->sl, &c->at, &deleted, err));
     if (deleted.files == 0)
         sl_cli_print(&c->out, _("nothing to delete: this key folder has no journal cache\n"));
     else
@@ -74,7 +74,7 @@ static sl_rc delete_journal_cache(struct sl_cli *c, const struct sl_home_make *j
 
 sl_rc sl_cmd_home(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_home_make job = { .new_from.fd = -1 };
+    struct sl_key_folder_make job = { .new_from.fd = -1 };
     const struct sl_cli_option options[] = {
         { "out", .text = &job.out, .is_path = true },
         { "locker", .list = &job.lockers, .count = &job.locker_count },
@@ -91,12 +91,12 @@ sl_rc sl_cmd_home(struct sl_cli *c, struct sl_err *err)
     job.at = c->at;
     if (subcommand == SUB_FORGET)
         return delete_journal_cache(c, &job, err);
-    job.kind = subcommand == SUB_ON_SET ? SL_HOME_ON_SET : SL_HOME_ABROAD;
+    job.kind = subcommand == SUB_ON_SET ? SL_KEY_FOLDER_ON_SET : SL_KEY_FOLDER_ABROAD;
     SL_TRY(check_new_home_options(&job, err));
-    SL_TRY(sl_home_make_one(c->sl, &job, err));
+    SL_TRY(sl_key_folder_make(c->sl, &job, err));
 
     sl_cli_print(&c->out,
-                 job.kind == SL_HOME_ON_SET
+                 job.kind == SL_KEY_FOLDER_ON_SET
                      ? _("a write-only key folder was created in '%s'\n")
                      : _("a new key folder was created in '%s': it can read everything that your "
                          "current key folder can read\n"),

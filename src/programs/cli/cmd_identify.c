@@ -2,7 +2,7 @@
  *
  * safelight identify: says what a received file is.
  */
-#include <safelight/identify.h>
+#include <safelight.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"

@@ -2,7 +2,7 @@
  *
  * safelight init: creates a production, with or without trustees.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include "api/prepare_disk.h"
 #include "base/message.h"
@@ -85,7 +85,7 @@ static sl_rc parse_init_options(struct sl_cli *c, struct sl_init *job, bool *sto
         { "grant", .list = &job->grants, .count = &job->grant_count },
         { "name", .text = &job->name },
         { "invitations", .text = &job->invitations, .is_path = true },
-        { "one-trustee-opens", .flag = &job->one_trustee_opens },
+        { "one-trustee-opens", .flag = &job->one_trustee_unlocks },
         { "one-arrest-blocks", .flag = &job->one_arrest_blocks },
         { "no-passphrase", .flag = &c->at.no_passphrase },
         { "dry-run", .flag = &job->dry_run, .is_dry_run = true },
@@ -106,9 +106,9 @@ static struct sl_cli_invitation get_printable_invitation(const struct sl_init_do
 
     return (struct sl_cli_invitation){ .alias = invited->alias,
                                        .out = invited->out,
-                                       .contact_code = invited->card_words,
-                                       .invitation_code = invited->words,
-                                       .inviter_code = result->maker_words,
+                                       .contact_code = invited->contact_code,
+                                       .invitation_code = invited->code,
+                                       .inviter_code = result->admin_code,
                                        .trustee = invited->trustee };
 }
 
@@ -219,14 +219,14 @@ static sl_rc run_interactive_init(struct sl_cli *c, const struct sl_init *given,
     struct sl_cli_init_plan plan = { .job = *given };
     bool resume = false;
 
-    sl_keep_passphrase(c->sl);
+    sl_remember_passphrase(c->sl);
     if (!given->dry_run)
         SL_TRY(sl_cli_init_offer_resume(c, &plan, &resume, err));
     if (resume)
         return sl_cli_init_distribute_keys(c, &plan, err);
     SL_TRY(sl_cli_init_ask_plan(c, &plan, err));
     if (plan.home[0] != '\0')
-        plan.job.at.home = plan.home;
+        plan.job.at.key_folder = plan.home;
     plan.job.at.production = plan.production;
     explain_stick_passphrase(c, &plan);
     SL_TRY(create_production(c, &plan.job, plan.home[0] != '\0', err));
@@ -273,7 +273,7 @@ sl_rc sl_cmd_init(struct sl_cli *c, struct sl_err *err)
     if (job.keeper_count == 0 || job.need == 0 || job.locker_count == 0)
         return sl_fail(err, SL_E_USAGE, _("init needs --keeper, --need and --locker"));
     /* Remember the passphrase, because storing the recovery record needs it again. */
-    sl_keep_passphrase(c->sl);
+    sl_remember_passphrase(c->sl);
     SL_TRY(create_production(c, &job, false, err));
     c->at.production = job.at.production;
     return sl_cli_recovery_store_record_if_wanted(c, store_recovery && !job.dry_run, false,

@@ -36,9 +36,9 @@ static void show_invitation(struct sl_cli *c, const struct sl_invited *result, b
 {
     struct sl_cli_invitation invitation = { .alias = result->alias,
                                             .out = result->out,
-                                            .contact_code = result->card_words,
-                                            .invitation_code = result->words,
-                                            .inviter_code = result->maker_words };
+                                            .contact_code = result->contact_code,
+                                            .invitation_code = result->code,
+                                            .inviter_code = result->admin_code };
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "invite");
     char call_advice[512];
 
@@ -82,7 +82,7 @@ sl_rc sl_cmd_invite(struct sl_cli *c, struct sl_err *err)
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
-    SL_TRY(sl_cli_get_args(c, job.me ? 0 : 1, job.me ? 0 : 1, "CONTACT", &job.card, err));
+    SL_TRY(sl_cli_get_args(c, job.me ? 0 : 1, job.me ? 0 : 1, "CONTACT", &job.contact, err));
     job.at = c->at;
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
     SL_TRY(sl_invite_person(c->sl, &job, &result, err));

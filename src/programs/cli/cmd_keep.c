@@ -125,11 +125,11 @@ static sl_rc run_invite(struct sl_cli *c, const struct keep_args *args, struct s
         return sl_fail(err, SL_E_USAGE,
                        _("`safelight keep invite` cannot be used with --json: it prints the "
                          "keeper's credentials once, as one line"));
-    SL_TRY(sl_keep_invite_one(c->sl, &job, &invitation, err));
+    SL_TRY(sl_keep_invite(c->sl, &job, &invitation, err));
     sl_keep_invited_line(&invitation, print_raw_bytes, &c->out);
     sl_cli_write_stdout(&c->out, (struct sl_view){ (const uint8_t *)"\n", 1 });
     sl_cli_report_message(
-        &c->out, SL_SAY_INFO,
+        &c->out, SL_LEVEL_INFO,
         _("anyone with this line of credentials can write and read at this keeper: pass it "
           "on through a private channel;\n"
           "  it cannot be shown again"),
@@ -146,11 +146,11 @@ static sl_rc run_renew(struct sl_cli *c, const struct keep_args *args, const cha
         return sl_fail(err, SL_E_USAGE,
                        _("`safelight keep renew` cannot be used with --json: it prints the "
                          "keeper's credentials once"));
-    SL_TRY(sl_keep_renew_one(c->sl, args->root, name, &invitation, err));
+    SL_TRY(sl_keep_renew_invitation(c->sl, args->root, name, &invitation, err));
     sl_keep_invited_line(&invitation, print_raw_bytes, &c->out);
     sl_cli_write_stdout(&c->out, (struct sl_view){ (const uint8_t *)"\n", 1 });
     sl_cli_report_message(
-        &c->out, SL_SAY_INFO,
+        &c->out, SL_LEVEL_INFO,
         _("the keeper's old credentials no longer work, and these lines of new ones cannot "
           "be shown again\n"
           "  start the server, and pass the lines on through a private channel\n"
@@ -191,7 +191,7 @@ static sl_rc list_hosted_productions(struct sl_cli *c, const struct keep_args *a
     struct sl_json_writer *writer = sl_cli_json_begin_subcommand(&c->out, "keep", "list");
 
     sl_json_begin_array(writer, "invitations");
-    sl_rc rc = sl_keep_list_all(c->sl, args->root, show_hosted_production, c, err);
+    sl_rc rc = sl_keep_list_invitations(c->sl, args->root, show_hosted_production, c, err);
     sl_json_end(writer);
     return rc;
 }
@@ -199,7 +199,7 @@ static sl_rc list_hosted_productions(struct sl_cli *c, const struct keep_args *a
 static sl_rc print_status_page_address(struct sl_cli *c, const struct keep_args *args,
                                        struct sl_err *err)
 {
-    char address[SL_KEEP_PAGE_ROOM] = "";
+    char address[SL_KEEP_PAGE_TEXT] = "";
 
     SL_TRY(sl_keep_page(c->sl, args->root, address, err));
     sl_cli_print(&c->out, "%s\n", address);
@@ -212,7 +212,7 @@ static sl_rc print_status_page_address(struct sl_cli *c, const struct keep_args 
 static sl_rc revoke_hosted_production(struct sl_cli *c, const struct keep_args *args,
                                       const char *name, struct sl_err *err)
 {
-    SL_TRY(sl_keep_revoke_one(c->sl, args->root, name, err));
+    SL_TRY(sl_keep_revoke_invitation(c->sl, args->root, name, err));
     sl_cli_print_wrapped(&c->out,
                          _("production '%s' can no longer access this keeper, but its stored data "
                            "remains; to delete the data,\n"

@@ -4,7 +4,6 @@
  * marks one as lost, or chooses between cloned disks.
  */
 #include <safelight.h>
-#include <safelight/country.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -143,24 +142,24 @@ static sl_rc show_keeper_fill_result(struct sl_cli *c, struct sl_json_writer *wr
     sl_cli_erase_progress(&c->out);
     if (dry_run)
         sl_cli_print(&c->out, _("would be copied: %s, %s\n"),
-                     sl_amount_format_objects(f->shards, f->slips).text,
+                     sl_amount_format_objects(f->shards, f->entries).text,
                      sl_amount_format_bytes(f->bytes).text);
     else
         sl_cli_print(&c->out, _("copied: %s, %s; already there: %s\n"),
-                     sl_amount_format_objects(f->shards, f->slips).text,
+                     sl_amount_format_objects(f->shards, f->entries).text,
                      sl_amount_format_bytes(f->bytes).text,
-                     sl_amount_format_objects(f->had_shards, f->had_slips).text);
+                     sl_amount_format_objects(f->had_shards, f->had_entries).text);
     sl_json_put_bool(writer, "dry_run", dry_run);
     sl_json_put_u64(writer, "shards", f->shards);
-    sl_json_put_u64(writer, "slips", f->slips);
+    sl_json_put_u64(writer, "slips", f->entries);
     sl_json_put_u64(writer, "bytes", f->bytes);
     sl_json_put_u64(writer, "had_shards", f->had_shards);
-    sl_json_put_u64(writer, "had_slips", f->had_slips);
+    sl_json_put_u64(writer, "had_slips", f->had_entries);
     sl_json_put_u64(writer, "weak", f->weak);
     sl_json_put_u64(writer, "unbuilt_packs", f->unbuilt);
     sl_json_put_u64(writer, "lost_entries", f->lost);
     sl_json_put_u64(writer, "disputed_packs", f->disputed);
-    sl_json_put_u64(writer, "disputed_entries", f->disputed_slips);
+    sl_json_put_u64(writer, "disputed_entries", f->disputed_entries);
     return rc;
 }
 
@@ -173,14 +172,14 @@ void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
 
     if (l->listed)
         (void)snprintf(holdings, sizeof holdings, _("holds %s"),
-                       sl_amount_format_objects(l->shards, l->slips).text);
+                       sl_amount_format_objects(l->shards, l->entries).text);
     sl_cli_print(o, "  %-16s %-7s %s\n", sl_cli_escape(l->alias).text, l->kind,
-                 l->cancelled ? _("not confirmed, and not counted")
-                 : l->lost    ? _("permanently lost")
-                 : l->away    ? absent
-                 : l->listed  ? holdings
-                              : _("reachable"));
-    sl_cli_print(o, "    %s%s%s%s%s%s%s\n", sl_cli_escape(l->place).text,
+                 l->cancelled     ? _("not confirmed, and not counted")
+                 : l->lost        ? _("permanently lost")
+                 : l->unreachable ? absent
+                 : l->listed      ? holdings
+                                  : _("reachable"));
+    sl_cli_print(o, "    %s%s%s%s%s%s%s\n", sl_cli_escape(l->address).text,
                  l->device[0] != '\0' ? ", device=" : "", sl_cli_escape(l->device).text,
                  l->operator_[0] != '\0' ? ", operator=" : "", sl_cli_escape(l->operator_).text,
                  l->country[0] != '\0' ? ", country=" : "", sl_cli_escape(l->country).text);
@@ -192,23 +191,23 @@ void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
 void sl_cli_keeper_details_json(struct sl_json_writer *writer, const struct sl_keeper_line *l)
 {
     sl_json_put_string(writer, "kind", l->kind);
-    sl_cli_json_name(writer, "place", "place64", l->place);
+    sl_cli_json_name(writer, "place", "place64", l->address);
     sl_cli_json_name(writer, "device", "device64", l->device);
     sl_cli_json_name(writer, "operator", "operator64", l->operator_);
     sl_cli_json_name(writer, "country", "country64", l->country);
     sl_cli_json_name(writer, "disk", "disk64", l->disk);
     sl_json_put_u64(writer, "shard", l->shard);
-    sl_json_put_bool(writer, "far", l->far);
+    sl_json_put_bool(writer, "far", l->remote);
     sl_json_put_bool(writer, "cancelled", l->cancelled);
     sl_json_put_bool(writer, "account_empties", l->account_empties);
     sl_json_put_bool(writer, "listed", l->listed);
     sl_json_put_u64(writer, "shards", l->shards);
-    sl_json_put_u64(writer, "slips", l->slips);
+    sl_json_put_u64(writer, "slips", l->entries);
     sl_json_put_i64(writer, "counted", l->counted);
     sl_json_put_u64(writer, "waiting", l->waiting);
     sl_json_put_u64(writer, "answered", l->answered);
     sl_json_put_u64(writer, "behind", l->behind);
-    sl_json_put_i64(writer, "proved", l->proved);
+    sl_json_put_i64(writer, "proved", l->verified_at);
     sl_cli_json_message(writer, "note", l->note);
     sl_cli_message_put(writer, "note_message", l->note, &l->note_meaning);
 }
@@ -222,7 +221,7 @@ static sl_rc show_listed_keeper(void *ctx, const struct sl_keeper_line *l, struc
         sl_cli_print(rows->out, "    %s\n", l->trouble);
     sl_json_begin_object(rows->writer, NULL);
     sl_cli_json_name(rows->writer, "name", "name64", l->alias);
-    sl_json_put_bool(rows->writer, "away", l->away);
+    sl_json_put_bool(rows->writer, "away", l->unreachable);
     sl_json_put_bool(rows->writer, "lost", l->lost);
     sl_cli_keeper_details_json(rows->writer, l);
     sl_cli_json_message(rows->writer, "trouble", l->trouble);
@@ -233,20 +232,20 @@ static sl_rc show_listed_keeper(void *ctx, const struct sl_keeper_line *l, struc
 
 /* ---- output of `keeper test` ---- */
 
-static const char *permission_text(enum sl_power permission)
+static const char *permission_text(enum sl_allowed permission)
 {
-    return permission == SL_POWER_YES  ? _("yes")
-           : permission == SL_POWER_NO ? _("no")
-                                       : _("unknown");
+    return permission == SL_ALLOWED_YES  ? _("yes")
+           : permission == SL_ALLOWED_NO ? _("no")
+                                         : _("unknown");
 }
 
 static void print_keeper_test(struct sl_cli_out *o, const struct sl_keeper_tested *t)
 {
     sl_cli_print(o, "%s: %s\n", sl_cli_escape(t->alias).text,
-                 t->away ? _("unreachable") : _("reachable"));
+                 t->unreachable ? _("unreachable") : _("reachable"));
     if (t->trouble[0] != '\0')
         sl_cli_print(o, "  %s\n", t->trouble);
-    if (t->away)
+    if (t->unreachable)
         return;
     if (t->timed)
         sl_cli_print(o, _("  a small request takes %llu.%03llu ms (median)\n"),
@@ -263,7 +262,7 @@ static void print_keeper_test(struct sl_cli_out *o, const struct sl_keeper_teste
             o, "%s", _("  this keeper is append-only, so the 4 MiB of test data remain there\n"));
     sl_cli_print(o, _("  these credentials allow: write %s, read %s, list %s, verify %s\n"),
                  permission_text(t->write), permission_text(t->read), permission_text(t->list),
-                 permission_text(t->prove));
+                 permission_text(t->verify));
     sl_cli_print(o, _("  these credentials allow: overwrite %s, remove %s\n"),
                  permission_text(t->overwrite), permission_text(t->remove));
     if (t->empties)
@@ -274,9 +273,9 @@ static void print_keeper_test(struct sl_cli_out *o, const struct sl_keeper_teste
         sl_cli_print(o, "  %s\n", t->note);
 }
 
-static const char *permission_json_name(enum sl_power permission)
+static const char *permission_json_name(enum sl_allowed permission)
 {
-    return permission == SL_POWER_YES ? "yes" : permission == SL_POWER_NO ? "no" : "unknown";
+    return permission == SL_ALLOWED_YES ? "yes" : permission == SL_ALLOWED_NO ? "no" : "unknown";
 }
 
 static sl_rc show_keeper_test(void *ctx, const struct sl_keeper_tested *t, struct sl_err *err)
@@ -287,7 +286,7 @@ static sl_rc show_keeper_test(void *ctx, const struct sl_keeper_tested *t, struc
     print_keeper_test(rows->out, t);
     sl_json_begin_object(writer, NULL);
     sl_cli_json_name(writer, "name", "name64", t->alias);
-    sl_json_put_bool(writer, "away", t->away);
+    sl_json_put_bool(writer, "away", t->unreachable);
     sl_json_put_bool(writer, "timed", t->timed);
     sl_json_put_u64(writer, "latency_us", t->latency_us);
     sl_json_put_u64(writer, "write_bytes_s", t->write_bytes_s);
@@ -296,7 +295,7 @@ static sl_rc show_keeper_test(void *ctx, const struct sl_keeper_tested *t, struc
     sl_json_put_string(writer, "write", permission_json_name(t->write));
     sl_json_put_string(writer, "read", permission_json_name(t->read));
     sl_json_put_string(writer, "list", permission_json_name(t->list));
-    sl_json_put_string(writer, "prove", permission_json_name(t->prove));
+    sl_json_put_string(writer, "prove", permission_json_name(t->verify));
     sl_json_put_string(writer, "overwrite", permission_json_name(t->overwrite));
     sl_json_put_string(writer, "remove", permission_json_name(t->remove));
     sl_json_put_bool(writer, "empties", t->empties);
@@ -345,7 +344,7 @@ static sl_rc add_or_fill_keeper(struct sl_cli *c, const struct keeper_args *args
                                        .access = args->access,
                                        .dry_run = args->dry_run,
                                        .kit = show_outdated_kit,
-                                       .who = &rows,
+                                       .ctx = &rows,
                                        .replaces = args->replaces,
                                        .confirm = args->yes ? NULL : confirm_fill_without_room,
                                        .confirmer = c };
@@ -357,8 +356,8 @@ static sl_rc add_or_fill_keeper(struct sl_cli *c, const struct keeper_args *args
 
     if (args->subcommand == SUB_ADD)
         sl_json_begin_array(rows.writer, "kits");
-    sl_rc rc = args->subcommand == SUB_ADD ? sl_set_add_keeper(c->sl, &add, &filled, &absent, err)
-                                           : sl_keeper_fill_one(c->sl, &fill, &filled, err);
+    sl_rc rc = args->subcommand == SUB_ADD ? sl_keeper_add(c->sl, &add, &filled, &absent, err)
+                                           : sl_keeper_fill(c->sl, &fill, &filled, err);
 
     if (args->subcommand == SUB_ADD) {
         sl_json_end(rows.writer);
@@ -416,7 +415,7 @@ static void show_old_credentials_holders(struct sl_cli_out *o, const struct move
     sl_json_begin_array(writer, "due");
     for (size_t i = 0; i < output->count; i++) {
         const struct sl_person_line *holder = &output->outdated[i];
-        bool is_own_copy = holder->role == SL_PERSON_MAKER;
+        bool is_own_copy = holder->role == SL_PERSON_ADMIN;
         if (is_own_copy)
             sl_cli_print(o, "  %s\n", _("copies of this key folder"));
         else
@@ -443,13 +442,13 @@ static sl_rc run_keeper_move(struct sl_cli *c, const char *access, struct sl_err
     output.kits.writer = sl_cli_json_begin_subcommand(&c->out, "keeper", SUBCOMMANDS[SUB_MOVE]);
     const struct sl_keeper_move job = { .at = c->at,
                                         .alias = operands[0],
-                                        .place = operands[1],
+                                        .address = operands[1],
                                         .access = access,
                                         .kit = show_kit_outdated_by_move,
                                         .due = add_old_credentials_holder,
-                                        .who = &output };
+                                        .ctx = &output };
     sl_json_begin_array(output.kits.writer, "kits");
-    sl_rc rc = sl_keeper_move_one(c->sl, &job, err);
+    sl_rc rc = sl_keeper_move(c->sl, &job, err);
     sl_json_end(output.kits.writer);
     if (rc == SL_OK && access != NULL)
         sl_cli_print_wrapped(
@@ -476,8 +475,8 @@ static sl_rc list_or_test_keepers(struct sl_cli *c, const struct keeper_args *ar
 
     sl_json_begin_array(rows.writer, "keepers");
     sl_rc rc = args->subcommand == SUB_LIST
-                   ? sl_keeper_list_all(c->sl, &c->at, show_listed_keeper, &rows, err)
-                   : sl_keeper_test_all(c->sl, &c->at, args->operand, show_keeper_test, &rows, err);
+                   ? sl_list_keepers(c->sl, &c->at, show_listed_keeper, &rows, err)
+                   : sl_test_keepers(c->sl, &c->at, args->operand, show_keeper_test, &rows, err);
     sl_json_end(rows.writer);
     return rc;
 }
@@ -488,7 +487,7 @@ static sl_rc choose_among_cloned_keepers(struct sl_cli *c, struct sl_err *err)
     unsigned renamed_count = 0;
 
     SL_TRY(sl_cli_get_args(c, 2, 2, "NAME FOLDER", operands, err));
-    SL_TRY(sl_keeper_choose_one(c->sl, &c->at, operands[0], operands[1], &renamed_count, err));
+    SL_TRY(sl_keeper_choose_disk(c->sl, &c->at, operands[0], operands[1], &renamed_count, err));
     sl_cli_print(&c->out,
                  _("keeper '%s' now uses the folder '%s'; other folders of the same keeper that "
                    "were renamed: %u\n"),
@@ -528,13 +527,13 @@ static sl_rc try_keeper_address(struct sl_cli *c, struct sl_keeper_trial *job, s
     sl_rc rc = sl_keeper_try_address(c->sl, job, &t, err);
     struct sl_json_writer *writer =
         sl_cli_json_begin_subcommand(&c->out, "keeper", SUBCOMMANDS[SUB_TRY]);
-    if (t.place[0] != '\0') {
-        char shown[SL_ESCAPED_BYTES(sizeof t.place)];
+    if (t.address[0] != '\0') {
+        char shown[SL_ESCAPED_BYTES(sizeof t.address)];
         sl_cli_print(&c->out, "%s: %s\n", t.kind,
-                     sl_message_escape(sl_view_of(t.place), shown, sizeof shown));
+                     sl_message_escape(sl_view_of(t.address), shown, sizeof shown));
     }
     sl_json_put_string(writer, "kind", t.kind);
-    sl_cli_json_name(writer, "place", "place64", t.place);
+    sl_cli_json_name(writer, "place", "place64", t.address);
     sl_cli_json_message(writer, "host", t.host);
     sl_cli_json_message(writer, "account", t.account);
     sl_json_begin_array(writer, "missing");

@@ -83,7 +83,7 @@ static void print_signing_page_advice(struct sl_cli_out *o, const struct sl_join
           "Give a newsroom voice.html or the signers file VOICE.txt from the same folder in "
           "advance, to verify the letter with.\n"
           "  fingerprint of VOICE.txt: %s\n"),
-        sl_cli_escape(result->page).text, result->page_digits, result->voice_digits);
+        sl_cli_escape(result->page).text, result->page_fingerprint, result->signers_fingerprint);
 }
 
 static sl_rc create_joint_letter(struct sl_cli *c, struct sl_joint_make *job, struct sl_err *err)
@@ -106,10 +106,10 @@ static sl_rc create_joint_letter(struct sl_cli *c, struct sl_joint_make *job, st
     sl_json_put_string(writer, "sha256", result.letter.sha256);
     sl_json_put_u64(writer, "promised", job->names);
     sl_cli_json_name(writer, "locker", "locker64", result.locker);
-    sl_json_put_string(writer, "voice_digits", result.voice_digits);
+    sl_json_put_string(writer, "voice_digits", result.signers_fingerprint);
     sl_cli_show_which_trustees_signed(c, &result.letter, writer);
     sl_cli_json_name(writer, "page", "page64", result.page);
-    sl_json_put_string(writer, "page_digits", result.page_digits);
+    sl_json_put_string(writer, "page_digits", result.page_fingerprint);
     sl_json_put_string(writer, "page_sha256", result.page_sha256);
     if (result.page[0] != '\0')
         print_signing_page_advice(&c->out, &result);

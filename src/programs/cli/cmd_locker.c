@@ -41,11 +41,11 @@ static void print_locker_state(struct sl_cli_out *o, const struct sl_locker_line
     const char *state = "";
 
     switch (locker->state) {
-    case SL_LOCKER_SHUT:
+    case SL_LOCKER_LOCKED:
         state = locker->quorum ? _("locked: request it with `safelight unlock`") : _("locked");
         break;
     case SL_LOCKER_GRANTED: state = _("unlocked: granted to you"); break;
-    case SL_LOCKER_OPENED: state = _("unlocked: the trustees approved"); break;
+    case SL_LOCKER_UNLOCKED: state = _("unlocked: the trustees approved"); break;
     case SL_LOCKER_HELD: state = _("unlocked: this key folder holds its key"); break;
     }
     sl_cli_print(o, _("  %-16s key version %u  %s\n"), sl_cli_escape(locker->alias).text,
@@ -72,9 +72,9 @@ static void print_locker_state(struct sl_cli_out *o, const struct sl_locker_line
 
 static sl_rc show_listed_locker(void *ctx, const struct sl_locker_line *locker, struct sl_err *err)
 {
-    static const char *const state_names[] = { [SL_LOCKER_SHUT] = "shut",
+    static const char *const state_names[] = { [SL_LOCKER_LOCKED] = "shut",
                                                [SL_LOCKER_GRANTED] = "granted",
-                                               [SL_LOCKER_OPENED] = "opened",
+                                               [SL_LOCKER_UNLOCKED] = "opened",
                                                [SL_LOCKER_HELD] = "held" };
     struct sl_cli_rows *rows = ctx;
 
@@ -127,7 +127,7 @@ static void print_created_locker(struct sl_cli_out *o, const struct sl_locker_ma
                      made->again ? _("locker '%s' already replaces '%s'\n")
                                  : _("created locker '%s', which replaces '%s'\n"),
                      name.text, old.text);
-    sl_cli_print(o, _("  keepers that have its encrypted key: %u of %u\n"), made->proved,
+    sl_cli_print(o, _("  keepers that have its encrypted key: %u of %u\n"), made->verified,
                  made->keepers);
     if (!made->ready)
         return;
@@ -163,7 +163,7 @@ static sl_rc create_locker(struct sl_cli *c, struct sl_json_writer *writer, cons
     sl_json_put_bool(writer, "quorum", made.trustees);
     sl_json_put_bool(writer, "again", made.again);
     sl_json_put_bool(writer, "ready", made.ready);
-    sl_json_put_u64(writer, "proved", made.proved);
+    sl_json_put_u64(writer, "proved", made.verified);
     sl_json_put_u64(writer, "missing", made.missing);
     return rc;
 }
@@ -171,16 +171,16 @@ static sl_rc create_locker(struct sl_cli *c, struct sl_json_writer *writer, cons
 static sl_rc grant_locker(struct sl_cli *c, struct sl_json_writer *writer, const char *locker,
                           const char *contact, struct sl_err *err)
 {
-    struct sl_grant job = { .at = c->at, .locker = locker, .card = contact };
+    struct sl_grant job = { .at = c->at, .locker = locker, .contact = contact };
     struct sl_granted result = { 0 };
 
     SL_TRY(sl_grant_locker(c->sl, &job, &result, err));
     struct sl_cli_safe_text name = sl_cli_escape(locker), alias = sl_cli_escape(result.alias);
     sl_cli_print(&c->out, _("locker '%s' is granted to '%s'\n"), name.text, alias.text);
-    sl_cli_print_verification_code(&c->out, _("verification code (contact file):"), result.words);
+    sl_cli_print_verification_code(&c->out, _("verification code (contact file):"), result.code);
     sl_cli_json_name(writer, "locker", "locker64", locker);
     sl_cli_json_name(writer, "alias", "alias64", result.alias);
-    sl_cli_json_verification_code(writer, "words", result.words);
+    sl_cli_json_verification_code(writer, "words", result.code);
     return SL_OK;
 }
 
@@ -226,12 +226,12 @@ static sl_rc run_locker_close(struct sl_cli *c, struct sl_json_writer *writer, c
 
     SL_TRY(sl_close_locker(c->sl, &c->at, locker, &result, err));
     sl_cli_print(&c->out,
-                 result.was_open ? _("locker '%s' is now locked on this machine\n")
-                                 : _("locker '%s' was already locked on this machine\n"),
+                 result.was_unlocked ? _("locker '%s' is now locked on this machine\n")
+                                     : _("locker '%s' was already locked on this machine\n"),
                  sl_cli_escape(locker).text);
     print_remaining_ways_to_unlock(&c->out, &result);
     sl_cli_json_name(writer, "locker", "locker64", locker);
-    sl_json_put_bool(writer, "was_open", result.was_open);
+    sl_json_put_bool(writer, "was_open", result.was_unlocked);
     sl_json_put_u64(writer, "requests", result.requests);
     sl_json_put_bool(writer, "unknown", result.unknown);
     sl_json_put_bool(writer, "still_granted", result.still_granted);

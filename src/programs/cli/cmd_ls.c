@@ -164,7 +164,7 @@ sl_rc sl_cmd_ls(struct sl_cli *c, struct sl_err *err)
     struct listing listing = { .out = &c->out };
     const char *const no_pattern = NULL;
     struct sl_list_job job = {
-        .what = &no_pattern, .count = 1, .each = show_listed_path, .who = &listing
+        .what = &no_pattern, .count = 1, .each = show_listed_path, .ctx = &listing
     };
     const struct sl_cli_option options[] = {
         { "recursive", .flag = &job.recursive, .letter = 'r' },
@@ -181,7 +181,7 @@ sl_rc sl_cmd_ls(struct sl_cli *c, struct sl_err *err)
     listing.writer = sl_cli_json_begin(&c->out, "ls");
     sl_json_begin_array(listing.writer, "entries");
     job.at = c->at;
-    const sl_rc rc = sl_list_with_trust(c->sl, &job, err);
+    const sl_rc rc = sl_list_contents(c->sl, &job, err);
     sl_json_end(listing.writer);
     return rc;
 }

@@ -2,7 +2,7 @@
  *
  * safelight mail: journal files and reply files, for a trustee or member who reaches no keeper.
  */
-#include <safelight/mail.h>
+#include <safelight.h>
 
 #include "base/amount.h"
 #include "base/message.h"
@@ -50,7 +50,7 @@ struct mail_args {
 static void write_mail_report_json(const struct mail_args *args, enum subcommand subcommand,
                                    const struct sl_mail_report *r)
 {
-    sl_cli_json_verification_code(args->writer, "words", r->words);
+    sl_cli_json_verification_code(args->writer, "words", r->code);
     sl_json_put_i64(args->writer, "made", r->made);
     sl_json_put_u64(args->writer, "entries", r->entries);
     if (subcommand == SUB_MAKE || subcommand == SUB_REPLY) {
@@ -78,7 +78,7 @@ static sl_rc create_journal_file(struct sl_cli *c, const struct mail_args *args,
     sl_cli_print(&c->out, _("journal file '%s' (%s); its newest entry is from %s\n"),
                  sl_cli_escape(args->out).text, sl_amount_format_bytes(made.bytes).text,
                  sl_cli_format_local_time(made.newest).text);
-    sl_cli_print_verification_code(&c->out, _("verification code:"), made.words);
+    sl_cli_print_verification_code(&c->out, _("verification code:"), made.code);
     sl_cli_print_wrapped(
         &c->out, "%s",
         _("Send the file, and read its verification code aloud to each recipient. They "
@@ -90,16 +90,16 @@ static sl_rc create_journal_file(struct sl_cli *c, const struct mail_args *args,
 static void describe_journal_file(struct sl_cli_out *out, const struct sl_mail_report *r,
                                   void (*print)(struct sl_cli_out *, const char *, ...))
 {
-    char numbers[SL_WORDS_TEXT];
+    char numbers[SL_CODE_TEXT];
 
-    sl_words_numbers(r->words, numbers);
+    sl_code_as_numbers(r->code, numbers);
     print(out,
           _("journal file from '%s', made on %s (their claim)\n"
             "  the newest entry by somebody else is from %s\n"
             "  verification code: %s\n"
             "    in numbers: %s\n"),
           sl_cli_person(r->sender).text, sl_cli_format_local_time(r->made).text,
-          sl_cli_format_local_time(r->newest).text, r->words, numbers);
+          sl_cli_format_local_time(r->newest).text, r->code, numbers);
     if (r->added == 0)
         print(out, "%s", _("  it contains nothing new\n"));
 }
@@ -125,11 +125,11 @@ static sl_rc import_journal_file(struct sl_cli *c, const struct mail_args *args,
                                       .dry_run = args->dry_run,
                                       .confirm =
                                           args->code_compared ? NULL : confirm_verification_code,
-                                      .who = c };
+                                      .ctx = c };
     struct sl_mail_report opened = { 0 };
 
     sl_rc rc = sl_mail_open(c->sl, &job, &opened, err);
-    if (opened.words[0] != '\0')
+    if (opened.code[0] != '\0')
         write_mail_report_json(args, SUB_OPEN, &opened);
     SL_TRY(rc);
     if (args->code_compared || args->dry_run)
@@ -205,7 +205,7 @@ static sl_rc show_whether_mail_files_are_needed(struct sl_cli *c, struct sl_err 
     sl_json_put_string(writer, "role", s.role);
     sl_json_put_i64(writer, "newest", s.newest);
     sl_json_put_u64(writer, "waiting", s.waiting);
-    sl_cli_json_verification_code(writer, "key_words", s.key_words);
+    sl_cli_json_verification_code(writer, "key_words", s.key_code);
     sl_json_put_u64(writer, "quorum", s.quorum);
     sl_json_begin_array(writer, "trustees");
     for (unsigned i = 0; i < s.trustee_count; i++) {

@@ -49,7 +49,7 @@ static sl_rc print_finding(struct sl_cli_out *o, const struct sl_mhl_finding_lin
 
     SL_TRY(sl_check_alloc(name, err));
     (void)sl_message_escape(path, name, SL_ESCAPED_BYTES(path.len));
-    sl_cli_print(o, "'%s': %s%s%s%s\n", name, finding->words,
+    sl_cli_print(o, "'%s': %s%s%s%s\n", name, finding->description,
                  finding->detail[0] != '\0' ? " (" : "", finding->detail,
                  finding->detail[0] != '\0' ? ")" : "");
     free(name);

@@ -3,7 +3,7 @@
  * safelight motion: motions by which the trustees replace the administrator or themselves, when
  * someone is lost or arrested.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <stdio.h>
 #include <string.h>
@@ -70,20 +70,20 @@ const char *sl_cmd_motion_help(void)
 
 /* ---- printing motions ---- */
 
-static void print_proposed_trustees(const struct sl_order_shown *motion, struct sl_cli_out *out,
+static void print_proposed_trustees(const struct sl_motion_shown *motion, struct sl_cli_out *out,
                                     void (*print)(struct sl_cli_out *, const char *, ...))
 {
-    char numbers[SL_WORDS_TEXT];
+    char numbers[SL_CODE_TEXT];
 
     print(out, _("  THESE %u PEOPLE WILL REPLACE ALL CURRENT TRUSTEES\n"), motion->newcomer_count);
     for (unsigned i = 0; i < motion->newcomer_count; i++) {
-        const struct sl_order_newcomer *trustee = &motion->newcomers[i];
-        sl_words_numbers(trustee->words, numbers);
+        const struct sl_motion_newcomer *trustee = &motion->newcomers[i];
+        sl_code_as_numbers(trustee->code, numbers);
         print(out,
               _("    '%s'%s: %s\n"
                 "      the same verification code in numbers: %s\n"),
               sl_cli_escape(trustee->alias).text, trustee->accepted ? _(", has accepted") : "",
-              trustee->words, numbers);
+              trustee->code, numbers);
     }
     if (strcmp(motion->next, "yes") == 0 || strcmp(motion->next, "deal") == 0)
         print(out,
@@ -103,7 +103,7 @@ static void print_proposed_trustees(const struct sl_order_shown *motion, struct 
 }
 
 /* Prints who must do what next, after a motion to replace the trustees has passed. */
-static void print_next_handover_step(const struct sl_order_shown *motion, struct sl_cli_out *out,
+static void print_next_handover_step(const struct sl_motion_shown *motion, struct sl_cli_out *out,
                                      void (*print)(struct sl_cli_out *, const char *, ...))
 {
     struct sl_cli_safe_text awaited = sl_cli_escape(motion->waits_for);
@@ -135,17 +135,17 @@ static void print_next_handover_step(const struct sl_order_shown *motion, struct
         print(out, "%s", _("  complete: the new trustees have taken over\n"));
 }
 
-void sl_cli_print_motion(const struct sl_order_shown *motion, struct sl_cli_out *out,
+void sl_cli_print_motion(const struct sl_motion_shown *motion, struct sl_cli_out *out,
                          bool to_stderr)
 {
     void (*print)(struct sl_cli_out *, const char *, ...) =
         to_stderr ? sl_cli_print_stderr : sl_cli_print;
-    char numbers[SL_WORDS_TEXT];
+    char numbers[SL_CODE_TEXT];
     struct sl_cli_safe_text alias = sl_cli_escape(motion->alias);
 
     print(out, _("motion %.*s\n"), SL_REQUEST_ID_SHOW, motion->id);
     if (strcmp(motion->what, "maker") == 0) {
-        sl_words_numbers(motion->words, numbers);
+        sl_code_as_numbers(motion->code, numbers);
         print(out,
               _("  '%s' WILL REPLACE EVERY CURRENT ADMINISTRATOR\n"
                 "  an administrator adds people, kits and keepers, but cannot unlock lockers\n"),
@@ -153,16 +153,16 @@ void sl_cli_print_motion(const struct sl_order_shown *motion, struct sl_cli_out 
         print(out,
               _("  call '%s', and compare this verification code aloud: %s\n"
                 "    the same code in numbers: %s\n"),
-              alias.text, motion->words, numbers);
+              alias.text, motion->code, numbers);
         print(out, "%s",
               _("    they see the key's code with their own contact file: safelight person show "
                 "CONTACT\n"));
     }
     if (motion->next != NULL)
         print_proposed_trustees(motion, out, print);
-    if (motion->who[0] != '\0' && motion->claimed != 0)
+    if (motion->proposer[0] != '\0' && motion->claimed != 0)
         print(out, _("  proposed by '%s' on %s (by their own clock)\n"),
-              sl_cli_escape(sl_message_key_owner(motion->who, motion->revoked)).text,
+              sl_cli_escape(sl_message_key_owner(motion->proposer, motion->revoked)).text,
               sl_cli_format_local_time(motion->claimed).text);
     if (motion->revoked && !motion->holds)
         print(out, "%s", _("  THE KEY THAT PROPOSED THIS MOTION HAS BEEN REVOKED\n"));
@@ -176,25 +176,25 @@ void sl_cli_print_motion(const struct sl_order_shown *motion, struct sl_cli_out 
             _("  %u of %u trustees voted for it; %u are needed: safelight approve %.*s\n"
               "  anyone who unlocks any key folder of this production can see who voted for it\n"),
             motion->yes, motion->trustees, motion->need, SL_REQUEST_ID_SHOW, motion->id);
-    if (motion->said_yes)
+    if (motion->approved)
         print(out, "%s", _("  you voted for this motion\n"));
     if (motion->holds && motion->next != NULL)
         print_next_handover_step(motion, out, print);
 }
 
-void sl_cli_motion_json(struct sl_json_writer *writer, const struct sl_order_shown *motion)
+void sl_cli_motion_json(struct sl_json_writer *writer, const struct sl_motion_shown *motion)
 {
     sl_json_put_string(writer, "order", motion->id);
     sl_json_put_string(writer, "what", motion->what);
-    sl_cli_json_name(writer, "who", "who64", motion->who);
+    sl_cli_json_name(writer, "who", "who64", motion->proposer);
     sl_cli_json_name(writer, "alias", "alias64", motion->alias);
     sl_json_put_string(writer, "key", motion->key);
-    sl_cli_json_verification_code(writer, "words", motion->words);
+    sl_cli_json_verification_code(writer, "words", motion->code);
     sl_json_put_i64(writer, "claimed", motion->claimed);
     sl_json_put_u64(writer, "yes", motion->yes);
     sl_json_put_u64(writer, "need", motion->need);
     sl_json_put_u64(writer, "trustees", motion->trustees);
-    sl_json_put_bool(writer, "said_yes", motion->said_yes);
+    sl_json_put_bool(writer, "said_yes", motion->approved);
     sl_json_put_bool(writer, "holds", motion->holds);
     sl_json_put_bool(writer, "revoked", motion->revoked);
     sl_cli_json_name(writer, "why_not", "why_not64", motion->why_not);
@@ -210,7 +210,7 @@ void sl_cli_motion_json(struct sl_json_writer *writer, const struct sl_order_sho
     for (unsigned i = 0; i < motion->newcomer_count; i++) {
         sl_json_begin_object(writer, NULL);
         sl_cli_json_name(writer, "alias", "alias64", motion->newcomers[i].alias);
-        sl_cli_json_verification_code(writer, "words", motion->newcomers[i].words);
+        sl_cli_json_verification_code(writer, "words", motion->newcomers[i].code);
         sl_json_put_bool(writer, "accepted", motion->newcomers[i].accepted);
         sl_json_end(writer);
     }
@@ -223,7 +223,7 @@ struct listing {
     unsigned count;
 };
 
-static sl_rc show_listed_motion(void *ctx, const struct sl_order_shown *motion, struct sl_err *err)
+static sl_rc show_listed_motion(void *ctx, const struct sl_motion_shown *motion, struct sl_err *err)
 {
     struct listing *listing = ctx;
 
@@ -240,7 +240,7 @@ static sl_rc list_motions(struct sl_cli *c, struct sl_err *err)
     struct listing listing = { .c = c, .writer = sl_cli_json_begin(&c->out, c->command) };
 
     sl_json_begin_array(listing.writer, "orders");
-    sl_rc rc = sl_order_list(c->sl, &c->at, show_listed_motion, &listing, err);
+    sl_rc rc = sl_list_motions(c->sl, &c->at, show_listed_motion, &listing, err);
     sl_json_end(listing.writer);
     SL_TRY(rc);
     if (listing.count == 0)
@@ -250,10 +250,10 @@ static sl_rc list_motions(struct sl_cli *c, struct sl_err *err)
 
 static sl_rc export_motion(struct sl_cli *c, const char *id, const char *out, struct sl_err *err)
 {
-    struct sl_order_shown motion = { 0 };
+    struct sl_motion_shown motion = { 0 };
 
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, out, err));
-    SL_TRY(sl_order_write(c->sl, &c->at, id, out, &motion, err));
+    SL_TRY(sl_export_motion(c->sl, &c->at, id, out, &motion, err));
     sl_cli_print_motion(&motion, &c->out, false);
     if (out != NULL && strcmp(out, "-") != 0)
         sl_cli_print(
@@ -271,10 +271,10 @@ static sl_rc export_motion(struct sl_cli *c, const char *id, const char *out, st
 static sl_rc propose_new_admin(struct sl_cli *c, const char *contact, bool dry_run,
                                struct sl_err *err)
 {
-    struct sl_order_maker job = { .at = c->at, .card = contact, .dry_run = dry_run };
-    struct sl_order_shown motion = { 0 };
+    struct sl_propose_admin job = { .at = c->at, .contact = contact, .dry_run = dry_run };
+    struct sl_motion_shown motion = { 0 };
 
-    sl_rc rc = sl_order_maker(c->sl, &job, &motion, err);
+    sl_rc rc = sl_propose_admin(c->sl, &job, &motion, err);
     if (rc != SL_OK && (rc != SL_E_RETRY || motion.id[0] == '\0'))
         return rc;
     sl_cli_print_motion(&motion, &c->out, false);
@@ -284,12 +284,12 @@ static sl_rc propose_new_admin(struct sl_cli *c, const char *contact, bool dry_r
 
 /* ---- proposing new trustees ---- */
 
-static sl_rc propose_new_trustees(struct sl_cli *c, const struct sl_order_trustees *job,
+static sl_rc propose_new_trustees(struct sl_cli *c, const struct sl_propose_trustees *job,
                                   struct sl_err *err)
 {
-    struct sl_order_shown motion = { 0 };
+    struct sl_motion_shown motion = { 0 };
 
-    sl_rc rc = sl_order_trustees(c->sl, job, &motion, err);
+    sl_rc rc = sl_propose_trustees(c->sl, job, &motion, err);
     if (rc != SL_OK && (rc != SL_E_RETRY || motion.id[0] == '\0'))
         return rc;
     sl_cli_print_motion(&motion, &c->out, false);
@@ -305,7 +305,7 @@ static sl_rc write_run_json(struct sl_json_writer *writer, const struct sl_work_
     SL_AUTO_CLEAR(buf) lines = sl_buf_upto(item->act_count * sizeof item->acts->text);
 
     sl_json_begin_object(writer, NULL);
-    sl_cli_json_name(writer, "who", "who64", item->who);
+    sl_cli_json_name(writer, "who", "who64", item->author);
     sl_json_put_i64(writer, "claimed", item->claimed);
     sl_json_put_bool(writer, "unseen", item->unseen);
     sl_json_begin_array(writer, "said_messages");
@@ -337,9 +337,9 @@ struct takeover {
 };
 
 /* "runs" is the list up to its last change. */
-static sl_rc ask_about_previous_admin(void *who, struct sl_work_list *list, struct sl_err *err)
+static sl_rc ask_about_previous_admin(void *ctx, struct sl_work_list *list, struct sl_err *err)
 {
-    struct takeover *t = who;
+    struct takeover *t = ctx;
     struct sl_cli_work_question *q = &t->question;
     size_t runs = list->count;
 
@@ -355,7 +355,7 @@ static sl_rc ask_about_previous_admin(void *who, struct sl_work_list *list, stru
     return rc;
 }
 
-static void write_takeover_json(const struct takeover *t, const struct sl_order_settled *result)
+static void write_takeover_json(const struct takeover *t, const struct sl_settled *result)
 {
     struct sl_json_writer *writer = t->question.writer;
 
@@ -368,7 +368,7 @@ static void write_takeover_json(const struct takeover *t, const struct sl_order_
         sl_json_end(writer);
     }
     sl_json_end(writer);
-    sl_json_put_u64(writer, "ended", result->makers);
+    sl_json_put_u64(writer, "ended", result->admins);
     sl_json_put_u64(writer, "undone", result->undone);
     sl_json_put_bool(writer, "closed", result->closed);
     sl_json_put_u64(writer, "undecided", result->undecided);
@@ -376,7 +376,7 @@ static void write_takeover_json(const struct takeover *t, const struct sl_order_
     sl_cli_work_silent_keepers_json(writer, result->silent, result->silent_count);
 }
 
-static void print_takeover(const struct takeover *t, const struct sl_order_settled *result)
+static void print_takeover(const struct takeover *t, const struct sl_settled *result)
 {
     struct sl_cli *c = t->question.c;
     char command[SL_CLI_COMMAND_BYTES];
@@ -412,11 +412,13 @@ static sl_rc revoke_previous_admin(struct sl_cli *c, const struct sl_cli_work_op
                                         .replies = &replies,
                                         .dry_run = dry_run } };
     const struct sl_work_question question = { ask_about_previous_admin, &t };
-    const struct sl_order_settle job = { .at = c->at, .dry_run = dry_run, .question = &question };
-    struct sl_order_settled result = { 0 };
+    const struct sl_settle_former_admins job = { .at = c->at,
+                                                 .dry_run = dry_run,
+                                                 .question = &question };
+    struct sl_settled result = { 0 };
 
-    sl_keep_passphrase(c->sl); /* Each round of questions opens the key folder again. */
-    sl_rc rc = sl_order_settle(c->sl, &job, &result, err);
+    sl_remember_passphrase(c->sl); /* Each round of questions opens the key folder again. */
+    sl_rc rc = sl_settle_former_admins(c->sl, &job, &result, err);
     if (!t.question.asked)
         SL_TRY(write_runs_json(t.question.writer, NULL, 0, err));
     SL_TRY(rc);
@@ -427,7 +429,7 @@ static sl_rc revoke_previous_admin(struct sl_cli *c, const struct sl_cli_work_op
         sl_cli_print(&c->out, "%s", _("nothing was revoked, because you used --dry-run\n"));
         return SL_OK;
     }
-    if (result.makers == 0) {
+    if (result.admins == 0) {
         sl_cli_print(&c->out, "%s",
                      _("You are already the administrator. To answer any open questions: safelight "
                        "confirm\n"));
@@ -442,7 +444,7 @@ static sl_rc revoke_previous_admin(struct sl_cli *c, const struct sl_cli_work_op
 
 sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_order_trustees trustees_job = { 0 };
+    struct sl_propose_trustees trustees_job = { 0 };
     const char *const *operands = NULL, *out = NULL;
     struct sl_cli_work_options work = { 0 };
     struct sl_cli_reply_options reply = { 0 };
@@ -482,8 +484,8 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
     if (strcmp(operands[0], "maker") == 0 && count == 2)
         return propose_new_admin(c, operands[1], dry_run, err);
     trustees_job.at = c->at;
-    trustees_job.cards = operands + 1;
-    trustees_job.card_count = count - 1;
+    trustees_job.contacts = operands + 1;
+    trustees_job.contact_count = count - 1;
     trustees_job.dry_run = dry_run;
     if (replaces_trustees)
         return propose_new_trustees(c, &trustees_job, err);

@@ -48,11 +48,11 @@ static sl_rc print_mounted_summary(void *ctx, uint64_t lockers, uint64_t rolls, 
 sl_rc sl_cmd_mount(struct sl_cli *c, struct sl_err *err)
 {
     struct mount_context m = { .cli = c };
-    struct sl_mount job = { .ready = print_mounted_summary, .who = &m };
+    struct sl_mount job = { .ready = print_mounted_summary, .ctx = &m };
 
     SL_TRY(sl_cli_parse_common_options(c, err));
     SL_TRY(sl_cli_get_args(c, 1, 1, "DIR", &m.dir, err));
-    job.look.at = c->at;
+    job.tree.at = c->at;
     job.dir = m.dir;
     return sl_mount_serve(c->sl, &job, err);
 }

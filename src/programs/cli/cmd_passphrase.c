@@ -3,7 +3,7 @@
  * safelight passphrase: changes the passphrase of all keys in this home, or of one kit. It also
  * suggests and tests new ones.
  */
-#include <safelight/passphrase.h>
+#include <safelight.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
@@ -37,12 +37,12 @@ enum subcommand { SUB_CHANGE, SUB_SUGGEST, SUB_TEST };
 static void show_suggested_passphrase(void *ctx, const char *passphrase)
 {
     struct sl_cli *c = ctx;
-    char numbers[SL_WORDS_TEXT];
+    char numbers[SL_CODE_TEXT];
 
     sl_cli_print(&c->out, "%s\n", passphrase);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "passphrase");
     sl_json_put_string(writer, "passphrase", passphrase);
-    sl_words_numbers(passphrase, numbers);
+    sl_code_as_numbers(passphrase, numbers);
     sl_json_put_string(writer, "numbers", numbers);
 }
 

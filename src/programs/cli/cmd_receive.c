@@ -3,7 +3,7 @@
  * safelight receive: verifies parcels, and prints which rolls have arrived. The message for the
  * sender comes last. It has only codes and numbers, so any messenger may carry it.
  */
-#include <safelight/parcels_receive.h>
+#include <safelight.h>
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -25,9 +25,9 @@ static const char *const STATE_NAMES[] = {
 };
 
 static const char *const OPENER_NAMES[] = {
-    [SL_OPENED_BY_UNKNOWN] = "unknown",   [SL_OPENED_BY_THIS_KEY] = "this-key",
-    [SL_OPENED_BY_TRUSTEES] = "trustees", [SL_OPENED_BY_MEMBER] = "member",
-    [SL_OPENED_BY_NOBODY] = "nobody",
+    [SL_DECRYPTED_BY_UNKNOWN] = "unknown",   [SL_DECRYPTED_BY_THIS_KEY] = "this-key",
+    [SL_DECRYPTED_BY_TRUSTEES] = "trustees", [SL_DECRYPTED_BY_MEMBER] = "member",
+    [SL_DECRYPTED_BY_NOBODY] = "nobody",
 };
 
 const char *sl_cmd_receive_help(void)
@@ -151,7 +151,7 @@ static sl_rc compose_message(const struct sl_parcels_received *r, bool all, stru
         const struct sl_arrival_report *report = &r->reports[i];
         if (all ? report->code[0] == '\0' : !report->in_message)
             continue;
-        lacks_key |= report->opened_by == SL_OPENED_BY_NOBODY;
+        lacks_key |= report->decrypted_by == SL_DECRYPTED_BY_NOBODY;
         SL_TRY(all ? add_line(message, err, "%s\n", report->code)
                    : add_line(message, err, _("%s code %s\n"), r->rolls[i].number, report->code));
     }
@@ -228,7 +228,7 @@ static sl_rc print_rolls(struct sl_cli_out *o, const struct sl_parcels_received 
             }
             /* The code of a new roll may be read aloud. */
             print_roll(o, &r->rolls[i], r->reports[i].in_message ? r->reports[i].code : NULL);
-            needs_other_key |= r->reports[i].opened_by == SL_OPENED_BY_MEMBER;
+            needs_other_key |= r->reports[i].decrypted_by == SL_DECRYPTED_BY_MEMBER;
             SL_TRY(sl_cli_flush_if_full(o, err));
         }
     }
@@ -354,7 +354,7 @@ static sl_rc write_rolls_json(struct sl_cli_out *o, struct sl_json_writer *write
             sl_json_put_string(writer, "code", r->reports[i].code);
             sl_json_put_bool(writer, "new", r->reports[i].is_new);
             sl_json_put_bool(writer, "in_message", r->reports[i].in_message);
-            sl_json_put_string(writer, "opened_by", OPENER_NAMES[r->reports[i].opened_by]);
+            sl_json_put_string(writer, "opened_by", OPENER_NAMES[r->reports[i].decrypted_by]);
         }
         sl_json_end(writer);
         SL_TRY(sl_cli_flush_if_full(o, err));
@@ -444,7 +444,7 @@ sl_rc sl_cmd_receive(struct sl_cli *c, struct sl_err *err)
         return sl_fail(err, SL_E_USAGE, _("--unplug works only with --report, and no folder"));
     if (unplug || c->out.os->cannot_bypass_cache)
         job.unplug = sl_cli_unplug_ask_step;
-    job.unplug_who = c;
+    job.unplug_ctx = c;
     const sl_rc rc = sl_parcels_receive(c->sl, &job, &result, err);
     if (!result.ran)
         return rc;

@@ -88,7 +88,7 @@ static sl_rc run_rehearsal(struct sl_cli *c, const struct sl_rehearse *job, stru
                                               c->out.verbose };
 
     if (c->out.quiet || c->out.progress == SL_CLI_PROGRESS_JSON)
-        return sl_rehearse_all(c->sl, job, err);
+        return sl_rehearse_production(c->sl, job, err);
     return sl_rehearse_all_with_summary(c->sl, job, &printer, err);
 }
 

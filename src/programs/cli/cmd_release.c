@@ -127,16 +127,16 @@ static void show_text_verification(struct sl_cli *c, const struct sl_letter_chec
     sl_json_put_u64(writer, "need", result->need);
     sl_json_put_u64(writer, "keys", result->keys);
     sl_json_put_u64(writer, "signers", result->signers);
-    sl_json_put_string(writer, "digits", result->digits);
-    sl_json_put_string(writer, "next_digits", result->next_digits);
+    sl_json_put_string(writer, "digits", result->fingerprint);
+    sl_json_put_string(writer, "next_digits", result->next_fingerprint);
     sl_json_put_string(writer, "original", result->original);
 }
 
 static sl_rc verify_film_or_text(struct sl_cli *c, const char *path, const char *signers_file,
                                  struct sl_err *err)
 {
-    const struct sl_release_check film = { .folder = path, .voice = signers_file };
-    const struct sl_letter_check letter = { .text = path, .voice = signers_file };
+    const struct sl_release_check film = { .folder = path, .signers_file = signers_file };
+    const struct sl_letter_check letter = { .text = path, .signers_file = signers_file };
     struct sl_letter_checked result = { 0 };
 
     if (sl_is_release(c->sl, path))

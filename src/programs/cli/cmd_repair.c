@@ -111,7 +111,7 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
 
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_repaired_keeper *k = &r->keepers[i];
-        if (k->away)
+        if (k->unreachable)
             warn_keeper_unreachable(o, k);
         warn_if_keeper_not_repairable(o, k);
         if (k->cached)
@@ -162,7 +162,7 @@ static void print_keeper_repair(struct sl_cli_out *o, const struct sl_repaired_k
                  k->cancelled           ? _("cancelled, and not counted")
                  : k->lost              ? _("permanently lost")
                  : shards + entries > 0 ? damage
-                 : k->away              ? _("unreachable")
+                 : k->unreachable       ? _("unreachable")
                                         : _("no damage found"));
 }
 
@@ -194,7 +194,7 @@ static void write_keeper_json(struct sl_json_writer *writer, const struct sl_rep
 {
     sl_json_begin_object(writer, NULL);
     sl_cli_json_name(writer, "name", "name64", k->alias);
-    sl_json_put_bool(writer, "away", k->away);
+    sl_json_put_bool(writer, "away", k->unreachable);
     sl_json_put_bool(writer, "other_set", other_set);
     sl_json_put_bool(writer, "lost", k->lost);
     sl_json_put_bool(writer, "cached", k->cached);

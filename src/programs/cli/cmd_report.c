@@ -4,7 +4,7 @@
  * JSON.
  */
 #include <getopt.h>
-#include <safelight/report_set.h>
+#include <safelight.h>
 
 #include "base/amount.h"
 #include "base/message.h"
@@ -36,7 +36,7 @@ const char *sl_cmd_report_help(void)
              "      --report-pictures  include stills from the clips; they show faces\n");
 }
 
-static void show_report_paths(struct sl_cli *c, const struct sl_report_got *result)
+static void show_report_paths(struct sl_cli *c, const struct sl_report_files *result)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "report");
 
@@ -52,14 +52,14 @@ static void show_report_paths(struct sl_cli *c, const struct sl_report_got *resu
 }
 
 static void show_single_roll_result(struct sl_cli *c, const struct sl_report_rolls *job,
-                                    const struct sl_report_got *result)
+                                    const struct sl_report_files *result)
 {
     const struct sl_verdict *v = &result->verdict;
     struct sl_verdict_line verdict_line = { 0 };
 
     (v->kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&verdict_line, job->names[0],
                                                                       v->safe);
-    sl_verdict_line_add_conditions(&verdict_line, v->said_disks, &result->unplugged);
+    sl_verdict_line_add_conditions(&verdict_line, v->declared_disks, &result->unplugged);
     sl_cli_set_verdict_line(&c->out, &verdict_line);
     if (job->get.out == NULL) {
         /* The report occupies standard output, so this text goes to standard error. With --progress
@@ -101,7 +101,7 @@ static void record_roll(void *ctx, const struct sl_report_roll *roll)
     if (v != NULL) { /* If a roll has no verdict, the command fails and prints no verdict line. */
         (v->kept ? sl_verdict_line_add_folder
                  : sl_verdict_line_add_card)(&output->cards, roll->path, v->safe || v->kept);
-        sl_verdict_line_add_conditions(&output->cards, v->said_disks, &roll->unplugged);
+        sl_verdict_line_add_conditions(&output->cards, v->declared_disks, &roll->unplugged);
         sl_cli_verdict_json(output->writer, v, &roll->unplugged);
         sl_json_put_bool(output->writer, "kept", v->kept);
     }
@@ -109,7 +109,7 @@ static void record_roll(void *ctx, const struct sl_report_roll *roll)
 }
 
 static void show_multi_roll_totals(struct report_output *output,
-                                   const struct sl_report_rolls_got *result)
+                                   const struct sl_report_result *result)
 {
     const struct sl_report_totals *t = &result->totals;
     struct sl_cli_out *out = &output->c->out;
@@ -141,8 +141,8 @@ static void show_multi_roll_totals(struct report_output *output,
 sl_rc sl_cmd_report(struct sl_cli *c, struct sl_err *err)
 {
     struct report_output output = { .c = c };
-    struct sl_report_rolls job = { .each = record_roll, .who = &output };
-    struct sl_report_rolls_got result = { 0 };
+    struct sl_report_rolls job = { .each = record_roll, .ctx = &output };
+    struct sl_report_result result = { 0 };
     const struct sl_cli_option options[] = {
         { "day", .text = &job.day },
         { "out", .text = &job.get.out, .is_path = true },

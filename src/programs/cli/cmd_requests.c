@@ -96,7 +96,7 @@ static sl_rc show_text_to_sign(void *ctx, const struct sl_text_line *request, st
     return sl_cli_flush_if_full(listing->out, err);
 }
 
-static sl_rc show_motion(void *ctx, const struct sl_order_shown *motion, struct sl_err *err)
+static sl_rc show_motion(void *ctx, const struct sl_motion_shown *motion, struct sl_err *err)
 {
     struct listing *listing = ctx;
 
@@ -119,13 +119,13 @@ sl_rc sl_cmd_requests(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     listing.writer = sl_cli_json_begin(&c->out, "requests");
     sl_json_begin_array(listing.writer, "requests");
-    const struct sl_asked_job job = { .at = c->at,
-                                      .newest = !all && !c->out.json,
-                                      .subject = show_unlock_request,
-                                      .text = show_text_to_sign,
-                                      .order = show_motion,
-                                      .who = &listing };
-    sl_rc rc = sl_asked(c->sl, &job, err);
+    const struct sl_request_listing job = { .at = c->at,
+                                            .newest = !all && !c->out.json,
+                                            .subject = show_unlock_request,
+                                            .text = show_text_to_sign,
+                                            .motion = show_motion,
+                                            .ctx = &listing };
+    sl_rc rc = sl_list_requests(c->sl, &job, err);
     advance_to_json_array(&listing, 2);
     sl_json_end(listing.writer);
     if (rc == SL_OK && listing.count == 0)

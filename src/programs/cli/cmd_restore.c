@@ -137,10 +137,10 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
     if (count < 2 && job.used_in_count == 0 && !job.proxies)
         return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), "WHAT DEST");
     job.at = c->at;
-    job.words = operands;
-    job.word_count = count - 1;
+    job.paths = operands;
+    job.path_count = count - 1;
     job.dest = operands[count - 1];
-    sl_rc rc = sl_restore_cut(c->sl, &job, &restored, &report, err);
+    sl_rc rc = sl_restore_files(c->sl, &job, &restored, &report, err);
     sl_cli_erase_progress(&c->out);
     if (report.file_count > 0 && rc != SL_E_CANCELLED)
         sl_cli_show_clips_used_in_cut(&c->out, sl_cli_json_begin(&c->out, "restore"), &report,

@@ -3,7 +3,7 @@
  * safelight scrub: copies media files without their metadata, and warns about what remains in the
  * copies.
  */
-#include <safelight/scrub.h>
+#include <safelight.h>
 #include <string.h>
 
 #include "base/message.h"

@@ -3,7 +3,7 @@
  * safelight seized: reports what was revoked and replaced after a seizure, and the steps that are
  * left for people to do.
  */
-#include <safelight/seized.h>
+#include <safelight.h>
 
 #include <stdio.h>
 #include <string.h>
@@ -54,7 +54,7 @@ static const char *role_json_name(enum sl_seized_role role)
     static const char *const names[] = {
         [SL_SEIZED_MEMBER] = "member",   [SL_SEIZED_KIT] = "kit",
         [SL_SEIZED_TRUSTEE] = "trustee", [SL_SEIZED_FORMER_TRUSTEE] = "former-trustee",
-        [SL_SEIZED_MAKER] = "maker",     [SL_SEIZED_FORMER_MAKER] = "former-maker",
+        [SL_SEIZED_ADMIN] = "maker",     [SL_SEIZED_FORMER_ADMIN] = "former-maker",
     };
 
     return names[role];
@@ -84,7 +84,7 @@ static void print_revocation(struct sl_cli_out *o, const struct sl_seized_done *
               "A quorum of the old shares still unlocks every locker, even a new one. "
               "Ask the other former trustees to destroy every copy of their shares.\n"),
             name.text);
-    else if (result->role == SL_SEIZED_FORMER_MAKER)
+    else if (result->role == SL_SEIZED_FORMER_ADMIN)
         sl_cli_print(o, "%s\n", _("The previous administrator's key is blocked."));
     else if (result->again)
         sl_cli_print(o, _("'%s' is already blocked.\n"), name.text);
@@ -139,7 +139,7 @@ static void print_exposed_lockers(struct sl_cli_out *o, const struct sl_seized_d
 {
     for (size_t i = 0; i < result->locker_count; i++)
         print_exposed_locker(o, &result->lockers[i]);
-    if (result->role != SL_SEIZED_MEMBER && result->role != SL_SEIZED_FORMER_MAKER)
+    if (result->role != SL_SEIZED_MEMBER && result->role != SL_SEIZED_FORMER_ADMIN)
         return;
     if (result->locker_count == 0)
         sl_cli_print_wrapped(o, "%s",

@@ -4,7 +4,7 @@
  * their keepers, or copies them to a disk that is carried there. send_parcels.c has the forms that
  * make parcels.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <stdio.h>
 #include <string.h>
@@ -150,10 +150,10 @@ static bool is_about_unplugged_disk(enum sl_level, const struct sl_meaning *mean
     return sl_meaning_has_kind(meaning, "disk-gone");
 }
 
-static bool has_keeper_at(const struct sl_rotation *r, enum sl_disk_place place)
+static bool has_keeper_at(const struct sl_rotation *r, enum sl_disk_location place)
 {
     for (unsigned i = 0; i < r->disk_count; i++)
-        if (r->disks[i].place == place)
+        if (r->disks[i].location == place)
             return true;
     return false;
 }
@@ -186,7 +186,7 @@ static sl_rc run_send(struct sl_cli *c, struct sl_send job, struct sl_err *err)
     job.at = c->at;
     job.updated = &updated;
     job.rotation = &rotation;
-    const sl_rc rc = sl_send_as(c->sl, &job, &sent, err);
+    const sl_rc rc = sl_send_waiting_data(c->sl, &job, &sent, err);
     end_with_do_not_format_if(c, sent.card_lacks_verdict);
     if (rc != SL_OK && rc != SL_E_RETRY && rotation.disk_count == 0)
         return rc;

@@ -49,7 +49,7 @@ static void keep_text(void *ctx, const char *text, size_t len, bool requested)
 const struct sl_sign_options *sl_cli_signing_options(struct sl_cli_signing *signing)
 {
     signing->options.text = keep_text;
-    signing->options.who = signing;
+    signing->options.ctx = signing;
     return &signing->options;
 }
 
@@ -59,8 +59,8 @@ void sl_cli_signing_json(struct sl_json_writer *writer, const struct sl_cli_sign
     sl_json_put_bool(writer, "requested", signing->requested);
 }
 
-static void show_trustee_signatures(struct sl_cli *c, const struct sl_say *job,
-                                    const struct sl_said_letter *result,
+static void show_trustee_signatures(struct sl_cli *c, const struct sl_sign_letter *job,
+                                    const struct sl_signed_text *result,
                                     struct sl_json_writer *writer)
 {
     if (result->signers >= result->need)
@@ -77,7 +77,7 @@ static void show_trustee_signatures(struct sl_cli *c, const struct sl_say *job,
     sl_cli_show_which_trustees_signed(c, result, writer);
 }
 
-void sl_cli_show_which_trustees_signed(struct sl_cli *c, const struct sl_said_letter *result,
+void sl_cli_show_which_trustees_signed(struct sl_cli *c, const struct sl_signed_text *result,
                                        struct sl_json_writer *writer)
 {
     for (unsigned i = 0; i < result->trustees; i++) {
@@ -105,8 +105,8 @@ void sl_cli_show_which_trustees_signed(struct sl_cli *c, const struct sl_said_le
     sl_json_end(writer);
 }
 
-static void show_personal_signature(struct sl_cli *c, const struct sl_say *job,
-                                    const struct sl_said_letter *result,
+static void show_personal_signature(struct sl_cli *c, const struct sl_sign_letter *job,
+                                    const struct sl_signed_text *result,
                                     struct sl_json_writer *writer)
 {
     struct sl_cli_safe_text text = sl_cli_escape(result->text),
@@ -126,9 +126,9 @@ static void show_personal_signature(struct sl_cli *c, const struct sl_say *job,
     sl_json_put_bool(writer, "known", result->known);
 }
 
-static void show_signing_result(struct sl_cli *c, const struct sl_say *job,
+static void show_signing_result(struct sl_cli *c, const struct sl_sign_letter *job,
                                 const struct sl_cli_signing *signing,
-                                const struct sl_said_letter *result)
+                                const struct sl_signed_text *result)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, c->command);
 
@@ -145,8 +145,8 @@ static void show_signing_result(struct sl_cli *c, const struct sl_say *job,
 
 sl_rc sl_cmd_sign(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_said_letter result = { 0 };
-    struct sl_say job = { 0 };
+    struct sl_signed_text result = { 0 };
+    struct sl_sign_letter job = { 0 };
     struct sl_cli_signing signing = { 0 };
     const struct sl_cli_option options[] = {
         { "mine", .flag = &job.mine },
@@ -165,7 +165,7 @@ sl_rc sl_cmd_sign(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_check_option_allowed(signing.options.signature != NULL, !job.mine, "--signature",
                                        "--mine", err));
     job.at = c->at;
-    sl_rc rc = sl_say_letter_with(c->sl, &job, sl_cli_signing_options(&signing), &result, err);
+    sl_rc rc = sl_sign_letter(c->sl, &job, sl_cli_signing_options(&signing), &result, err);
     if (rc == SL_OK || result.trustees > 0)
         show_signing_result(c, &job, &signing, &result);
     return rc;

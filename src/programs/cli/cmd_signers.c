@@ -59,8 +59,8 @@ static sl_rc confirm_fingerprint(void *ctx, const char *fingerprint, struct sl_e
         _("the signers file was not stored"), err);
 }
 
-static void print_signers_file_status(struct sl_cli *c, const struct sl_voice_get *job,
-                                      const struct sl_voice_got *result)
+static void print_signers_file_status(struct sl_cli *c, const struct sl_signers_job *job,
+                                      const struct sl_signers_result *result)
 {
     struct sl_cli_safe_text path = sl_cli_escape(result->path);
 
@@ -75,8 +75,8 @@ static void print_signers_file_status(struct sl_cli *c, const struct sl_voice_ge
                      path.text);
 }
 
-static void show_signers_result(struct sl_cli *c, const struct sl_voice_get *job,
-                                const struct sl_voice_got *result, bool file_written)
+static void show_signers_result(struct sl_cli *c, const struct sl_signers_job *job,
+                                const struct sl_signers_result *result, bool file_written)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, c->command);
 
@@ -92,13 +92,13 @@ static void show_signers_result(struct sl_cli *c, const struct sl_voice_get *job
                      _("  trustees from before the replacement who have signed the new signers "
                        "file: %u; %u are needed\n"),
                      result->before_signers, result->before_need);
-    if (result->digits[0] != '\0')
+    if (result->fingerprint[0] != '\0')
         sl_cli_print(&c->out, _("  fingerprint of the signers file VOICE.txt, to read aloud: %s\n"),
-                     result->digits);
+                     result->fingerprint);
     if (result->page)
         sl_cli_print(&c->out,
                      _("  fingerprint of the verification page voice.html, to read aloud: %s\n"),
-                     result->page_digits);
+                     result->page_fingerprint);
     if (file_written && !result->page && job->in == NULL)
         sl_cli_print_wrapped(
             &c->out, "%s",
@@ -107,11 +107,11 @@ static void show_signers_result(struct sl_cli *c, const struct sl_voice_get *job
     sl_json_put_bool(writer, "mine", job->mine);
     sl_json_put_bool(writer, "dry_run", job->dry_run);
     sl_cli_json_name(writer, "path", "path64", result->path);
-    sl_json_put_string(writer, "digits", result->digits);
+    sl_json_put_string(writer, "digits", result->fingerprint);
     sl_json_put_string(writer, "sha256", result->sha256);
     sl_json_put_bool(writer, "known", result->known);
     sl_json_put_bool(writer, "page", result->page);
-    sl_json_put_string(writer, "page_digits", result->page_digits);
+    sl_json_put_string(writer, "page_digits", result->page_fingerprint);
     sl_json_put_string(writer, "page_sha256", result->page_sha256);
     if (job->mine)
         return;
@@ -125,8 +125,8 @@ static void show_signers_result(struct sl_cli *c, const struct sl_voice_get *job
 
 sl_rc sl_cmd_signers(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_voice_got result = { 0 };
-    struct sl_voice_get job = { .who = c };
+    struct sl_signers_result result = { 0 };
+    struct sl_signers_job job = { .ctx = c };
     bool already_compared = false;
     const struct sl_cli_option options[] = {
         { "mine", .flag = &job.mine },
@@ -142,7 +142,7 @@ sl_rc sl_cmd_signers(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     job.at = c->at;
     job.confirm = already_compared ? NULL : confirm_fingerprint;
-    sl_rc rc = sl_voice_fetch(c->sl, &job, &result, err);
+    sl_rc rc = sl_signers_export_or_import(c->sl, &job, &result, err);
     /* VOICE.txt is also written while it still waits for the previous trustees' signatures. */
     if (rc == SL_OK || rc == SL_E_RETRY)
         show_signers_result(c, &job, &result, rc == SL_OK || result.before_need > 0);

@@ -2,7 +2,7 @@
  *
  * safelight split: restores a large clip in pieces, and verifies the pieces.
  */
-#include <safelight/split.h>
+#include <safelight.h>
 
 #include <limits.h>
 

@@ -64,9 +64,10 @@ static void print_trustees(struct sl_cli_out *o, const struct sl_status *s)
     for (unsigned i = 0; i < s->trustee_count; i++)
         in_full |= s->trustees[i].lied;
     if (s->quorum > 0 && in_full) {
-        sl_cli_print(
-            o, _("trustees: %u of %u have accepted%s\n"), s->accepted, s->trustee_count,
-            s->test_opened && !s->heirs ? _("; together they have unlocked the test locker") : "");
+        sl_cli_print(o, _("trustees: %u of %u have accepted%s\n"), s->accepted, s->trustee_count,
+                     s->test_unlocked && !s->successors
+                         ? _("; together they have unlocked the test locker")
+                         : "");
         sl_cli_print_quorum(o, s->quorum, s->trustee_count);
     }
     for (unsigned i = 0; i < s->trustee_count && in_full; i++) {
@@ -97,12 +98,12 @@ static void print_journal_problems(struct sl_cli_out *o, const struct sl_status 
                "them\n",
                s->missing_entries),
             (unsigned long long)s->missing_entries);
-    if (s->unbelieved > 0)
+    if (s->untrusted > 0)
         sl_cli_print(o,
                      N_("  %llu journal entry is untrusted (see: safelight entry list)\n",
                         "  %llu journal entries are untrusted (see: safelight entry list)\n",
-                        s->unbelieved),
-                     (unsigned long long)s->unbelieved);
+                        s->untrusted),
+                     (unsigned long long)s->untrusted);
     if (s->convicted > 0)
         sl_cli_print(o,
                      N_("  %llu run of Safelight signed two conflicting journal entries with the "
@@ -126,11 +127,11 @@ static void print_journal_problems(struct sl_cli_out *o, const struct sl_status 
                         "  %llu journal entries of kinds that this version does not know\n",
                         s->unknown_entries),
                      (unsigned long long)s->unknown_entries);
-    if (s->foreign_slips > 0)
+    if (s->foreign_entries > 0)
         sl_cli_print(o,
                      N_("  %llu journal entry cannot be decrypted\n",
-                        "  %llu journal entries cannot be decrypted\n", s->foreign_slips),
-                     (unsigned long long)s->foreign_slips);
+                        "  %llu journal entries cannot be decrypted\n", s->foreign_entries),
+                     (unsigned long long)s->foreign_entries);
 }
 
 /* Returns a sentence that says how many of the keepers with the complete roll may be lost without
@@ -238,12 +239,12 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
 {
     const struct sl_status_roll *r = &roll->summary;
     const unsigned labelled_disks =
-        roll->unplugged.card ? roll->unplugged.labelled_disks : roll->holders.said_disks;
+        roll->unplugged.card ? roll->unplugged.labelled_disks : roll->holders.declared_disks;
 
     sl_cli_print_wrapped(
-        o, r->at_most > 0 ? _("  %s: %s, up to %s, by %s: %s\n") : _("  %s: %s, %s, by %s: %s\n"),
+        o, r->max_bytes > 0 ? _("  %s: %s, up to %s, by %s: %s\n") : _("  %s: %s, %s, by %s: %s\n"),
         r->number, sl_cli_format_local_time(r->claimed).text,
-        sl_amount_format_bytes(r->at_most > 0 ? r->at_most : r->bytes).text,
+        sl_amount_format_bytes(r->max_bytes > 0 ? r->max_bytes : r->bytes).text,
         sl_cli_person(r->author[0] != '\0' ? r->author : _("unknown key")).text,
         roll->misread                     ? _("misread")
         : roll->holders.kept              ? _("kept")
@@ -297,11 +298,11 @@ static sl_rc print_rolls(struct sl_cli_out *o, struct status_view view, struct s
 {
     const struct sl_status *s = view.status;
 
-    if (s->shut_parts > 0 && o->verbose)
+    if (s->locked_parts > 0 && o->verbose)
         sl_cli_print(o,
                      _("some rolls are in lockers that are locked here (parts of rolls: %llu)\n"),
-                     (unsigned long long)s->shut_parts);
-    if (s->roll_count + s->shut_parts + s->revoked_count == 0 && o->verbose)
+                     (unsigned long long)s->locked_parts);
+    if (s->roll_count + s->locked_parts + s->revoked_count == 0 && o->verbose)
         sl_cli_print(o, "%s", _("no rolls\n"));
     for (size_t i = 0, printed = 0; i < s->roll_count; i++) {
         struct roll_details r;
@@ -494,10 +495,10 @@ static sl_rc write_rolls_json(struct sl_json_writer *writer, struct status_view 
         sl_json_put_u64(writer, "may_be_lost", r.summary.may_be_lost);
         sl_json_put_i64(writer, "claimed", r.summary.claimed);
         sl_json_put_u64(writer, "bytes", r.summary.bytes);
-        sl_json_put_u64(writer, "at_most", r.summary.at_most);
+        sl_json_put_u64(writer, "at_most", r.summary.max_bytes);
         sl_json_put_bool(writer, "safe_by_lists", r.summary.safe_by_lists);
         sl_json_put_bool(writer, "kept", r.summary.kept);
-        sl_json_put_u64(writer, "said_disks", r.summary.said_disks);
+        sl_json_put_u64(writer, "said_disks", r.summary.declared_disks);
         sl_cli_unplugged_json(writer, &r.unplugged);
         if (r.misread)
             sl_json_put_bool(writer, "misread", true);
@@ -546,8 +547,8 @@ static void write_trustees_json(struct sl_json_writer *writer, const struct sl_s
 {
     sl_json_put_u64(writer, "quorum", s->quorum);
     sl_json_put_u64(writer, "accepted", s->accepted);
-    sl_json_put_bool(writer, "test_opened", s->test_opened);
-    sl_json_put_bool(writer, "heirs", s->heirs);
+    sl_json_put_bool(writer, "test_opened", s->test_unlocked);
+    sl_json_put_bool(writer, "heirs", s->successors);
     sl_json_begin_array(writer, "torn");
     for (unsigned i = 0; i < s->torn_count; i++) {
         sl_json_begin_object(writer, NULL);
@@ -580,7 +581,7 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_cli_json_name(writer, "production", "production64", s->production);
     sl_json_put_bool(writer, "can_read", s->can_read);
     sl_json_put_string(writer, "only_key", sl_cli_only_key_json_value(s->only_key));
-    sl_json_put_bool(writer, "administrator", s->maker);
+    sl_json_put_bool(writer, "administrator", s->admin);
     sl_json_put_bool(writer, "received_copy", sl_status_has_received_copy(view.rolls));
     sl_json_put_bool(writer, "close_set", sl_status_get_disks(view.rolls)->has_set_to_close);
     sl_json_put_bool(writer, "needs_kit", sl_status_get_disks(view.rolls)->needs_kit);
@@ -596,16 +597,16 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_cli_offload_json_unfinished_times(writer, s->unfinished_times, s->unfinished);
     sl_json_put_u64(writer, "entries", s->entries);
     sl_json_put_u64(writer, "unknown_entries", s->unknown_entries);
-    sl_json_put_u64(writer, "foreign_slips", s->foreign_slips);
+    sl_json_put_u64(writer, "foreign_slips", s->foreign_entries);
     sl_json_put_u64(writer, "sessions", s->sessions);
-    sl_json_put_u64(writer, "shut_parts", s->shut_parts);
-    sl_json_put_u64(writer, "unbelieved", s->unbelieved);
+    sl_json_put_u64(writer, "shut_parts", s->locked_parts);
+    sl_json_put_u64(writer, "unbelieved", s->untrusted);
     sl_json_put_u64(writer, "missing_entries", s->missing_entries);
     sl_json_put_u64(writer, "convicted", s->convicted);
     sl_json_put_u64(writer, "over_sessions", s->over_sessions);
     sl_json_put_u64(writer, "over_entries", s->over_entries);
     sl_json_put_u64(writer, "over_heads", s->over_heads);
-    sl_json_put_u64(writer, "namesakes", s->namesakes);
+    sl_json_put_u64(writer, "namesakes", s->same_name_keys);
     write_trustees_json(writer, s);
     sl_cli_raid_outlook_json(c, writer, s, view.rolls);
     if (sl_status_get_disks(view.rolls)->known_only)
@@ -635,7 +636,7 @@ static sl_rc show_undecided_work(struct sl_cli *c, struct sl_json_writer *writer
     SL_AUTO_CLEAR(work_list) list = { 0 };
 
     SL_TRY(sl_status_undecided_work(view.rolls, &list, err));
-    SL_TRY(sl_cli_replies_print_subjects(c, &list, view.status->maker, err));
+    SL_TRY(sl_cli_replies_print_subjects(c, &list, view.status->admin, err));
     sl_cli_work_json(writer, "undecided_work", &list, false);
     sl_cli_replies_json(writer, &list);
     return SL_OK;

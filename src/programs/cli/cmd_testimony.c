@@ -106,7 +106,7 @@ struct listing {
     bool in_full;
 };
 
-static sl_rc show_listed_testimony(void *ctx, const struct sl_record_line *testimony,
+static sl_rc show_listed_testimony(void *ctx, const struct sl_testimony_line *testimony,
                                    struct sl_err *err)
 {
     struct listing *listing = ctx;
@@ -125,7 +125,8 @@ static sl_rc list_testimonies(struct sl_cli *c, struct sl_json_writer *writer, s
     uint64_t locked_count = 0;
 
     sl_json_begin_array(writer, "told");
-    sl_rc rc = sl_record_list(c->sl, &c->at, show_listed_testimony, &listing, &locked_count, err);
+    sl_rc rc =
+        sl_list_testimony(c->sl, &c->at, show_listed_testimony, &listing, &locked_count, err);
     sl_json_end(writer);
     SL_TRY(rc);
     sl_json_put_u64(writer, "shut", locked_count);
@@ -148,7 +149,8 @@ static sl_rc run_testimony_show(struct sl_cli *c, struct sl_json_writer *writer,
     struct listing listing = { { .out = &c->out, .writer = writer }, true };
 
     sl_json_begin_array(writer, "told");
-    sl_rc rc = sl_record_show(c->sl, &c->at, id, args->out, show_listed_testimony, &listing, err);
+    sl_rc rc =
+        sl_testimony_show(c->sl, &c->at, id, args->out, show_listed_testimony, &listing, err);
     sl_json_end(writer);
     SL_TRY(rc);
     sl_cli_json_name(writer, "out", "out64", args->out);
@@ -172,8 +174,8 @@ static void list_held_testimony(void *ctx, const struct sl_consent_held *held)
 static sl_rc export_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
                                 const struct sl_cli_testimony_args *args, struct sl_err *err)
 {
-    struct sl_record_export job = { .at = c->at, .card = args->to, .out = args->out };
-    struct sl_record_exported result = { 0 };
+    struct sl_testimony_export job = { .at = c->at, .contact = args->to, .out = args->out };
+    struct sl_testimony_exported result = { 0 };
     struct sl_cli_rows held = { .out = &c->out, .writer = writer };
 
     job.ids = (const char *const *)c->argv + optind;
@@ -187,7 +189,7 @@ static sl_rc export_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
                        _("say who will read the exported testimonies: --for fund (a funder, a "
                          "festival or the press), or --for court"));
     sl_json_begin_array(writer, "ask_again");
-    const sl_rc rc = sl_consent_export(c->sl, &job, list_held_testimony, &held, &result, err);
+    const sl_rc rc = sl_testimony_export(c->sl, &job, list_held_testimony, &held, &result, err);
     sl_json_end(writer);
     SL_TRY(rc);
     sl_cli_print(&c->out, _("exported to '%s': testimonies %u, files %u\n"),
@@ -199,19 +201,19 @@ static sl_rc export_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
               "witnesses. If a warning says that a testimony is held back, follow that warning. "
               "For the others, run: safelight testimony sort ID\n"),
             result.left_out - (unsigned)held.count);
-    if (result.undated > 0)
+    if (result.without_timestamp > 0)
         sl_cli_print_wrapped(
             &c->out,
             _("Testimonies: %u exported without a timestamp, so the recipient cannot distinguish "
               "them from forgeries. To fix this: safelight testimony date, then export again\n"),
-            result.undated);
+            result.without_timestamp);
     if (!job.court && result.files > 0)
         sl_cli_print_wrapped(
             &c->out, "%s",
             _("Faces, voices and documents remain in the exported files: watch and "
               "listen before you pass them on.\n"));
     sl_cli_json_name(writer, "out", "out64", args->out);
-    sl_json_put_u64(writer, "undated", result.undated);
+    sl_json_put_u64(writer, "undated", result.without_timestamp);
     sl_json_put_u64(writer, "texts", result.texts);
     sl_json_put_u64(writer, "files", result.files);
     sl_json_put_u64(writer, "left_out", result.left_out);
@@ -229,8 +231,8 @@ static sl_rc export_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
 static sl_rc timestamp_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
                                    struct sl_err *err)
 {
-    struct sl_record_dated result = { 0 };
-    sl_rc rc = sl_record_date(c->sl, &c->at, &result, err);
+    struct sl_timestamped result = { 0 };
+    sl_rc rc = sl_timestamp_testimony(c->sl, &c->at, &result, err);
 
     sl_json_put_u64(writer, "texts", result.texts);
     sl_json_put_u64(writer, "left", result.left);

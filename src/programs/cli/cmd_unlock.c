@@ -3,7 +3,7 @@
  * safelight unlock: asks the trustees to unlock a locker, or collects their answers.
  */
 #include <fcntl.h>
-#include <safelight/plugged.h>
+#include <safelight.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -36,10 +36,10 @@ const char *sl_cmd_unlock_help(void)
 }
 
 #define EXPIRES_DAYS_MAX 36500u
-/* sl_open_locker() refuses a request whose reason is longer than this. */
+/* sl_unlock_locker() refuses a request whose reason is longer than this. */
 #define REASON_BYTES_MAX 600u
 
-static sl_rc parse_unlock_options(struct sl_cli *c, struct sl_open *job, bool *confirm,
+static sl_rc parse_unlock_options(struct sl_cli *c, struct sl_unlock *job, bool *confirm,
                                   struct sl_err *err)
 {
     const struct sl_cli_option options[] = {
@@ -60,10 +60,10 @@ static sl_rc parse_unlock_options(struct sl_cli *c, struct sl_open *job, bool *c
     return sl_cli_get_args(c, 1, 1, "LOCKER", &job->locker, err);
 }
 
-static void print_trustee_answers(struct sl_cli_out *o, const struct sl_opening *state)
+static void print_trustee_answers(struct sl_cli_out *o, const struct sl_unlock_result *state)
 {
     for (unsigned i = 0; i < state->trustee_count; i++) {
-        const struct sl_trustee_said *t = &state->trustees[i];
+        const struct sl_trustee_answer *t = &state->trustees[i];
         const char *answer = t->lied  ? _("invalid answer")
                              : t->yes ? _("yes")
                              : t->no  ? _("no")
@@ -72,28 +72,28 @@ static void print_trustee_answers(struct sl_cli_out *o, const struct sl_opening 
     }
 }
 
-static void print_unlock_state(struct sl_cli_out *o, const struct sl_open *job,
-                               const struct sl_opening *state, bool request_written)
+static void print_unlock_state(struct sl_cli_out *o, const struct sl_unlock *job,
+                               const struct sl_unlock_result *state, bool request_written)
 {
     struct sl_cli_safe_text locker = sl_cli_escape(job->locker);
 
-    if (state->open) {
+    if (state->unlocked) {
         sl_cli_print(o,
-                     state->was_open ? _("locker '%s' was already unlocked here\n")
-                                     : _("locker '%s' is unlocked here\n"),
+                     state->was_unlocked ? _("locker '%s' was already unlocked here\n")
+                                         : _("locker '%s' is unlocked here\n"),
                      locker.text);
     } else {
         sl_cli_print(o, _("locker '%s' is locked: %u approved, %u needed\n"), locker.text,
                      state->yes, state->need);
     }
-    if (!state->was_open)
+    if (!state->was_unlocked)
         print_trustee_answers(o, state);
-    if (state->open || state->request[0] == '\0')
+    if (state->unlocked || state->request[0] == '\0')
         return;
     sl_cli_print(
         o, state->asked ? _("created request %.*s\n") : _("waiting for answers to request %.*s\n"),
         SL_REQUEST_ID_SHOW, state->request);
-    sl_cli_print_verification_code(o, _("verification code (request):"), state->words);
+    sl_cli_print_verification_code(o, _("verification code (request):"), state->code);
     if (request_written)
         sl_cli_print_wrapped(
             o,
@@ -105,15 +105,15 @@ static void print_unlock_state(struct sl_cli_out *o, const struct sl_open *job,
                      _("  run this command again without a reason to collect the answers\n"));
 }
 
-static void write_unlock_json(struct sl_json_writer *writer, const struct sl_open *job,
-                              const struct sl_opening *state, bool request_written)
+static void write_unlock_json(struct sl_json_writer *writer, const struct sl_unlock *job,
+                              const struct sl_unlock_result *state, bool request_written)
 {
     sl_cli_json_name(writer, "locker", "locker64", job->locker);
-    sl_json_put_bool(writer, "open", state->open);
-    sl_json_put_bool(writer, "was_open", state->was_open);
+    sl_json_put_bool(writer, "open", state->unlocked);
+    sl_json_put_bool(writer, "was_open", state->was_unlocked);
     sl_json_put_bool(writer, "asked", state->asked);
     sl_json_put_string(writer, "request", state->request);
-    sl_cli_json_verification_code(writer, "words", state->words);
+    sl_cli_json_verification_code(writer, "words", state->code);
     if (request_written)
         sl_cli_json_name(writer, "out", "out64", job->out);
     sl_json_put_u64(writer, "quorum", state->need);
@@ -122,7 +122,7 @@ static void write_unlock_json(struct sl_json_writer *writer, const struct sl_ope
     sl_json_put_u64(writer, "lied", state->lied);
     sl_json_begin_array(writer, "trustees");
     for (unsigned i = 0; i < state->trustee_count; i++) {
-        const struct sl_trustee_said *t = &state->trustees[i];
+        const struct sl_trustee_answer *t = &state->trustees[i];
         sl_json_begin_object(writer, NULL);
         sl_cli_json_name(writer, "alias", "alias64", t->alias);
         sl_json_put_string(writer, "said",
@@ -137,26 +137,26 @@ static void write_unlock_json(struct sl_json_writer *writer, const struct sl_ope
 
 /* Only a new request needs a reason, and only the unlocked key folder shows whether a request is
  * pending. So try without a reason first, and ask the user for one if it is needed. */
-static sl_rc unlock_asking_reason(struct sl_cli *c, const struct sl_open *job,
-                                  struct sl_opening *ret, struct sl_err *err)
+static sl_rc unlock_asking_reason(struct sl_cli *c, const struct sl_unlock *job,
+                                  struct sl_unlock_result *ret, struct sl_err *err)
 {
     char typed[SL_CLI_ANSWER_BYTES];
-    struct sl_open with_reason = *job;
+    struct sl_unlock with_reason = *job;
 
     if (job->reason != NULL || job->reason_file != NULL || !sl_cli_can_ask(&c->out))
-        return sl_open_locker(c->sl, job, ret, err);
-    sl_keep_passphrase(c->sl);
-    sl_rc rc = sl_open_locker(c->sl, job, ret, err);
+        return sl_unlock_locker(c->sl, job, ret, err);
+    sl_remember_passphrase(c->sl);
+    sl_rc rc = sl_unlock_locker(c->sl, job, ret, err);
     if (rc != SL_E_USAGE || strcmp(err->kind, "no-reason") != 0)
         return rc;
     sl_cli_print_wrapped_stderr(&c->out, "%.*s\n", (int)strcspn(err->text, "\n"), err->text);
     SL_TRY(sl_cli_ask_text(c, _("reason for unlocking the locker (the trustees will read this)"),
                            REASON_BYTES_MAX, typed, err));
     with_reason.reason = typed;
-    return sl_open_locker(c->sl, &with_reason, ret, err);
+    return sl_unlock_locker(c->sl, &with_reason, ret, err);
 }
 
-static sl_rc confirm_replacement(struct sl_cli *c, const struct sl_open *job, struct sl_err *err)
+static sl_rc confirm_replacement(struct sl_cli *c, const struct sl_unlock *job, struct sl_err *err)
 {
     if (job->reason != NULL || job->reason_file != NULL || job->out != NULL || job->in_count > 0 ||
         job->again || job->expires_days != SL_EXPIRES_DAYS)
@@ -175,8 +175,8 @@ static sl_rc confirm_replacement(struct sl_cli *c, const struct sl_open *job, st
 
 sl_rc sl_cmd_unlock(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_open job = { .expires_days = SL_EXPIRES_DAYS };
-    struct sl_opening state = { 0 };
+    struct sl_unlock job = { .expires_days = SL_EXPIRES_DAYS };
+    struct sl_unlock_result state = { 0 };
     bool confirm = false;
 
     SL_TRY(parse_unlock_options(c, &job, &confirm, err));
@@ -184,7 +184,7 @@ sl_rc sl_cmd_unlock(struct sl_cli *c, struct sl_err *err)
         return confirm_replacement(c, &job, err);
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
     sl_rc rc = unlock_asking_reason(c, &job, &state, err);
-    bool request_written = rc == SL_OK && job.out != NULL && !state.open;
+    bool request_written = rc == SL_OK && job.out != NULL && !state.unlocked;
     sl_cli_erase_progress(&c->out);
     if (rc == SL_OK || (rc != SL_E_USAGE && state.trustee_count > 0)) {
         print_unlock_state(&c->out, &job, &state, request_written);

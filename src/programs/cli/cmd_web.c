@@ -2,7 +2,7 @@
  *
  * safelight web: opens the window, the graphical interface for people who do not use a terminal.
  */
-#include <safelight/web.h>
+#include <safelight.h>
 
 #include <stdlib.h>
 
@@ -79,7 +79,7 @@ sl_rc sl_cmd_web(struct sl_cli *c, struct sl_err *err)
                           .path = getenv_nonempty("PATH"),
                           .display = getenv_nonempty("DISPLAY") != NULL ||
                                      getenv_nonempty("WAYLAND_DISPLAY") != NULL,
-                          .who = &c->out };
+                          .ctx = &c->out };
     struct sl_web_done result = { 0 };
     bool print_only = false;
     const struct sl_cli_option options[] = {

@@ -62,7 +62,7 @@ static sl_rc collect_card_from_disk(void *ctx, const struct sl_plugged *disk, st
         struct sl_cli_found_card *card = &found->cards[found->count++];
         (void)snprintf(card->folder, sizeof card->folder, "%s", disk->folder);
         (void)snprintf(card->vendor, sizeof card->vendor, "%s",
-                       disk->card ? disk->maker : _("unknown"));
+                       disk->card ? disk->vendor : _("unknown"));
         (void)snprintf(card->roll, sizeof card->roll, "%s", disk->roll);
         card->built_in = disk->built_in;
         card->is_doubtful = !disk->card;

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include "cli/question.h"
 

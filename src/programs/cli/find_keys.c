@@ -71,7 +71,8 @@ static sl_rc ask_menu_choice(struct key_menu *menu, const char *question, unsign
 
 /* ---- choosing a key folder ---- */
 
-static sl_rc add_home_to_menu(void *ctx, const struct sl_plugged_home *home, struct sl_err *err)
+static sl_rc add_home_to_menu(void *ctx, const struct sl_plugged_key_folder *home,
+                              struct sl_err *err)
 {
     struct key_menu *menu = ctx;
     const char *production_filter = menu->cli->at.production;
@@ -184,7 +185,7 @@ sl_rc sl_cli_retry_with_plugged_home(struct sl_cli *c, const struct sl_cli_comma
     unsigned choice = 0;
 
     if (is_on_set_command(command) ||
-        sl_plugged_homes(c->sl, add_home_to_menu, &homes, NULL) != SL_OK || homes.count == 0)
+        sl_plugged_key_folders(c->sl, add_home_to_menu, &homes, NULL) != SL_OK || homes.count == 0)
         return err->rc;
     if (c->home_given || !sl_cli_can_ask(&c->out))
         return fail_with_suggested_commands(&homes, err);
@@ -192,7 +193,7 @@ sl_rc sl_cli_retry_with_plugged_home(struct sl_cli *c, const struct sl_cli_comma
     (void)snprintf(c->home, sizeof c->home, "%s", homes.items[choice].path);
     (void)snprintf(c->production, sizeof c->production, "%s", homes.items[choice].production);
     c->at.production = c->production;
-    c->at.home = c->home;
+    c->at.key_folder = c->home;
     c->home_given = true; /* Suggested commands must now include --home. */
     *err = (struct sl_err){ 0 };
     return sl_cli_run_inhibiting_sleep(c, command, err);
@@ -234,7 +235,7 @@ sl_rc sl_cli_use_default_kit(struct sl_cli *c, struct sl_err *err)
 
     _Static_assert(sizeof c->found_kit == SL_KIT_PATH_BYTES, "a kit's path fits");
     if (c->home_given || c->home_from_environment || c->at.kit != NULL ||
-        c->at.production != NULL || c->at.home == NULL)
+        c->at.production != NULL || c->at.key_folder == NULL)
         return SL_OK;
     const sl_rc rc = sl_cli_choose_kit(c, NULL, c->found_kit, &cause);
     /* Programs expect the error "no-home", which the command itself then reports. */

@@ -5,7 +5,7 @@
  */
 #include "cli/init_key_copy.h"
 
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -180,7 +180,7 @@ static sl_rc ask_disk_for_copy(struct disk_menu *menu, bool use_planned,
 
 /* If the copy fails, asks for a disk again, because another USB stick may work. */
 static sl_rc copy_home_to_second_disk(struct sl_cli *c, const struct sl_cli_init_plan *plan,
-                                      struct sl_home_held *home, char ret[SL_KIT_PATH_BYTES],
+                                      struct sl_key_folder_held *home, char ret[SL_KIT_PATH_BYTES],
                                       struct sl_err *err)
 {
     struct disk_menu menu = { .cli = c, .plan = plan };
@@ -197,7 +197,7 @@ static sl_rc copy_home_to_second_disk(struct sl_cli *c, const struct sl_cli_init
         struct sl_err cause = { 0 };
         SL_TRY(ask_disk_for_copy(&menu, use_planned, &target, err));
         SL_TRY(confirm_disk_is_separate(&menu, target, err));
-        sl_rc rc = sl_home_held_copy(home, target->folder, ret, &cause);
+        sl_rc rc = sl_key_folder_held_copy(home, target->folder, ret, &cause);
         if (rc == SL_OK)
             break;
         if (rc == SL_E_CANCELLED)
@@ -224,7 +224,7 @@ static sl_rc validate_optional_yes(void *ctx, const char *typed, struct sl_err *
  * is correct. */
 static sl_rc guide_phrase_backup(struct sl_cli *c, struct sl_err *err)
 {
-    const struct sl_words_from terminal = { .fd = -1 };
+    const struct sl_phrase_from terminal = { .fd = -1 };
 
     SL_TRY(sl_cli_recovery_show_phrase(c, NULL, err));
     SL_TRY(sl_cli_flush(&c->out, err));
@@ -233,7 +233,7 @@ static sl_rc guide_phrase_backup(struct sl_cli *c, struct sl_err *err)
                                   "Now type the recovery phrase from your paper.\n"));
     for (;;) {
         struct sl_err cause = { 0 };
-        sl_rc rc = sl_words_test(c->sl, &c->at, &terminal, &cause);
+        sl_rc rc = sl_phrase_test(c->sl, &c->at, &terminal, &cause);
         if (rc == SL_OK)
             break;
         if (rc != SL_E_REFUSED)
@@ -249,7 +249,7 @@ static sl_rc guide_phrase_backup(struct sl_cli *c, struct sl_err *err)
 static sl_rc offer_phrase_as_key_backup(struct sl_cli *c, const struct sl_cli_init_plan *plan,
                                         bool *ret, struct sl_err *err)
 {
-    const struct sl_home_at saved_at = c->at;
+    const struct sl_key_location saved_at = c->at;
     char typed[SL_CLI_ANSWER_BYTES];
 
     sl_cli_print_wrapped_stderr(
@@ -262,7 +262,7 @@ static sl_rc offer_phrase_as_key_backup(struct sl_cli *c, const struct sl_cli_in
         validate_optional_yes, NULL, typed, err));
     if (typed[0] == '\0')
         return SL_OK;
-    c->at.home = plan->home;
+    c->at.key_folder = plan->home;
     c->at.production = plan->production;
     sl_rc rc = guide_phrase_backup(c, err);
     c->at = saved_at;
@@ -282,7 +282,7 @@ static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_ini
                                .for_this_machine = true };
     struct sl_kit_made result = { 0 };
 
-    job.at.home = plan->home;
+    job.at.key_folder = plan->home;
     job.at.production = plan->production;
     if (!job.new_no_passphrase)
         sl_cli_print_wrapped_stderr(
@@ -291,7 +291,7 @@ static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_ini
               "for this passphrase, but it cannot decrypt the film. Give it "
               "the label: %s, to offload.\n"),
             sl_cli_escape(plan->production).text);
-    sl_rc rc = sl_kit_make_one(c->sl, &job, &result, err);
+    sl_rc rc = sl_kit_make(c->sl, &job, &result, err);
     if (rc == SL_OK)
         return SL_OK;
     (void)sl_cli_flush(&c->out, NULL);
@@ -307,14 +307,14 @@ static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_ini
 /* Makes sure that the home is not the film's only key: copies it and sets `copy_path`, or has the
  * recovery phrase written down. */
 static sl_rc back_up_key(struct sl_cli *c, const struct sl_cli_init_plan *plan,
-                         struct sl_home_held *home, char copy_path[SL_KIT_PATH_BYTES],
+                         struct sl_key_folder_held *home, char copy_path[SL_KIT_PATH_BYTES],
                          bool *phrase_written, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
-    if (sl_home_held_key(home) == SL_KEY_ELSEWHERE)
+    if (sl_key_folder_held_only_key(home) == SL_KEY_ELSEWHERE)
         return SL_OK;
-    if (sl_home_held_way_back(home) && plan->copy_disk[0] == '\0')
+    if (sl_key_folder_held_has_recovery_record(home) && plan->copy_disk[0] == '\0')
         rc = offer_phrase_as_key_backup(c, plan, phrase_written, err);
     if (rc == SL_OK && !*phrase_written)
         rc = copy_home_to_second_disk(c, plan, home, copy_path, err);
@@ -327,7 +327,7 @@ static sl_rc back_up_key(struct sl_cli *c, const struct sl_cli_init_plan *plan,
 }
 
 static sl_rc distribute_keys(struct sl_cli *c, struct sl_cli_init_plan *plan,
-                             struct sl_home_held *home, struct sl_err *err)
+                             struct sl_key_folder_held *home, struct sl_err *err)
 {
     char copy_path[SL_KIT_PATH_BYTES] = "";
     bool phrase_written = false;
@@ -363,16 +363,16 @@ static sl_rc distribute_keys(struct sl_cli *c, struct sl_cli_init_plan *plan,
 sl_rc sl_cli_init_distribute_keys(struct sl_cli *c, struct sl_cli_init_plan *plan,
                                   struct sl_err *err)
 {
-    struct sl_home_held *home = NULL;
-    struct sl_home_at at = c->at;
+    struct sl_key_folder_held *home = NULL;
+    struct sl_key_location at = c->at;
 
-    at.home = plan->home;
+    at.key_folder = plan->home;
     at.production = plan->production;
     /* The message that the production was created must appear before the next question. */
     SL_TRY(sl_cli_flush(&c->out, err));
-    SL_TRY(sl_home_hold(c->sl, &at, &home, err));
+    SL_TRY(sl_key_folder_hold(c->sl, &at, &home, err));
     sl_rc rc = distribute_keys(c, plan, home, err);
-    sl_home_held_free(home);
+    sl_key_folder_held_free(home);
     return rc;
 }
 
@@ -384,7 +384,7 @@ struct resume_menu {
     unsigned count;
 };
 
-static sl_rc list_home_if_kit_missing(void *ctx, const struct sl_plugged_home *home,
+static sl_rc list_home_if_kit_missing(void *ctx, const struct sl_plugged_key_folder *home,
                                       struct sl_err *err)
 {
     struct resume_menu *menu = ctx;
@@ -398,12 +398,13 @@ static sl_rc list_home_if_kit_missing(void *ctx, const struct sl_plugged_home *h
     (void)snprintf(plan->home, sizeof plan->home, "%s", home->path);
     (void)snprintf(plan->production, sizeof plan->production, "%s", home->production);
     /* No kit is needed if this machine's own home has the production. */
-    int len = snprintf(plan->kit, sizeof plan->kit, "%s/productions/%s", menu->cli->at.home,
+    int len = snprintf(plan->kit, sizeof plan->kit, "%s/productions/%s", menu->cli->at.key_folder,
                        home->production);
     if (len < 0 || (size_t)len >= sizeof plan->kit ||
         os->fstatat(os->self, SL_OS_CWD, plan->kit, &st) == 0)
         return SL_OK;
-    (void)snprintf(plan->kit, sizeof plan->kit, "%s/%s.kit", menu->cli->at.home, home->production);
+    (void)snprintf(plan->kit, sizeof plan->kit, "%s/%s.kit", menu->cli->at.key_folder,
+                   home->production);
     if (os->fstatat(os->self, SL_OS_CWD, plan->kit, &st) == 0)
         return SL_OK;
     menu->count++;
@@ -430,13 +431,13 @@ sl_rc sl_cli_init_offer_resume(struct sl_cli *c, struct sl_cli_init_plan *plan, 
     char typed[SL_CLI_ANSWER_BYTES];
     unsigned choice = 0;
 
-    if (c->at.home == NULL)
+    if (c->at.key_folder == NULL)
         return SL_OK;
     /* The menu has megabytes of paths, so it is not on the stack. */
     struct resume_menu *menu = calloc(1, sizeof *menu);
     SL_TRY(sl_check_alloc(menu, err));
     menu->cli = c;
-    sl_rc rc = sl_plugged_homes(c->sl, list_home_if_kit_missing, menu, err);
+    sl_rc rc = sl_plugged_key_folders(c->sl, list_home_if_kit_missing, menu, err);
     if (rc == SL_OK && menu->count > 0)
         rc = sl_cli_ask(
             c, _("number of the production to make a kit for (0: create a new production)"), "1",

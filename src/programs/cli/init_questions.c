@@ -5,7 +5,7 @@
  */
 #include "cli/init_questions.h"
 
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <errno.h>
 #include <fcntl.h>
@@ -204,14 +204,14 @@ static sl_rc validate_contact_file(void *ctx, const char *typed, struct sl_err *
 {
     struct planner *p = ctx;
     char path[SL_CLI_ANSWER_BYTES];
-    char numbers[SL_WORDS_TEXT];
+    char numbers[SL_CODE_TEXT];
     struct sl_contact_shown contact;
 
     unquote_path(typed, path);
-    SL_TRY(sl_contact_look(p->cli->sl, path, &contact, err));
+    SL_TRY(sl_contact_read_file(p->cli->sl, path, &contact, err));
     sl_cli_print_wrapped_stderr(&p->cli->out, _("  contact file of %s, verification code: %s\n"),
-                                contact.person.name, contact.person.words);
-    sl_words_numbers(contact.person.words, numbers);
+                                contact.person.name, contact.person.code);
+    sl_code_as_numbers(contact.person.code, numbers);
     sl_cli_print_wrapped_stderr(&p->cli->out, _("    in numbers: %s\n"), numbers);
     return SL_OK;
 }
@@ -565,7 +565,7 @@ static sl_rc validate_production_name(void *ctx, const char *typed, struct sl_er
 {
     const struct planner *p = ctx;
     const struct sl_os *os = p->cli->out.os;
-    const char *local_home = p->cli->at.home;
+    const char *local_home = p->cli->at.key_folder;
     char kit[SL_PATH_MAX + SL_CLI_ANSWER_BYTES + 8u];
     bool exists = false;
 
@@ -586,7 +586,7 @@ static sl_rc build_init_args(struct planner *p, struct sl_err *err)
 {
     static const char *const lockers[] = { DEFAULT_LOCKER };
     struct sl_cli_init_plan *plan = p->plan;
-    const char *local_home = p->cli->at.home;
+    const char *local_home = p->cli->at.key_folder;
     int kit_len = 0;
 
     for (unsigned i = 0; i < p->keeper_count; i++) {
@@ -628,7 +628,7 @@ void sl_cli_init_print_kit_commands(struct sl_cli *c, const struct sl_cli_init_p
     struct sl_cli_out *o = &c->out;
 
     sl_cli_print_stderr(o, "\n  mkdir -p -m 700");
-    print_quoted_arg(o, "", c->at.home);
+    print_quoted_arg(o, "", c->at.key_folder);
     sl_cli_print_stderr(o, "\n  safelight");
     print_quoted_arg(o, "--home ", plan->home);
     print_quoted_arg(o, "kit " DEFAULT_LOCKER " --out ", plan->kit);

@@ -50,17 +50,17 @@ void sl_cli_print_invitation(struct sl_cli_out *o, const struct sl_cli_invitatio
 
 void sl_cli_print_verification_code(struct sl_cli_out *o, const char *label, const char *code)
 {
-    char numbers[SL_WORDS_TEXT];
+    char numbers[SL_CODE_TEXT];
 
-    sl_words_numbers(code, numbers);
+    sl_code_as_numbers(code, numbers);
     sl_cli_print(o, _("  %s %s\n    in numbers: %s\n"), label, code, numbers);
 }
 
 void sl_cli_json_verification_code(struct sl_json_writer *writer, const char *key, const char *code)
 {
-    char numbers[SL_WORDS_TEXT], numbers_key[64];
+    char numbers[SL_CODE_TEXT], numbers_key[64];
 
-    sl_words_numbers(code, numbers);
+    sl_code_as_numbers(code, numbers);
     (void)snprintf(numbers_key, sizeof numbers_key, "%s_numbers", key);
     sl_json_put_string(writer, key, code);
     sl_json_put_string(writer, numbers_key, numbers);

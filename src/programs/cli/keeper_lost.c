@@ -4,7 +4,7 @@
  */
 #include "cli/keeper_lost.h"
 
-#include <safelight/lost.h>
+#include <safelight.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
@@ -36,11 +36,11 @@ sl_rc sl_cli_mark_keeper_lost(struct sl_cli *c, bool asked, struct sl_err *err)
                                   .asked = asked,
                                   .ask =
                                       sl_cli_can_ask(&c->out) ? ask_whether_team_was_asked : NULL,
-                                  .who = c };
+                                  .ctx = c };
     struct sl_keeper_doubt doubt;
 
     SL_TRY(sl_cli_get_args(c, asked ? 0 : 1, 1, "NAME", &job.name, err));
-    SL_TRY(sl_keeper_loss_record(c->sl, &job, &doubt, err));
+    SL_TRY(sl_keeper_mark_lost(c->sl, &job, &doubt, err));
     if (doubt.until_seen)
         sl_cli_print_wrapped(&c->out,
                              _("disk '%s' is not counted by this key, until it is seen again\n"

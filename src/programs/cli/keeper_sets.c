@@ -54,7 +54,7 @@ static void write_report(struct sl_cli *c, const char *subcommand, const struct 
     sl_json_put_bool(writer, "closed", r->closed);
     write_names(writer, "plug_in", r, r->plug_in);
     write_names(writer, "any_of", r, r->instead != 0 ? r->replaceable | r->instead : 0);
-    write_names(writer, "no_room", r, r->no_room);
+    write_names(writer, "no_room", r, r->no_space);
 }
 
 static void print_closing(struct sl_cli *c, const struct sl_set_report *r)
@@ -68,18 +68,18 @@ static void print_closing(struct sl_cli *c, const struct sl_set_report *r)
               "one of them abroad. Never erase them: the new disks do not have their footage.\n"));
         return;
     }
-    if ((r->plug_in | r->no_room) == 0)
+    if ((r->plug_in | r->no_space) == 0)
         return;
     sl_cli_print_wrapped(&c->out, "%s",
                          _("The older set is not closed yet. Backups do not wait for that. Until "
                            "it is closed, the new disks may not list all rolls, and withdrawing or "
                            "exporting testimony needs disks of both sets.\n"));
-    if (r->no_room != 0)
+    if (r->no_space != 0)
         sl_cli_print_wrapped(&c->out,
                              _("These disks are too full or read-only, and cannot record the "
                                "closing: %s. Delete nothing there. You can copy each one's folder "
                                "to a larger disk, and connect that disk in its place.\n"),
-                             list_names(r, r->no_room).text);
+                             list_names(r, r->no_space).text);
     if (r->plug_in != 0)
         sl_cli_print_wrapped(&c->out, _("Plug in together: %s\n"), list_names(r, r->plug_in).text);
     if (r->instead != 0)

@@ -24,8 +24,8 @@ static void write_name_counts_json(struct sl_json_writer *writer,
 {
     sl_json_put_string(writer, "sha256", result->sha256);
     sl_json_put_u64(writer, "promised", result->promised);
-    sl_json_put_u64(writer, "sealed", result->sealed);
-    sl_json_put_bool(writer, "may_open", result->sealed >= result->promised);
+    sl_json_put_u64(writer, "sealed", result->encrypted);
+    sl_json_put_bool(writer, "may_open", result->encrypted >= result->promised);
     sl_json_put_u64(writer, "copies", result->copies);
     sl_json_put_u64(writer, "damaged", result->damaged);
     sl_json_put_u64(writer, "others", result->others);
@@ -35,28 +35,28 @@ static void print_name_counts(struct sl_cli_out *o, const struct sl_joint_counte
 {
     sl_cli_print(
         o,
-        result->sealed >= result->promised
+        result->encrypted >= result->promised
             ? N_("%u name; that is enough for the trustees to unlock the joint letter's names\n",
                  "%u names; that is enough for the trustees to unlock the joint letter's names\n",
-                 result->sealed)
+                 result->encrypted)
             : N_("%u name; too few have signed, so the joint letter's names stay encrypted\n",
                  "%u names; too few have signed, so the joint letter's names stay encrypted\n",
-                 result->sealed),
-        result->sealed);
+                 result->encrypted),
+        result->encrypted);
     sl_cli_print(o,
                  _("  signers needed before the joint letter's names may be decrypted: %u; "
                    "duplicates (counted once): %u; damaged: %u\n"),
                  result->promised, result->copies, result->damaged);
-    if (result->voice_digits[0] != '\0')
+    if (result->signers_fingerprint[0] != '\0')
         sl_cli_print_wrapped(
             o, _("  the letter is verified by the signers file with this fingerprint: %s\n"),
-            result->voice_digits);
+            result->signers_fingerprint);
     else
         sl_cli_print_wrapped(
             o, "%s",
             _("  the letter's signatures were not checked: there is no signers file "
               "(VOICE.txt) next to it\n"));
-    if (result->sealed >= result->promised)
+    if (result->encrypted >= result->promised)
         sl_cli_print_wrapped(
             o, "%s",
             _("  whether the names on the letter are genuine can be checked only after "
@@ -75,7 +75,7 @@ static sl_rc count_encrypted_names(struct sl_cli *c, const struct sl_cli_letter_
     struct sl_json_writer *writer = sl_cli_json_begin_subcommand(&c->out, "letter", "names");
     print_name_counts(&c->out, &result);
     write_name_counts_json(writer, &result);
-    sl_json_put_string(writer, "voice_digits", result.voice_digits);
+    sl_json_put_string(writer, "voice_digits", result.signers_fingerprint);
     return rc;
 }
 
@@ -232,18 +232,18 @@ sl_rc sl_cli_letter_names(struct sl_cli *c, struct sl_cli_letter_names_args *arg
                                     .writer =
                                         sl_cli_json_begin_subcommand(&c->out, "letter", "names") };
     job->at = c->at;
-    job->who = &printer;
+    job->ctx = &printer;
     job->each = args->list ? print_joint_letter_signer : NULL;
     job->ask =
         !has_decisions && !args->list && sl_cli_can_ask(&c->out) ? ask_signer_decision : NULL;
     if (args->list)
         sl_json_begin_array(printer.writer, "names");
-    sl_rc rc = sl_open_joint_names(c->sl, job, &result, err);
+    sl_rc rc = sl_decrypt_joint_names(c->sl, job, &result, err);
     if (args->list)
         sl_json_end(printer.writer);
     if (result.counted.promised > 0)
         write_name_counts_json(printer.writer, &result.counted);
-    if (result.opened)
+    if (result.decrypted)
         report_name_totals(&printer, args, &result);
     return rc;
 }

@@ -48,7 +48,7 @@ static void load_defaults_from_environment(struct sl_cli *c)
     else if (user_dir != NULL && user_dir[0] != '\0')
         len = snprintf(c->home, sizeof c->home, "%s/.local/share/safelight", user_dir);
     if (len > 0 && (size_t)len < sizeof c->home) {
-        c->at.home = c->home;
+        c->at.key_folder = c->home;
         memcpy(c->default_home, c->home, sizeof c->home);
     }
 
@@ -163,15 +163,15 @@ static void show_library_progress(void *ctx, const struct sl_progress *p)
 
 static sl_rc run_program(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_talk callbacks = { .who = c,
-                                 .say = print_library_message,
-                                 .progress = show_library_progress };
+    struct sl_callbacks callbacks = { .ctx = c,
+                                      .message = print_library_message,
+                                      .progress = show_library_progress };
 
     SL_TRY(sl_start(&callbacks, &c->sl, err));
     sl_cli_signals_install(c->sl, c->out.os);
     sl_rc rc = dispatch_command_line(c, err);
     sl_cli_erase_progress(&c->out);
-    sl_warn_unlocked(c->sl);
+    sl_warn_if_memory_unlocked(c->sl);
     /* If the command was not recognised, nothing has opened the JSON result yet. */
     if (rc == SL_E_USAGE)
         (void)sl_cli_json_begin(&c->out, "");

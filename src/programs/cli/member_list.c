@@ -20,12 +20,12 @@ static const char *const ROLE_NAMES[] = { "maker", "trustee", "member", "kit" };
 
 static const char *describe_role(const struct sl_person_line *member)
 {
-    if (member->revoked && member->role == SL_PERSON_MAKER)
+    if (member->revoked && member->role == SL_PERSON_ADMIN)
         return _("former administrator, BLOCKED: anything that this key writes now is not trusted");
     if (member->revoked)
         return _("BLOCKED: anything that this key writes now is not trusted");
     switch (member->role) {
-    case SL_PERSON_MAKER:
+    case SL_PERSON_ADMIN:
         return sl_message_is_first_administrator(member->alias)
                    ? _("administrator, created the production")
                    : _("administrator, appointed by the trustees");
@@ -74,11 +74,11 @@ static void print_member(struct sl_cli_out *o, const struct sl_person_line *memb
                              _("  unconfirmed: a previous administrator may have blocked this key\n"
                                "  see: safelight confirm\n"));
     /* Everybody compares the administrator's code when they accept an invitation. */
-    if (member->role == SL_PERSON_MAKER)
-        sl_cli_print_verification_code(o, _("verification code (administrator):"), member->words);
-    if (member->invitation_words[0] != '\0')
+    if (member->role == SL_PERSON_ADMIN)
+        sl_cli_print_verification_code(o, _("verification code (administrator):"), member->code);
+    if (member->invitation_code[0] != '\0')
         sl_cli_print_verification_code(o, _("verification code (their invitation):"),
-                                       member->invitation_words);
+                                       member->invitation_code);
     if (member->named != 0)
         sl_cli_print(o, _("  added %s\n"), sl_cli_format_local_time(member->named).text);
     if (member->wrote != 0)
@@ -116,9 +116,9 @@ static void write_member_json(struct sl_json_writer *writer, const struct sl_per
     sl_cli_json_name(writer, "alias", "alias64", member->alias);
     sl_json_put_string(writer, "role", ROLE_NAMES[member->role]);
     sl_json_put_string(writer, "key", member->key);
-    sl_cli_json_verification_code(writer, "words", member->words);
-    if (member->invitation_words[0] != '\0')
-        sl_cli_json_verification_code(writer, "invitation_words", member->invitation_words);
+    sl_cli_json_verification_code(writer, "words", member->code);
+    if (member->invitation_code[0] != '\0')
+        sl_cli_json_verification_code(writer, "invitation_words", member->invitation_code);
     sl_json_put_i64(writer, "named", member->named);
     sl_json_put_i64(writer, "wrote", member->wrote);
     sl_json_put_bool(writer, "revoked", member->revoked);

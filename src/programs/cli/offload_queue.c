@@ -91,8 +91,8 @@ static void print_good_result(const struct card_queue *q, const char *roll,
     struct sl_cli_out *o = &q->cli->out;
 
     sl_cli_print_wrapped(o, _("%s: %s, verified at %u keepers (roll number %s)\n"),
-                         sl_cli_escape(roll).text, sl_amount_format_bytes(v->bytes).text, v->proved,
-                         v->number);
+                         sl_cli_escape(roll).text, sl_amount_format_bytes(v->bytes).text,
+                         v->verified, v->number);
     print_reused_data(o, v);
     for (unsigned i = 0; i < v->remark_count; i++)
         if (!is_routine_remark(q, &v->remark_meanings[i]))
@@ -263,7 +263,7 @@ static sl_rc on_card_done(void *ctx, const struct sl_queued *card, const struct 
     q->results[index] = (struct card_result){ v->safe && outcome->rc == SL_OK,
                                               v->kept,
                                               v->cleared.end == SL_CLEARED_REFUSED,
-                                              v->said_disks,
+                                              v->declared_disks,
                                               q->unplugged,
                                               *v,
                                               q->slow,
@@ -411,7 +411,7 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
     struct sl_json_writer *writer = sl_cli_json_begin(&q->cli->out, "offload");
 
     update_verdict_line(q);
-    sl_rc rc = sl_offload_queue(q->cli->sl, job, q->cards, q->count, on_card_done, q, err);
+    sl_rc rc = sl_offload_cards(q->cli->sl, job, q->cards, q->count, on_card_done, q, err);
     sl_cli_erase_progress(&q->cli->out);
     if (rc != SL_OK)
         withdraw_verdicts_if_counterfeit(q, err->kind);
@@ -436,7 +436,7 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
 /* Many cameras' clips never give a picture. */
 static bool is_about_report_pictures(enum sl_level level, const struct sl_meaning *meaning)
 {
-    return level == SL_SAY_INFO && strcmp(meaning->kinds[0], "report-incomplete") == 0;
+    return level == SL_LEVEL_INFO && strcmp(meaning->kinds[0], "report-incomplete") == 0;
 }
 
 sl_rc sl_cli_offload_queue_run(struct sl_cli *c, const struct sl_offload *job,

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/shrink.h>
+#include <safelight.h>
 
 #include "cli/cli.h"
 

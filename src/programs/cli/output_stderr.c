@@ -107,16 +107,17 @@ void sl_cli_report_message(struct sl_cli_out *o, enum sl_level level, const char
                            const struct sl_meaning *meaning)
 {
     static const char *const level_names[] = { "detail", "info", "warning" };
-    bool highlight = o->stderr_colours && level == SL_SAY_WARNING;
+    bool highlight = o->stderr_colours && level == SL_LEVEL_WARNING;
 
-    if ((level == SL_SAY_DETAIL && !o->verbose) || (level != SL_SAY_WARNING && o->quiet))
+    if ((level == SL_LEVEL_DETAIL && !o->verbose) || (level != SL_LEVEL_WARNING && o->quiet))
         return;
     const bool is_for_people = !o->json && o->progress != SL_CLI_PROGRESS_JSON;
     if (is_for_people && !o->verbose && o->is_routine != NULL && o->is_routine(level, meaning))
         return;
     /* A command that writes several sessions would name an unplugged disk for each. */
     const bool is_note_for_people = !o->json && strcmp(meaning->kinds[0], "keeper-spooled") == 0;
-    if ((level == SL_SAY_WARNING || is_note_for_people) && track_repeated_warning(o, text, meaning))
+    if ((level == SL_LEVEL_WARNING || is_note_for_people) &&
+        track_repeated_warning(o, text, meaning))
         return;
     if (o->progress == SL_CLI_PROGRESS_JSON)
         print_json_message_to_stderr(o, level_names[level], text, meaning);
@@ -134,7 +135,7 @@ void sl_cli_warn(struct sl_cli_out *o, const struct sl_tag *tag, const char *fmt
     va_start(ap, fmt);
     (void)vsnprintf(text, sizeof text, fmt, ap);
     va_end(ap);
-    sl_cli_report_message(o, SL_SAY_WARNING, text, &meaning);
+    sl_cli_report_message(o, SL_LEVEL_WARNING, text, &meaning);
 }
 
 void sl_cli_report_error(struct sl_cli_out *o, const struct sl_err *err)

@@ -4,10 +4,6 @@
  * trustee holds a share and can verify it, and only a person can be revoked.
  */
 #include <safelight.h>
-#include <safelight/mail.h>
-#include <safelight/page.h>
-#include <safelight/plugged.h>
-#include <safelight/seized.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
@@ -52,15 +48,15 @@ static void report_contact(struct sl_cli *c, const struct person_args *args, con
     struct sl_cli_safe_text name = sl_cli_escape(person->name), shown = sl_cli_escape(file);
 
     sl_cli_print(&c->out, _("contact file of '%s': '%s'\n"), name.text, shown.text);
-    sl_cli_print_verification_code(&c->out, _("verification code:"), person->words);
+    sl_cli_print_verification_code(&c->out, _("verification code:"), person->code);
     sl_cli_print(&c->out, _("  public encryption key (age recipient): %s\n"), person->recipient);
     if (!args->is_trustee)
         sl_cli_print_verification_code(&c->out,
                                        _("only for a vote on a new administrator, the key's code:"),
-                                       contact->key_words);
+                                       contact->key_code);
     sl_cli_json_name(args->writer, "name", "name64", person->name);
-    sl_cli_json_verification_code(args->writer, "words", person->words);
-    sl_cli_json_verification_code(args->writer, "key_words", contact->key_words);
+    sl_cli_json_verification_code(args->writer, "words", person->code);
+    sl_cli_json_verification_code(args->writer, "key_words", contact->key_code);
     sl_json_put_string(args->writer, "recipient", person->recipient);
 }
 
@@ -74,7 +70,7 @@ static sl_rc run_new_contact(struct sl_cli *c, const struct person_args *args, s
         return sl_fail(err, SL_E_USAGE, _("%s new needs --name NAME and --out FILE"),
                        args->command);
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, args->out, err));
-    SL_TRY(sl_contact_make(c->sl, &job, &contact, err));
+    SL_TRY(sl_contact_make_file(c->sl, &job, &contact, err));
     report_contact(c, args, args->out, &contact);
     if (contact.person.found)
         sl_cli_print(&c->out, "%s",
@@ -94,7 +90,7 @@ static sl_rc run_show_contact(struct sl_cli *c, const struct person_args *args, 
     const char *file = NULL;
 
     SL_TRY(sl_cli_get_args(c, 1, 1, "CONTACT", &file, err));
-    SL_TRY(sl_contact_look(c->sl, file, &contact, err));
+    SL_TRY(sl_contact_read_file(c->sl, file, &contact, err));
     report_contact(c, args, file, &contact);
     return SL_OK;
 }
@@ -151,10 +147,10 @@ static sl_rc confirm_invitation_codes(void *ctx, const struct sl_accepted *resul
                                       struct sl_err *err)
 {
     struct sl_cli *c = ctx;
-    char numbers[SL_WORDS_TEXT], inviter_numbers[SL_WORDS_TEXT];
+    char numbers[SL_CODE_TEXT], inviter_numbers[SL_CODE_TEXT];
 
-    sl_words_numbers(result->words, numbers);
-    sl_words_numbers(result->maker_words, inviter_numbers);
+    sl_code_as_numbers(result->code, numbers);
+    sl_code_as_numbers(result->admin_code, inviter_numbers);
     sl_cli_print_stderr(
         &c->out,
         result->handed_on
@@ -172,7 +168,7 @@ static sl_rc confirm_invitation_codes(void *ctx, const struct sl_accepted *resul
                 "Meet the administrator, or call and make sure that you recognise their voice.\n"
                 "Their machine should show the same codes. Nothing is stored, and no keeper is\n"
                 "contacted, until you confirm that they match.\n"),
-        result->words, numbers, result->maker_words, inviter_numbers);
+        result->code, numbers, result->admin_code, inviter_numbers);
     return sl_cli_require_full_yes_if_terminal(
         c,
         _("Do they match? Compare the codes above with the other person. Type "
@@ -210,16 +206,16 @@ static sl_rc preview_invitation(struct sl_cli *c, const struct person_args *args
     if (job.invitation == NULL)
         return sl_fail(err, SL_E_USAGE, _("name the invitation file to accept"));
     job.confirm = cancel_acceptance_for_dry_run;
-    job.who = &checked;
-    sl_rc rc = sl_accept_by_mail(c->sl, &job, NULL, &result, err);
+    job.ctx = &checked;
+    sl_rc rc = sl_accept_invitation(c->sl, &job, NULL, &result, err);
     if (!checked)
         return rc;
-    sl_cli_print_verification_code(&c->out, _("verification code (invitation):   "), result.words);
+    sl_cli_print_verification_code(&c->out, _("verification code (invitation):   "), result.code);
     sl_cli_print_verification_code(&c->out, _("verification code (inviter):      "),
-                                   result.maker_words);
+                                   result.admin_code);
     sl_cli_print(&c->out, "%s\n", _("nothing was accepted"));
-    sl_cli_json_verification_code(args->writer, "words", result.words);
-    sl_cli_json_verification_code(args->writer, "maker_words", result.maker_words);
+    sl_cli_json_verification_code(args->writer, "words", result.code);
+    sl_cli_json_verification_code(args->writer, "maker_words", result.admin_code);
     sl_json_put_bool(args->writer, "again", result.again);
     sl_json_put_bool(args->writer, "needs_journal", result.handed_on);
     sl_json_put_bool(args->writer, "has_share", result.number > 0);
@@ -235,14 +231,14 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
     struct sl_accepted result = { 0 };
 
     job.confirm = args->codes_compared ? NULL : confirm_invitation_codes;
-    job.who = c;
+    job.ctx = c;
     /* The passphrase is needed again if a recovery record is stored afterwards. */
-    sl_keep_passphrase(c->sl);
+    sl_remember_passphrase(c->sl);
     SL_TRY(sl_cli_get_args(c, args->is_trustee ? 0 : 1, 1, "INVITATION", &job.invitation, err));
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, args->out, err));
     if (args->dry_run)
         return preview_invitation(c, args, job, err);
-    sl_rc rc = sl_accept_by_mail(c->sl, &job, args->mail, &result, err);
+    sl_rc rc = sl_accept_invitation(c->sl, &job, args->mail, &result, err);
     bool delivered = rc == SL_OK;
     if (!delivered && (rc != SL_E_RETRY || result.production[0] == '\0'))
         return rc;
@@ -254,9 +250,9 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
         sl_cli_recovery_show_restored_access(c, args->writer, &result);
     if (job.invitation == NULL)
         return report_inherited_share_ack(c, args, &result, rc);
-    sl_cli_print_verification_code(&c->out, _("verification code (invitation):   "), result.words);
+    sl_cli_print_verification_code(&c->out, _("verification code (invitation):   "), result.code);
     sl_cli_print_verification_code(&c->out, _("verification code (inviter):      "),
-                                   result.maker_words);
+                                   result.admin_code);
     if (result.again)
         sl_cli_print(&c->out, "%s", _("This key folder has already accepted this invitation.\n"));
     if (result.number > 0)
@@ -264,7 +260,7 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
     sl_cli_advise_comparing_codes_aloud(
         &c->out,
         _("Meet the administrator, or call and make sure that you recognise their voice."));
-    if (delivered && !result.ordered && (result.number > 0 || result.granted > 0))
+    if (delivered && !result.by_motion && (result.number > 0 || result.granted > 0))
         sl_cli_print_wrapped(
             &c->out, "%s",
             result.number > 0
@@ -275,8 +271,8 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
                     "those in email. Anyone who\n"
                     "gets it and your key can unlock the granted lockers, "
                     "even after you lock them.\n"));
-    sl_cli_json_verification_code(args->writer, "words", result.words);
-    sl_cli_json_verification_code(args->writer, "maker_words", result.maker_words);
+    sl_cli_json_verification_code(args->writer, "words", result.code);
+    sl_cli_json_verification_code(args->writer, "maker_words", result.admin_code);
     sl_json_put_bool(args->writer, "again", result.again);
     sl_cli_json_name(args->writer, "out", "out64", args->out);
     if (rc != SL_OK || args->out != NULL || args->mail != NULL)
@@ -301,7 +297,7 @@ static sl_rc run_export_signing_key(struct sl_cli *c, const struct person_args *
 {
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, args->out, err));
-    SL_TRY(sl_voice_announce(c->sl, &c->at, args->out, err));
+    SL_TRY(sl_export_signing_key(c->sl, &c->at, args->out, err));
     sl_cli_print_wrapped(
         &c->out,
         _("Your public signing key is in '%s': send it to the administrator, who imports it\n"
@@ -325,9 +321,9 @@ static sl_rc run_write_trustee_page(struct sl_cli *c, const struct person_args *
           "  its fingerprint, to read aloud: %s\n"
           "Hand it over in person. Anyone who altered it on the way could read the "
           "trustee's key.\n"),
-        sl_cli_escape(args->out).text, page.digits);
+        sl_cli_escape(args->out).text, page.fingerprint);
     sl_cli_json_name(args->writer, "out", "out64", args->out);
-    sl_json_put_string(args->writer, "digits", page.digits);
+    sl_json_put_string(args->writer, "digits", page.fingerprint);
     sl_json_put_string(args->writer, "sha256", page.sha256);
     return SL_OK;
 }
@@ -440,13 +436,13 @@ sl_rc sl_cli_run_person_command(struct sl_cli *c, bool trustee, struct sl_err *e
     args.writer =
         sl_cli_json_begin_subcommand(&c->out, args.command, subcommand_names(&args)[subcommand]);
     if (subcommand == SUB_RESTORE) {
-        const struct sl_back job = { .at = c->at,
-                                     .words = { .fd = args.recovery.fd,
-                                                .card = args.recovery.contact_file },
-                                     .name = args.name,
-                                     .out = args.out,
-                                     .keeper = args.keeper,
-                                     .proxy = args.proxy };
+        const struct sl_person_restore job = { .at = c->at,
+                                               .phrase = { .fd = args.recovery.fd,
+                                                           .contact = args.recovery.contact_file },
+                                               .name = args.name,
+                                               .out = args.out,
+                                               .keeper = args.keeper,
+                                               .proxy = args.proxy };
         return sl_cli_recovery_restore_person(c, &job, args.writer, err);
     }
     if (subcommand == SUB_PAGE)

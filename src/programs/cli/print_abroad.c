@@ -374,12 +374,12 @@ void sl_cli_print_keepers_read(struct sl_cli_out *o, const struct sl_wrap_readin
         sl_cli_print_wrapped(
             o, _("data is missing or damaged at %s; for each, run: safelight keeper fill NAME\n"),
             list_keepers(&reading->names, reading->incomplete).text);
-    if (reading->unproved != 0)
+    if (reading->unverified != 0)
         sl_cli_print_wrapped(o,
                              _("the data of %s may have come from a cache, so it is no spare copy; "
                                "unplug each disk when --unplug asks for it\n"),
-                             list_keepers(&reading->names, reading->unproved).text);
-    if (reading->spare == 0 && (reading->incomplete | reading->unproved) == 0)
+                             list_keepers(&reading->names, reading->unverified).text);
+    if (reading->spare == 0 && (reading->incomplete | reading->unverified) == 0)
         sl_cli_print_wrapped(o, "%s",
                              _("one dead disk would lose footage; connect or add another disk of "
                                "the same set, and make the message again\n"));
@@ -398,7 +398,7 @@ void sl_cli_json_keepers_read(struct sl_json_writer *writer, const struct sl_wra
     sl_json_begin_object(writer, "keepers");
     write_keepers(writer, "read", &reading->names, reading->read);
     write_keepers(writer, "incomplete", &reading->names, reading->incomplete);
-    write_keepers(writer, "unproved", &reading->names, reading->unproved);
+    write_keepers(writer, "unproved", &reading->names, reading->unverified);
     write_keepers(writer, "other_sets", &reading->names, reading->other_sets);
     sl_json_put_u64(writer, "spare", reading->spare);
     sl_json_put_bool(writer, "unplugged", reading->unplugged);

@@ -263,7 +263,7 @@ void sl_cli_bar_format_for_log(const struct sl_cli_bar *bar, const struct sl_pro
         (void)sl_cli_line_append(line, _("  files %llu of %llu"), (unsigned long long)p->done_files,
                                  (unsigned long long)p->all_files);
     for (unsigned i = 0; i < p->keeper_count; i++)
-        unreachable += p->keepers[i].away ? 1 : 0;
+        unreachable += p->keepers[i].unreachable ? 1 : 0;
     if (unreachable > 0)
         (void)sl_cli_line_append(line, _("  unreachable keepers: %u"), unreachable);
 }
@@ -280,8 +280,8 @@ static void write_keeper_progress(struct sl_json_writer *writer, const struct sl
         sl_json_put_u64(writer, "done_bytes", k->done_bytes);
         sl_json_put_u64(writer, "all_bytes", k->all_bytes);
         sl_json_put_u64(writer, "waiting_bytes", k->waiting_bytes);
-        sl_json_put_bool(writer, "away", k->away);
-        sl_json_put_bool(writer, "unproved", k->unproved);
+        sl_json_put_bool(writer, "away", k->unreachable);
+        sl_json_put_bool(writer, "unproved", k->unverified);
         if ((p->refusing >> i & 1) != 0)
             sl_json_put_bool(writer, "refuses", true);
         sl_json_end(writer);

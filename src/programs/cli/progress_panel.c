@@ -96,9 +96,9 @@ static void append_keeper_line(struct panel *panel, const struct sl_progress *p,
     (void)sl_cli_line_append(&line, " %3u%%",
                              k->all_bytes > 0 ? (unsigned)((double)k->done_bytes / total * 100.0)
                                               : 100u);
-    if (k->away)
+    if (k->unreachable)
         (void)sl_cli_line_append(&line, "%s", _("  unreachable"));
-    else if (k->unproved)
+    else if (k->unverified)
         (void)sl_cli_line_append(&line, "%s", _("  unverified"));
     if (k->waiting_bytes > 0)
         (void)sl_cli_line_append(&line, _("  %s waiting"),
@@ -115,7 +115,7 @@ static unsigned count_keepers_further_behind(const struct sl_progress *p, unsign
 
     for (unsigned i = 0; i < p->keeper_count; i++) {
         const struct sl_progress_keeper *other = &p->keepers[i];
-        bool worse = other->away != k->away ? other->away
+        bool worse = other->unreachable != k->unreachable ? other->unreachable
                      : other->waiting_bytes != k->waiting_bytes
                          ? other->waiting_bytes > k->waiting_bytes
                          : i < keeper_index;

@@ -4,7 +4,7 @@
  */
 #include "cli/raid_list.h"
 
-#include <safelight/rotation.h>
+#include <safelight.h>
 #include <string.h>
 
 #include "base/message.h"

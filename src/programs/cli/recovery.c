@@ -34,11 +34,11 @@ static bool ask_to_store_recovery_record(struct sl_cli *c)
 sl_rc sl_cli_recovery_store_record_if_wanted(struct sl_cli *c, bool requested, bool may_ask,
                                              struct sl_json_writer *writer, struct sl_err *err)
 {
-    struct sl_way_back_left result;
+    struct sl_recovery_record_stored result;
 
     if (!requested && !(may_ask && sl_cli_can_ask(&c->out) && ask_to_store_recovery_record(c)))
         return SL_OK;
-    sl_rc rc = sl_way_back_leave(c->sl, &c->at, &result, err);
+    sl_rc rc = sl_store_recovery_record(c->sl, &c->at, &result, err);
     if (rc != SL_OK)
         return sl_note(err, rc,
                        _("storing the recovery record; everything else is done. To retry: "
@@ -77,11 +77,11 @@ void sl_cli_recovery_show_restored_access(struct sl_cli *c, struct sl_json_write
         &c->out,
         _("  keepers that answered, of those that the production was created with: %u of %u\n"),
         result->answered, result->keepers);
-    if (result->trustee && result->number == 0 && !result->ordered && result->replaced)
+    if (result->trustee && result->number == 0 && !result->by_motion && result->replaced)
         sl_cli_print(&c->out, "%s",
                      _("You were a trustee, but the trustees were replaced, so your share is no "
                        "longer valid.\n"));
-    else if (result->trustee && result->number == 0 && !result->ordered)
+    else if (result->trustee && result->number == 0 && !result->by_motion)
         sl_cli_print(&c->out, "%s",
                      _("Your signing key is restored, but your share is not. Get it from your old\n"
                        "invitation (safelight trustee accept), or the other trustees must issue "
@@ -123,42 +123,42 @@ static sl_rc print_rejoined_production(void *ctx, const struct sl_accepted *resu
     return sl_cli_flush_if_full(&printer->c->out, err);
 }
 
-static void report_restored_contact(struct sl_cli *c, const struct sl_back *job,
+static void report_restored_contact(struct sl_cli *c, const struct sl_person_restore *job,
                                     struct sl_json_writer *writer,
                                     const struct sl_person_shown *contact)
 {
     struct sl_cli_safe_text name = sl_cli_escape(contact->name), out = sl_cli_escape(job->out);
 
     sl_cli_print(&c->out, _("contact file of '%s': '%s'\n"), name.text, out.text);
-    sl_cli_print_verification_code(&c->out, _("verification code:"), contact->words);
+    sl_cli_print_verification_code(&c->out, _("verification code:"), contact->code);
     sl_cli_print(
         &c->out, "%s",
         _("Send this contact file to any member of the production, and call them. They will\n"
           "reply with an invitation (safelight invite).\n"));
     sl_cli_json_name(writer, "name", "name64", contact->name);
-    sl_cli_json_verification_code(writer, "words", contact->words);
+    sl_cli_json_verification_code(writer, "words", contact->code);
     sl_json_put_string(writer, "recipient", contact->recipient);
     sl_cli_json_name(writer, "out", "out64", job->out);
 }
 
-sl_rc sl_cli_recovery_restore_person(struct sl_cli *c, const struct sl_back *args,
+sl_rc sl_cli_recovery_restore_person(struct sl_cli *c, const struct sl_person_restore *args,
                                      struct sl_json_writer *writer, struct sl_err *err)
 {
     struct restore_printer printer = { c, writer };
-    struct sl_back job = *args;
-    struct sl_back_come result;
+    struct sl_person_restore job = *args;
+    struct sl_person_restored result;
 
     job.film = print_rejoined_production;
-    job.who = &printer;
+    job.ctx = &printer;
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
     if (job.keeper != NULL)
         sl_json_begin_array(writer, "films");
-    sl_rc rc = sl_person_back(c->sl, &job, &result, err);
+    sl_rc rc = sl_person_restore(c->sl, &job, &result, err);
     if (job.keeper != NULL)
         sl_json_end(writer);
     SL_TRY(rc);
     if (job.out != NULL)
-        report_restored_contact(c, &job, writer, &result.card);
+        report_restored_contact(c, &job, writer, &result.contact);
     return SL_OK;
 }

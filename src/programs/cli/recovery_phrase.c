@@ -27,14 +27,14 @@ static unsigned phrase_words_per_row(const struct sl_cli_out *out)
 
 /* Writes the secret phrase directly to standard output, because the output buffer is not wiped
  * after a flush. */
-static sl_rc print_phrase_table(struct sl_cli *c, const struct sl_key_words *phrase,
+static sl_rc print_phrase_table(struct sl_cli *c, const struct sl_phrase *phrase,
                                 struct sl_err *err)
 {
     const unsigned per_row = phrase_words_per_row(&c->out);
     char table[TABLE_BYTES];
     size_t used = 0;
 
-    for (unsigned i = 0; i < SL_KEY_WORDS; i++)
+    for (unsigned i = 0; i < SL_PHRASE_LENGTH; i++)
         used += (size_t)snprintf(table + used, sizeof table - used, "%4u. %-8s %4u%s", i + 1,
                                  phrase->word[i], phrase->number[i],
                                  i % per_row == per_row - 1 ? "\n" : "");
@@ -46,10 +46,10 @@ static sl_rc print_phrase_table(struct sl_cli *c, const struct sl_key_words *phr
 }
 
 static sl_rc write_phrase_json(struct sl_cli *c, struct sl_json_writer *writer,
-                               const struct sl_key_words *phrase, struct sl_err *err)
+                               const struct sl_phrase *phrase, struct sl_err *err)
 {
     sl_json_begin_array(writer, "words");
-    for (unsigned i = 0; i < SL_KEY_WORDS; i++) {
+    for (unsigned i = 0; i < SL_PHRASE_LENGTH; i++) {
         sl_json_begin_object(writer, NULL);
         sl_json_put_string(writer, "word", phrase->word[i]);
         sl_json_put_u64(writer, "number", phrase->number[i]);
@@ -62,9 +62,9 @@ static sl_rc write_phrase_json(struct sl_cli *c, struct sl_json_writer *writer,
 sl_rc sl_cli_recovery_show_phrase(struct sl_cli *c, struct sl_json_writer *writer,
                                   struct sl_err *err)
 {
-    struct sl_key_words phrase;
+    struct sl_phrase phrase;
 
-    SL_TRY(sl_words_show(c->sl, &c->at, &phrase, err));
+    SL_TRY(sl_phrase_show(c->sl, &c->at, &phrase, err));
     sl_cli_print_wrapped(
         &c->out, "%s",
         _("These 24 words are your recovery phrase. They recreate your keys on any "
@@ -85,7 +85,7 @@ sl_rc sl_cli_recovery_show_phrase(struct sl_cli *c, struct sl_json_writer *write
 sl_rc sl_cli_recovery_run_phrase_command(struct sl_cli *c, const struct sl_cli_recovery_args *args,
                                          struct sl_json_writer *writer, struct sl_err *err)
 {
-    const struct sl_words_from from = { .fd = args->fd };
+    const struct sl_phrase_from from = { .fd = args->fd };
 
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     if (args->store_record)
@@ -96,7 +96,7 @@ sl_rc sl_cli_recovery_run_phrase_command(struct sl_cli *c, const struct sl_cli_r
                      _("Then check what you wrote: safelight person words --test\n"));
         return SL_OK;
     }
-    SL_TRY(sl_words_test(c->sl, &c->at, &from, err));
+    SL_TRY(sl_phrase_test(c->sl, &c->at, &from, err));
     sl_cli_print(&c->out, "%s", _("Correct: this is your recovery phrase.\n"));
     sl_json_put_bool(writer, "right", true);
     return SL_OK;

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/words.h>
+#include <safelight.h>
 
 #include "cli/cli.h"
 
@@ -19,7 +19,7 @@ struct sl_cli_recovery_args { /* options about the recovery phrase */
 sl_rc sl_cli_recovery_store_record_if_wanted(struct sl_cli *c, bool requested, bool may_ask,
                                              struct sl_json_writer *writer, struct sl_err *err);
 /* Implements `person restore`, and prints each recovered production and the user's role in it. */
-sl_rc sl_cli_recovery_restore_person(struct sl_cli *c, const struct sl_back *job,
+sl_rc sl_cli_recovery_restore_person(struct sl_cli *c, const struct sl_person_restore *job,
                                      struct sl_json_writer *writer, struct sl_err *err);
 void sl_cli_recovery_show_restored_access(struct sl_cli *c, struct sl_json_writer *writer,
                                           const struct sl_accepted *result);

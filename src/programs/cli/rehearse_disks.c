@@ -4,7 +4,7 @@
  */
 #include "cli/rehearse_disks.h"
 
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <errno.h>
 #include <string.h>
@@ -36,7 +36,7 @@ static sl_rc add_disk_to_menu(void *ctx, const struct sl_plugged *disk, struct s
         sl_cli_print_stderr(menu->out, "  %u  %s  %s  %s\n", menu->count,
                             sl_cli_escape(disk->folder).text,
                             sl_amount_format_bytes(disk->all_bytes).text,
-                            disk->built_in ? _("built into this computer") : disk->maker);
+                            disk->built_in ? _("built into this computer") : disk->vendor);
     return sl_buf_put(menu->folders,
                       (struct sl_view){ (const uint8_t *)disk->folder, strlen(disk->folder) + 1 },
                       err);

@@ -3,7 +3,7 @@
  * The `release` subcommands for a film's folder (make, check, withdraw and object): their questions
  * and their output.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -84,8 +84,8 @@ static void write_check_json(struct sl_json_writer *writer, const struct sl_rele
     sl_json_put_u64(writer, "need", result->need);
     sl_json_put_u64(writer, "keys", result->keys);
     sl_json_put_u64(writer, "signers", result->signers);
-    sl_json_put_string(writer, "digits", result->digits);
-    sl_json_put_string(writer, "next_digits", result->next_digits);
+    sl_json_put_string(writer, "digits", result->fingerprint);
+    sl_json_put_string(writer, "next_digits", result->next_fingerprint);
     sl_json_put_u64(writer, "named", result->files);
     sl_json_put_u64(writer, "altered", result->altered);
     sl_json_put_u64(writer, "missing", result->missing);
@@ -114,7 +114,7 @@ sl_rc sl_cli_release_check(struct sl_cli *c, const struct sl_release_check *args
 
     job.file = report_file_problem;
     job.renamed = report_renamed_file;
-    job.who = &printer;
+    job.ctx = &printer;
     sl_json_begin_array(printer.writer, "files");
     sl_rc rc = sl_check_release(c->sl, &job, &result, err);
     sl_json_end(printer.writer);
@@ -164,8 +164,8 @@ static sl_rc make_release_asking_title(struct sl_cli *c, struct sl_release_make 
     struct sl_release_make completed_job = *job;
 
     if (sl_cli_can_ask(&c->out))
-        sl_keep_passphrase(c->sl);
-    sl_rc rc = sl_make_release_with(c->sl, job, options, ret, err);
+        sl_remember_passphrase(c->sl);
+    sl_rc rc = sl_make_release(c->sl, job, options, ret, err);
     if (rc != SL_E_USAGE || strcmp(err->kind, "no-title") != 0 || !sl_cli_can_ask(&c->out))
         return rc;
     if (completed_job.film == NULL)
@@ -177,7 +177,7 @@ static sl_rc make_release_asking_title(struct sl_cli *c, struct sl_release_make 
             ANSWER_BYTES_MAX, cut, err));
     completed_job.film = completed_job.film != NULL ? completed_job.film : film;
     completed_job.cut = completed_job.cut != NULL ? completed_job.cut : cut;
-    return sl_make_release_with(c->sl, &completed_job, options, ret, err);
+    return sl_make_release(c->sl, &completed_job, options, ret, err);
 }
 
 sl_rc sl_cli_release_make(struct sl_cli *c, struct sl_release_make *job,
@@ -186,7 +186,7 @@ sl_rc sl_cli_release_make(struct sl_cli *c, struct sl_release_make *job,
     const char *const private_names[] = { getenv("USER"), getenv("LOGNAME"), getenv("HOME") };
     struct sl_release_made result = { 0 };
 
-    job->private_words = private_names;
+    job->private_strings = private_names;
     job->private_count = sizeof private_names / sizeof *private_names;
     sl_rc rc = make_release_asking_title(c, job, sl_cli_signing_options(signing), &result, err);
     if (result.list.trustees > 0 && (rc == SL_OK || rc == SL_E_RETRY))
@@ -197,7 +197,7 @@ sl_rc sl_cli_release_make(struct sl_cli *c, struct sl_release_make *job,
 /* ---- withdrawing a film, or objecting to its withdrawal ---- */
 
 static void print_objection(struct sl_cli *c, const struct sl_release_against *job,
-                            const struct sl_said_letter *result)
+                            const struct sl_signed_text *result)
 {
     if (job->dry_run)
         sl_cli_print(&c->out, "%s",
@@ -215,7 +215,7 @@ static void print_objection(struct sl_cli *c, const struct sl_release_against *j
 }
 
 static void report_withdrawal(struct sl_cli *c, const struct sl_release_against *job,
-                              const struct sl_said_letter *result, struct sl_json_writer *writer)
+                              const struct sl_signed_text *result, struct sl_json_writer *writer)
 {
     if (job->dry_run)
         sl_cli_print(&c->out, _("a withdrawal can be requested; it would need %u signatures\n"),
@@ -232,27 +232,27 @@ static void report_withdrawal(struct sl_cli *c, const struct sl_release_against 
 
 static sl_rc withdraw_asking_reason(struct sl_cli *c, const struct sl_release_against *job,
                                     const struct sl_sign_options *options,
-                                    struct sl_said_letter *ret, struct sl_err *err)
+                                    struct sl_signed_text *ret, struct sl_err *err)
 {
     struct sl_release_against completed_job = *job;
     char reason[SL_CLI_ANSWER_BYTES];
 
     if (sl_cli_can_ask(&c->out))
-        sl_keep_passphrase(c->sl);
-    sl_rc rc = sl_withdraw_release_with(c->sl, job, options, ret, err);
+        sl_remember_passphrase(c->sl);
+    sl_rc rc = sl_withdraw_release(c->sl, job, options, ret, err);
     if (rc != SL_E_USAGE || strcmp(err->kind, "no-reason") != 0 || !sl_cli_can_ask(&c->out))
         return rc;
     SL_TRY(sl_cli_ask_text(c, _("public reason for withdrawing the film"), ANSWER_BYTES_MAX, reason,
                            err));
     completed_job.reason = reason;
-    return sl_withdraw_release_with(c->sl, &completed_job, options, ret, err);
+    return sl_withdraw_release(c->sl, &completed_job, options, ret, err);
 }
 
 sl_rc sl_cli_release_withdraw_or_object(struct sl_cli *c, const struct sl_release_against *job,
                                         struct sl_cli_signing *signing, bool is_objection,
                                         struct sl_err *err)
 {
-    struct sl_said_letter result = { 0 };
+    struct sl_signed_text result = { 0 };
     sl_rc rc = is_objection
                    ? sl_object_release(c->sl, job, &result, err)
                    : withdraw_asking_reason(c, job, sl_cli_signing_options(signing), &result, err);

@@ -55,7 +55,7 @@ static void append_statement_author(struct sl_cli_request_text *out,
 {
     const struct sl_cli_safe_text author =
         sl_cli_escape(sl_message_key_owner(subject->author, subject->revoked));
-    char numbers[SL_WORDS_TEXT];
+    char numbers[SL_CODE_TEXT];
 
     if (subject->author[0] == '\0')
         append_text(
@@ -71,18 +71,18 @@ static void append_statement_author(struct sl_cli_request_text *out,
               "name\n"),
             author.text);
     append_statement_date(out, subject->written);
-    if (subject->author_words[0] != '\0') {
-        sl_words_numbers(subject->author_words, numbers);
+    if (subject->author_code[0] != '\0') {
+        sl_code_as_numbers(subject->author_code, numbers);
         append_text(out,
                     _("    verification code (author's key): %s\n"
                       "      in numbers: %s\n"),
-                    subject->author_words, numbers);
+                    subject->author_code, numbers);
     }
     if (subject->disputed)
         append_text(out, "%s",
                     _("    SEVERAL KEYS CLAIM THIS STATEMENT, OR ITS AUTHOR WAS RENAMED:\n"
                       "    THE AUTHOR'S NAME MAY BE FALSE\n"));
-    if (subject->namesakes > 0)
+    if (subject->same_name_keys > 0)
         append_text(
             out, _("    ANOTHER KEY HAS THE SAME NAME AS THE AUTHOR: THE AUTHOR WAS ADDED ON %s\n"),
             sl_cli_format_local_time(subject->named).text);
@@ -118,13 +118,13 @@ void sl_cli_describe_unlock_request(const struct sl_request_line *request,
                                     const struct sl_request_subject *subject,
                                     struct sl_cli_request_text *ret)
 {
-    struct sl_cli_safe_text requester =
-                                sl_cli_escape(sl_message_key_owner(request->who, request->revoked)),
+    struct sl_cli_safe_text requester = sl_cli_escape(
+                                sl_message_key_owner(request->requester, request->revoked)),
                             locker = sl_cli_escape(request->locker);
-    char numbers[SL_WORDS_TEXT];
+    char numbers[SL_CODE_TEXT];
 
     ret->text[0] = '\0';
-    if (request->namesakes > 0)
+    if (request->same_name_keys > 0)
         append_text(ret, _("ANOTHER KEY IS ALSO CALLED '%s': THIS REQUESTER WAS ADDED ON %s\n"),
                     requester.text, sl_cli_format_local_time(request->named).text);
     append_text(ret, _("request %.*s\n"), SL_REQUEST_ID_SHOW, request->id);
@@ -148,19 +148,19 @@ void sl_cli_describe_unlock_request(const struct sl_request_line *request,
             ret, "%s",
             _("  this locker is untrusted: its creator was replaced as administrator, and the new "
               "administrator cancelled it\n"));
-    if (request->sent > SL_ASKED_NEWEST)
+    if (request->sent > SL_REQUESTS_NEWEST)
         append_text(
             ret, _("  this requester has made %u requests; to see all: safelight requests --all\n"),
             request->sent);
     append_escaped_request_reason(ret, request->reason, subject->statement);
     append_request_dates(ret, request);
-    sl_words_numbers(request->words, numbers);
+    sl_code_as_numbers(request->code, numbers);
     if (requester.text[0] != '\0')
         append_text(ret, _("  call '%s', and compare this code aloud:\n"), requester.text);
     append_text(ret,
                 _("  verification code (request): %s\n"
                   "    in numbers: %s\n"),
-                request->words, numbers);
+                request->code, numbers);
     append_text(ret,
                 _("  all approvals for the same version of a locker's key add up, no matter who\n"
                   "  asked or when: once %u of %u trustees have approved any such request,\n"
@@ -171,11 +171,11 @@ void sl_cli_describe_unlock_request(const struct sl_request_line *request,
                     N_("  there is %u other request for this locker\n",
                        "  there are %u other requests for this locker\n", request->others),
                     request->others);
-    if (request->said_yes)
+    if (request->approved)
         append_text(ret, "%s", _("  you have approved this request\n"));
-    if (request->said_no)
+    if (request->refused)
         append_text(ret, "%s", _("  you have refused this request\n"));
-    if (request->answered && !request->said_yes && !request->said_no)
+    if (request->answered && !request->approved && !request->refused)
         append_text(ret, "%s", _("  you have answered this request, from another machine\n"));
 }
 
@@ -184,11 +184,11 @@ static void write_statement_json(struct sl_json_writer *writer,
 {
     sl_json_begin_object(writer, "statement");
     sl_cli_json_name(writer, "author", "author64", subject->author);
-    sl_cli_json_verification_code(writer, "words", subject->author_words);
+    sl_cli_json_verification_code(writer, "words", subject->author_code);
     sl_json_put_bool(writer, "name_signed", subject->name_signed);
     sl_json_put_i64(writer, "written", subject->written);
     sl_json_put_bool(writer, "disputed", subject->disputed);
-    sl_json_put_u64(writer, "namesakes", subject->namesakes);
+    sl_json_put_u64(writer, "namesakes", subject->same_name_keys);
     sl_json_put_i64(writer, "named", subject->named);
     sl_json_put_bool(writer, "revoked", subject->revoked);
     sl_json_end(writer);
@@ -199,9 +199,9 @@ void sl_cli_unlock_request_json(struct sl_json_writer *writer,
                                 const struct sl_request_subject *subject)
 {
     sl_json_put_string(writer, "request", request->id);
-    sl_cli_json_name(writer, "who", "who64", request->who);
+    sl_cli_json_name(writer, "who", "who64", request->requester);
     sl_json_put_i64(writer, "named", request->named);
-    sl_json_put_u64(writer, "namesakes", request->namesakes);
+    sl_json_put_u64(writer, "namesakes", request->same_name_keys);
     sl_json_put_bool(writer, "revoked", request->revoked);
     sl_cli_json_name(writer, "locker", "locker64", request->locker);
     if (subject->statement)
@@ -212,13 +212,13 @@ void sl_cli_unlock_request_json(struct sl_json_writer *writer,
     sl_json_put_bool(writer, "from_request", subject->from_request);
     sl_json_put_u64(writer, "epoch", request->epoch);
     sl_cli_json_name(writer, "reason", "reason64", request->reason);
-    sl_cli_json_verification_code(writer, "words", request->words);
+    sl_cli_json_verification_code(writer, "words", request->code);
     sl_json_put_i64(writer, "claimed", request->claimed);
     sl_json_put_i64(writer, "expires", request->expires);
     sl_json_put_bool(writer, "expired", request->expired);
     sl_json_put_bool(writer, "answered", request->answered);
-    sl_json_put_bool(writer, "said_yes", request->said_yes);
-    sl_json_put_bool(writer, "said_no", request->said_no);
+    sl_json_put_bool(writer, "said_yes", request->approved);
+    sl_json_put_bool(writer, "said_no", request->refused);
     sl_json_put_u64(writer, "others", request->others);
     sl_json_put_u64(writer, "sent", request->sent);
     sl_json_put_u64(writer, "quorum", request->need);

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/restore_all.h>
+#include <safelight.h>
 
 #include "cli/cmd.h"
 

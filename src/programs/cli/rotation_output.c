@@ -37,12 +37,12 @@ static struct name_list list_rolls(const struct sl_rotation_rolls *rolls)
     return list;
 }
 
-static uint32_t disks_at(const struct sl_rotation *r, enum sl_disk_place place)
+static uint32_t disks_at(const struct sl_rotation *r, enum sl_disk_location place)
 {
     uint32_t disks = 0;
 
     for (unsigned i = 0; i < r->disk_count; i++)
-        disks |= r->disks[i].place == place ? 1u << i : 0;
+        disks |= r->disks[i].location == place ? 1u << i : 0;
     return disks;
 }
 
@@ -54,7 +54,7 @@ bool sl_cli_rotation_is_about_absent_disk(const struct sl_rotation *r,
     for (size_t offset = 0; sl_meaning_next_value(meaning, &offset, &value);)
         for (unsigned i = 0; i < r->disk_count && strcmp(value.name, "keeper") == 0; i++)
             if (strcmp(value.text, r->disks[i].name) == 0)
-                return r->disks[i].place == SL_DISK_ELSEWHERE;
+                return r->disks[i].location == SL_DISK_ELSEWHERE;
     return false;
 }
 
@@ -107,7 +107,7 @@ void sl_cli_print_rotation_disks(struct sl_cli_out *o, const struct sl_rotation 
     char first[sizeof(struct name_list) + 200] = "", second[sizeof first] = "";
 
     for (unsigned i = 0; i < r->disk_count; i++)
-        current &= r->disks[i].lacks + r->disks[i].unknown > 0 ? ~(1u << i) : UINT32_MAX;
+        current &= r->disks[i].missing + r->disks[i].unknown > 0 ? ~(1u << i) : UINT32_MAX;
     const unsigned count = (unsigned)__builtin_popcount(current);
     /* The disk may still lack the cards of another kit. */
     if (current != 0)
@@ -172,7 +172,8 @@ static void print_room(struct sl_cli_out *o, const struct sl_rotation *r)
         return;
     uint32_t next = 0;
     for (unsigned i = 0; i < r->disk_count && r->next_set != 0; i++)
-        next |= r->disks[i].set == r->next_set && r->disks[i].place != SL_DISK_LOST ? 1u << i : 0;
+        next |=
+            r->disks[i].set == r->next_set && r->disks[i].location != SL_DISK_LOST ? 1u << i : 0;
     if (next != 0)
         sl_cli_print_wrapped(o, _("  have the next set of disks ready: %s\n"),
                              list_disks(r, next).text);
@@ -200,7 +201,7 @@ static void print_disk_that_is_behind(struct sl_cli_out *o, const struct sl_rota
                              _("  disk '%s' is behind (rolls missing: %u); it can be updated when "
                                "it next meets the disks that hold them\n"),
                              disk->name, disk->cards.behind);
-    if (disk->place == SL_DISK_CONNECTED && disk->cards.unknown > 0 && r->own_rolls_only)
+    if (disk->location == SL_DISK_CONNECTED && disk->cards.unknown > 0 && r->own_rolls_only)
         sl_cli_print_wrapped(o,
                              _("  disk '%s' may lack rolls that this key cannot check (%u); before "
                                "it leaves, a member must have run: safelight keeper fill %s\n"),

@@ -4,7 +4,7 @@
  */
 #include "cli/send_parcels.h"
 
-#include <safelight/parcels_send.h>
+#include <safelight.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"

@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include <safelight/web.h>
+#include <safelight.h>
 
 #include "cli/cli.h"
 

@@ -24,7 +24,7 @@ struct folder_page {
     uint64_t next;
 };
 
-static bool write_entry(void *ctx, uint64_t position, const struct sl_look_thing *entry)
+static bool write_entry(void *ctx, uint64_t position, const struct sl_tree_item *entry)
 {
     struct folder_page *page = ctx;
 
@@ -39,27 +39,27 @@ static bool write_entry(void *ctx, uint64_t position, const struct sl_look_thing
     return ++page->count < NAMES_MAX;
 }
 
-static sl_rc list_folder(struct sl_look *reader, uint64_t folder, uint64_t from,
+static sl_rc list_folder(struct sl_tree *reader, uint64_t folder, uint64_t from,
                          struct sl_json_writer *writer, struct sl_err *err)
 {
     struct folder_page page = { .writer = writer };
 
     sl_json_begin_array(writer, "entries");
-    sl_rc rc = sl_look_names(reader, folder, from, write_entry, &page, err);
+    sl_rc rc = sl_tree_list_folder(reader, folder, from, write_entry, &page, err);
     sl_json_end(writer);
     if (page.count == NAMES_MAX)
         sl_json_put_u64(writer, "next", page.next);
     return rc;
 }
 
-static sl_rc read_range(struct sl_look *reader, uint64_t file, uint64_t from, size_t count,
+static sl_rc read_range(struct sl_tree *reader, uint64_t file, uint64_t from, size_t count,
                         struct sl_json_writer *writer, struct sl_err *err)
 {
     uint8_t *data = calloc(1, count + SL_BASE64_PADDED_LEN(count) + 1);
     size_t got = 0;
 
     SL_TRY(sl_check_alloc(data, err));
-    sl_rc rc = sl_look_read(reader, file, NULL, from, count, data, &got, err);
+    sl_rc rc = sl_tree_read_file(reader, file, NULL, from, count, data, &got, err);
     if (rc == SL_OK) {
         char *text = (char *)data + count;
         (void)sl_base64_encode_padded((struct sl_view){ data, got }, text);
@@ -69,7 +69,7 @@ static sl_rc read_range(struct sl_look *reader, uint64_t file, uint64_t from, si
     return rc;
 }
 
-static sl_rc run_request(struct sl_look *reader, struct sl_view request,
+static sl_rc run_request(struct sl_tree *reader, struct sl_view request,
                          struct sl_json_writer *writer, struct sl_err *err)
 {
     const struct sl_view action = sl_view_until(&request, ' ');
@@ -86,7 +86,7 @@ static sl_rc run_request(struct sl_look *reader, struct sl_view request,
                    "list ID FROM | read ID FROM COUNT");
 }
 
-static sl_rc reply_to_request(struct sl_cli *c, struct sl_look *reader, const char *request,
+static sl_rc reply_to_request(struct sl_cli *c, struct sl_tree *reader, const char *request,
                               struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(REPLY_MAX);
@@ -106,7 +106,7 @@ static sl_rc reply_to_request(struct sl_cli *c, struct sl_look *reader, const ch
     return sl_cli_flush(&c->out, err);
 }
 
-static sl_rc serve_requests(struct sl_cli *c, struct sl_look *reader, struct sl_err *err)
+static sl_rc serve_requests(struct sl_cli *c, struct sl_tree *reader, struct sl_err *err)
 {
     char request[SL_CLI_ANSWER_BYTES];
 
@@ -120,11 +120,11 @@ static sl_rc serve_requests(struct sl_cli *c, struct sl_look *reader, struct sl_
 
 sl_rc sl_cli_split_batch(struct sl_cli *c, struct sl_err *err)
 {
-    const struct sl_look_job job = { .at = c->at, .cache_bytes = CACHE_BYTES };
-    struct sl_look *reader = NULL;
+    const struct sl_tree_job job = { .at = c->at, .cache_bytes = CACHE_BYTES };
+    struct sl_tree *reader = NULL;
 
-    SL_TRY(sl_look_open(c->sl, &job, &reader, err));
+    SL_TRY(sl_tree_open(c->sl, &job, &reader, err));
     sl_rc rc = serve_requests(c, reader, err);
-    sl_look_close(reader);
+    sl_tree_close(reader);
     return rc;
 }

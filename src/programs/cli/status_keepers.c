@@ -20,7 +20,7 @@ static void note_absent_disk(struct sl_cli_out *o, const struct sl_keeper_report
     char text[sizeof name.text + 300];
 
     (void)snprintf(text, sizeof text, _("keeper '%s' is unreachable"), name.text);
-    sl_cli_report_message(o, SL_SAY_DETAIL, text, &meaning);
+    sl_cli_report_message(o, SL_LEVEL_DETAIL, text, &meaning);
 }
 
 void sl_status_keepers_warn(struct sl_cli_out *o, const struct sl_status *s,
@@ -37,7 +37,7 @@ static const char *describe_keeper(const struct sl_status *s, const struct sl_st
                                    unsigned i)
 {
     const struct sl_keeper_report *k = &s->keepers[i];
-    const enum sl_disk_place place = disks->rotation.disks[i].place;
+    const enum sl_disk_location place = disks->rotation.disks[i].location;
 
     if ((disks->unplugged >> i & 1) != 0)
         return place == SL_DISK_STORED  ? _("stored away")
@@ -45,11 +45,11 @@ static const char *describe_keeper(const struct sl_status *s, const struct sl_st
                                         : _("elsewhere");
     if ((disks->copies.keepers.blank >> i & 1) != 0)
         return _("perhaps erased, and not counted");
-    return s->lines[i].cancelled            ? _("not confirmed, and not counted")
-           : k->lost                        ? _("permanently lost")
-           : k->away                        ? _("unreachable")
-           : k->lied_shards + k->lied_slips ? _("lied (returned altered data)")
-           : ((disks->behind >> i & 1) != 0 && disks->rotation.disks[i].lacks > 0) ? _("behind")
+    return s->lines[i].cancelled              ? _("not confirmed, and not counted")
+           : k->lost                          ? _("permanently lost")
+           : k->unreachable                   ? _("unreachable")
+           : k->lied_shards + k->lied_entries ? _("lied (returned altered data)")
+           : ((disks->behind >> i & 1) != 0 && disks->rotation.disks[i].missing > 0) ? _("behind")
            : sl_cli_keeper_has_problem(k) ? _("some data is missing")
                                           : _("reachable");
 }
@@ -59,13 +59,13 @@ static void print_holdings(struct sl_cli_out *o, const struct sl_status *s,
 {
     const struct sl_rotation_disk *d = &disks->rotation.disks[i];
     const struct sl_rotation_cards *cards = &d->cards;
-    const unsigned rolls = d->verified + d->copied + d->lacks + d->unknown;
+    const unsigned rolls = d->verified + d->copied + d->missing + d->unknown;
     const uint64_t checked = disks->spot_checked[i];
 
-    if (cards->verified + cards->copied + cards->lacks + cards->unknown > 0)
+    if (cards->verified + cards->copied + cards->missing + cards->unknown > 0)
         sl_cli_print_wrapped(
             o, _("    rolls: %u verified, %u copied but not verified, %u missing, %u unknown\n"),
-            cards->verified, cards->copied, cards->lacks, cards->unknown);
+            cards->verified, cards->copied, cards->missing, cards->unknown);
     if (d->verified_at != 0)
         sl_cli_print(o,
                      checked > 0 && checked >= rolls ? _("    verified on %.*s, spot-checked now\n")
@@ -73,7 +73,7 @@ static void print_holdings(struct sl_cli_out *o, const struct sl_status *s,
                      DATE_LENGTH, sl_cli_format_local_time(d->verified_at).text);
     if (checked > 0 && (checked < rolls || d->verified_at == 0))
         sl_cli_print(o, _("    rolls spot-checked now: %llu\n"), (unsigned long long)checked);
-    if (s->keepers[i].away && d->seen_at != 0)
+    if (s->keepers[i].unreachable && d->seen_at != 0)
         sl_cli_print(o, _("    last seen on %.*s\n"), DATE_LENGTH,
                      sl_cli_format_local_time(d->seen_at).text);
 }
@@ -95,7 +95,7 @@ static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_li
 {
     sl_status_keepers_explain_cancelled(o, l);
     if (l->listed && o->verbose)
-        sl_cli_print(o, _("    holds %s\n"), sl_amount_format_objects(l->shards, l->slips).text);
+        sl_cli_print(o, _("    holds %s\n"), sl_amount_format_objects(l->shards, l->entries).text);
     if (l->answered > 0 && o->verbose)
         sl_cli_print_wrapped(o,
                              N_("    received but not verified: %llu object; also kept here until "
@@ -131,7 +131,7 @@ static void print_keeper_row(struct sl_cli_out *o, const struct sl_status *s,
     }
     sl_cli_print(o, "  %-*s  %s", width, sl_cli_escape(s->keepers[i].alias).text,
                  describe_keeper(s, disks, i));
-    if (d->place != SL_DISK_LOST && d->place != SL_DISK_SPARE && disks->rotation.cards > 0)
+    if (d->location != SL_DISK_LOST && d->location != SL_DISK_SPARE && disks->rotation.cards > 0)
         sl_cli_print(o, N_(", %u card", ", %u cards", cards), cards);
     sl_cli_print(o, "\n");
 }

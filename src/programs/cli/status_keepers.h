@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/holdings.h>
+#include <safelight.h>
 
 #include "cli/cmd.h"
 

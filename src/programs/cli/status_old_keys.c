@@ -3,7 +3,7 @@
  * The part of `safelight status` that follows up on a seizure: the lockers that a revoked key can
  * read, the kits that may still encrypt to such a locker, and the rolls that they have written.
  */
-#include <safelight/seized.h>
+#include <safelight.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/parcels_status.h>
+#include <safelight.h>
 
 #include "cli/cmd.h"
 

@@ -3,8 +3,7 @@
  * The part of `status` that people need after a raid: how many keepers are left, what the next loss
  * would take, and which commands help.
  */
-#include <safelight/holdings.h>
-#include <safelight/parcels_status.h>
+#include <safelight.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -38,7 +37,7 @@ static struct sl_cli_raid_keepers get_keepers_for_raid_advice(const struct sl_st
         k.other_sets |=
             set != 0 && set != disks->rotation.set && !status->lines[i].lost ? 1u << i : 0;
         k.names[i] = status->lines[i].alias;
-        if (strcmp(status->lines[i].kind, "folder") == 0 && !status->lines[i].far)
+        if (strcmp(status->lines[i].kind, "folder") == 0 && !status->lines[i].remote)
             k.disks |= 1u << i;
     }
     return k;
@@ -144,12 +143,12 @@ static void suggest_next_steps(const struct step_sink *sink, const struct sl_sta
                             NULL);
     if (disks->has_set_to_close)
         suggest_command(sink, "keeper fill --close-set", "",
-                        status->maker ? NULL : _("the administrator"));
+                        status->admin ? NULL : _("the administrator"));
     if (health != NULL && health->next == SL_STEP_DECIDE)
-        suggest_command(sink, "confirm", "", status->maker ? NULL : _("the administrator"));
+        suggest_command(sink, "confirm", "", status->admin ? NULL : _("the administrator"));
     else if (needs_new_keeper(status, disks))
         suggest_command(sink, "keeper add ", "NAME=PLACE",
-                        status->maker ? NULL : _("the administrator"));
+                        status->admin ? NULL : _("the administrator"));
 }
 
 /* ---- printing the possible raids and the next steps as text ---- */
@@ -196,7 +195,7 @@ static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *
     char command[SL_CLI_COMMAND_BYTES];
 
     for (unsigned i = 0; i < status->keeper_count; i++) {
-        if (!status->keepers[i].away || (omitted >> i & 1) != 0)
+        if (!status->keepers[i].unreachable || (omitted >> i & 1) != 0)
             continue;
         /* Nobody has taken a server that refuses, and its reason is already printed. */
         if (sl_meaning_is_refusal(&status->keepers[i].first_trouble_meaning))
@@ -230,7 +229,7 @@ static void print_if_too_many_are_away(struct sl_cli *c, const struct sl_status 
     char command[SL_CLI_COMMAND_BYTES];
 
     for (unsigned i = 0; i < r->disk_count; i++) {
-        const enum sl_disk_place place = r->disks[i].place;
+        const enum sl_disk_location place = r->disks[i].location;
         const bool is_in_use = r->disks[i].set == 0 || r->disks[i].set == r->set;
         here += is_in_use && (place == SL_DISK_CONNECTED || place == SL_DISK_SERVER) ? 1 : 0;
         away += place == SL_DISK_ELSEWHERE ? 1 : 0;

@@ -19,9 +19,10 @@ struct sl_cli_testimony_args {
 
 /* Describes a testimony with all that is known about it: as text, or as fields of an open JSON
  * object. */
-void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_record_line *testimony,
+void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_testimony_line *testimony,
                             bool full_text);
-void sl_cli_testimony_json(struct sl_json_writer *writer, const struct sl_record_line *testimony);
+void sl_cli_testimony_json(struct sl_json_writer *writer,
+                           const struct sl_testimony_line *testimony);
 
 /* Returns a folder that is kept only in memory on nearly every Linux system. */
 const char *sl_cli_testimony_ram_temp_dir(void);

@@ -17,7 +17,7 @@ struct submission_printer {
     struct sl_json_writer *writer;
 };
 
-static sl_rc print_submitted_testimony(void *ctx, const struct sl_record_added *testimony,
+static sl_rc print_submitted_testimony(void *ctx, const struct sl_testimony_added *testimony,
                                        struct sl_err *err)
 {
     struct submission_printer *printer = ctx;
@@ -35,7 +35,7 @@ static sl_rc print_submitted_testimony(void *ctx, const struct sl_record_added *
     return sl_cli_flush_if_full(printer->out, err);
 }
 
-static bool reads_from_terminal(const struct sl_record_add *job)
+static bool reads_from_terminal(const struct sl_testimony_submit *job)
 {
     bool uses_stdin = job->file_count == 0;
 
@@ -56,7 +56,7 @@ static void print_witness_instructions(struct sl_cli *c)
 
 /* Safelight leaves no readable copy itself, but the terminal and the input files still hold the
  * testimony. */
-static void warn_about_plaintext_traces(struct sl_cli *c, const struct sl_record_add *job,
+static void warn_about_plaintext_traces(struct sl_cli *c, const struct sl_testimony_submit *job,
                                         bool typed)
 {
     if (typed)
@@ -97,11 +97,11 @@ sl_rc sl_cli_testimony_add(struct sl_cli *c, const struct sl_cli_testimony_args 
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, c->command);
     struct submission_printer printer = { &c->out, writer };
-    struct sl_record_add job = { .at = c->at,
-                                 .locker = args->to,
-                                 .about = args->about,
-                                 .reader = args->reader,
-                                 .memory = sl_cli_testimony_ram_temp_dir() };
+    struct sl_testimony_submit job = { .at = c->at,
+                                       .locker = args->to,
+                                       .about = args->about,
+                                       .reader = args->reader,
+                                       .memory = sl_cli_testimony_ram_temp_dir() };
 
     if (optind < c->argc)
         SL_TRY(sl_cli_get_one_or_more_args(c, "FILE...", &job.files, &job.file_count, err));
@@ -111,7 +111,7 @@ sl_rc sl_cli_testimony_add(struct sl_cli *c, const struct sl_cli_testimony_args 
     if (job.typed)
         print_witness_instructions(c);
     sl_json_begin_array(writer, "told");
-    sl_rc rc = sl_record_tell(c->sl, &job, print_submitted_testimony, &printer, err);
+    sl_rc rc = sl_testimony_submit(c->sl, &job, print_submitted_testimony, &printer, err);
     sl_json_end(writer);
     if (rc == SL_OK || rc == SL_E_UNSAFE)
         warn_about_plaintext_traces(c, &job, job.typed);

@@ -25,7 +25,7 @@ struct review_form {
     const struct sl_cli_testimony_args *args;
     bool interactive;
     bool ask_again; /* the recorded consent is in doubt, so no answer about it is suggested */
-    char date[SL_RECORD_DAY], until[SL_RECORD_DAY], last[SL_RECORD_DAY];
+    char date[SL_DAY_TEXT], until[SL_DAY_TEXT], last[SL_DAY_TEXT];
     char act[SL_CLI_ANSWER_BYTES], affected_person[SL_CLI_ANSWER_BYTES],
         summary[SL_CLI_ANSWER_BYTES];
     char *summary_from_file; /* content of the file that --summary names */
@@ -40,10 +40,11 @@ static bool is_neither_empty_nor_unknown(const char *typed)
 
 static sl_rc validate_date(void *ctx, const char *typed, struct sl_err *err)
 {
-    char first[SL_RECORD_DAY], last[SL_RECORD_DAY];
+    char first[SL_DAY_TEXT], last[SL_DAY_TEXT];
 
     (void)ctx;
-    return is_neither_empty_nor_unknown(typed) ? sl_record_days(typed, first, last, err) : SL_OK;
+    return is_neither_empty_nor_unknown(typed) ? sl_parse_date_range(typed, first, last, err)
+                                               : SL_OK;
 }
 
 static sl_rc validate_answer_length(void *ctx, const char *typed, struct sl_err *err)
@@ -81,14 +82,14 @@ static sl_rc ask_optional(struct review_form *form, const char *question, const 
 static sl_rc confirm_if_future_date(struct review_form *form, const char *typed, bool *accepted,
                                     struct sl_err *err)
 {
-    char first[SL_RECORD_DAY], last[SL_RECORD_DAY], answer[SL_CLI_ANSWER_BYTES];
+    char first[SL_DAY_TEXT], last[SL_DAY_TEXT], answer[SL_CLI_ANSWER_BYTES];
     long ahead = 0;
 
     *accepted = true;
     if (typed == NULL || typed[0] == '\0')
         return SL_OK;
-    SL_TRY(sl_record_days(typed, first, last, err));
-    SL_TRY(sl_record_days_ahead(form->cli->sl, first, &ahead, err));
+    SL_TRY(sl_parse_date_range(typed, first, last, err));
+    SL_TRY(sl_days_until(form->cli->sl, first, &ahead, err));
     if (ahead <= 0)
         return SL_OK;
     sl_cli_warn(
@@ -134,24 +135,24 @@ static sl_rc ask_date(struct review_form *form, const char *question, const char
 
 /* If `from` is a whole month and `to` is empty, the incident ends on the last day of that month. */
 static sl_rc set_incident_dates(struct review_form *form, const char *from, const char *to,
-                                struct sl_record_sorted *review, struct sl_err *err)
+                                struct sl_review *review, struct sl_err *err)
 {
-    char first[SL_RECORD_DAY];
+    char first[SL_DAY_TEXT];
 
     form->until[0] = '\0';
     if (from[0] == '\0') {
         review->date = review->until = "";
         return SL_OK;
     }
-    SL_TRY(sl_record_days(from, form->date, form->until, err));
+    SL_TRY(sl_parse_date_range(from, form->date, form->until, err));
     if (to[0] != '\0')
-        SL_TRY(sl_record_days(to, first, form->until, err));
+        SL_TRY(sl_parse_date_range(to, first, form->until, err));
     review->date = form->date;
     review->until = strcmp(form->date, form->until) == 0 ? "" : form->until;
     return SL_OK;
 }
 
-static sl_rc ask_incident_dates(struct review_form *form, struct sl_record_sorted *review,
+static sl_rc ask_incident_dates(struct review_form *form, struct sl_review *review,
                                 struct sl_err *err)
 {
     char from[SL_CLI_ANSWER_BYTES], to[SL_CLI_ANSWER_BYTES];
@@ -165,23 +166,23 @@ static sl_rc ask_incident_dates(struct review_form *form, struct sl_record_sorte
     return set_incident_dates(form, from, to, review, err);
 }
 
-static sl_rc ask_incident_type(struct review_form *form, struct sl_record_sorted *review,
+static sl_rc ask_incident_type(struct review_form *form, struct sl_review *review,
                                struct sl_err *err)
 {
-    struct sl_record_act act;
+    struct sl_abuse_type act;
     char typed[SL_CLI_ANSWER_BYTES], current[12] = "";
     unsigned count = 0, number = 0;
 
-    for (; sl_record_act_at(count, &act); count++) {
-        sl_cli_print_stderr(&form->cli->out, "%3u. %s\n", count + 1, act.says);
-        if (strcmp(act.word, review->act) == 0)
+    for (; sl_abuse_type_at(count, &act); count++) {
+        sl_cli_print_stderr(&form->cli->out, "%3u. %s\n", count + 1, act.description);
+        if (strcmp(act.id, review->act) == 0)
             (void)snprintf(current, sizeof current, "%u", count + 1);
     }
     SL_TRY(ask_optional(form, _("what was done in the incident (a number from the list)"), current,
                         validate_optional_menu_number, &count, typed, err));
     if (sl_cli_parse_number_list(typed, 1, count, &number, 1) == 1 &&
-        sl_record_act_at(number - 1, &act))
-        (void)snprintf(form->act, sizeof form->act, "%s", act.word);
+        sl_abuse_type_at(number - 1, &act))
+        (void)snprintf(form->act, sizeof form->act, "%s", act.id);
     review->act = form->act;
     return SL_OK;
 }
@@ -204,8 +205,7 @@ static sl_rc ask_choice(struct review_form *form, const char *question, const ch
     return SL_OK;
 }
 
-static sl_rc ask_consent(struct review_form *form, struct sl_record_sorted *review,
-                         struct sl_err *err)
+static sl_rc ask_consent(struct review_form *form, struct sl_review *review, struct sl_err *err)
 {
     static const char *const sources[] = { "unheard", "self", "colleague", "public" };
     static const char *const audiences[] = { "", "court", "fund", "court,fund" };
@@ -236,7 +236,7 @@ static sl_rc ask_consent(struct review_form *form, struct sl_record_sorted *revi
 
 /* `old_audience` is the consent before this review, which gives the default answer. */
 static sl_rc ask_consent_for_files(struct review_form *form, const char *old_audience,
-                                   struct sl_record_sorted *review, struct sl_err *err)
+                                   struct sl_review *review, struct sl_err *err)
 {
     const char *const audiences[] = { review->may, strcmp(review->may, "fund") == 0
                                                        ? "fund,files"
@@ -253,10 +253,10 @@ static sl_rc ask_consent_for_files(struct review_form *form, const char *old_aud
 }
 
 /* An answer that is not complete leaves the recorded consent, and the doubt about it (ASK-5). */
-static sl_rc ask_all_consent(struct review_form *form, const struct sl_record_line *testimony,
-                             struct sl_record_sorted *review, struct sl_err *err)
+static sl_rc ask_all_consent(struct review_form *form, const struct sl_testimony_line *testimony,
+                             struct sl_review *review, struct sl_err *err)
 {
-    struct sl_record_sorted answer = *review;
+    struct sl_review answer = *review;
 
     if (form->ask_again)
         sl_cli_print_wrapped_stderr(
@@ -274,16 +274,17 @@ static sl_rc ask_all_consent(struct review_form *form, const struct sl_record_li
     return SL_OK;
 }
 
-static sl_rc ask_review_questions(struct review_form *form, const struct sl_record_line *testimony,
-                                  struct sl_record_sorted *review, struct sl_err *err)
+static sl_rc ask_review_questions(struct review_form *form,
+                                  const struct sl_testimony_line *testimony,
+                                  struct sl_review *review, struct sl_err *err)
 {
     sl_cli_print_stderr(&form->cli->out, "%s", testimony->text);
     sl_cli_print_stderr(&form->cli->out, "\n\n");
     SL_TRY(ask_incident_dates(form, review, err));
     SL_TRY(ask_incident_type(form, review, err));
-    SL_TRY(ask_optional(form, _("the person affected (an alias, never the real name)"), review->who,
-                        validate_answer_length, NULL, form->affected_person, err));
-    review->who = form->affected_person;
+    SL_TRY(ask_optional(form, _("the person affected (an alias, never the real name)"),
+                        review->people, validate_answer_length, NULL, form->affected_person, err));
+    review->people = form->affected_person;
     SL_TRY(ask_optional(form,
                         _("a summary that others may read, in one or two sentences, without names"),
                         review->summary, validate_answer_length, NULL, form->summary, err));
@@ -293,7 +294,7 @@ static sl_rc ask_review_questions(struct review_form *form, const struct sl_reco
 
 /* ---- filling in a review from command-line options ---- */
 
-static sl_rc apply_review_options(struct review_form *form, struct sl_record_sorted *review,
+static sl_rc apply_review_options(struct review_form *form, struct sl_review *review,
                                   struct sl_err *err)
 {
     const struct sl_cli_testimony_args *args = form->args;
@@ -305,15 +306,15 @@ static sl_rc apply_review_options(struct review_form *form, struct sl_record_sor
                                                        : review->until,
                                   review, err));
     review->act = args->act != NULL ? args->act : review->act;
-    review->who = args->affected_person != NULL ? args->affected_person : review->who;
+    review->people = args->affected_person != NULL ? args->affected_person : review->people;
     review->heard = args->spoken_with != NULL ? args->spoken_with : review->heard;
     if (args->summary != NULL)
         review->summary = form->summary_from_file;
     return SL_OK;
 }
 
-static sl_rc fill_review(void *ctx, const struct sl_record_line *testimony,
-                         struct sl_record_sorted *review, struct sl_err *err)
+static sl_rc fill_review(void *ctx, const struct sl_testimony_line *testimony,
+                         struct sl_review *review, struct sl_err *err)
 {
     struct review_form *form = ctx;
 
@@ -328,7 +329,7 @@ sl_rc sl_cli_testimony_review(struct sl_cli *c, const struct sl_cli_testimony_ar
     const bool has_options = args->date != NULL || args->until != NULL || args->act != NULL ||
                              args->affected_person != NULL || args->summary != NULL ||
                              args->spoken_with != NULL || args->audience != NULL;
-    struct sl_record_sorting job = { .at = c->at, .id = id, .ask = fill_review, .who = &form };
+    struct sl_review_job job = { .at = c->at, .id = id, .ask = fill_review, .ctx = &form };
 
     job.may = args->audience != NULL && strcmp(args->audience, "nobody") == 0 ? "" : args->audience;
     form.interactive = !has_options;
@@ -338,13 +339,13 @@ sl_rc sl_cli_testimony_review(struct sl_cli *c, const struct sl_cli_testimony_ar
                          "--act and the other options"));
     SL_TRY(refuse_unconfirmed_future_date(&form, args->date, err));
     SL_TRY(refuse_unconfirmed_future_date(&form, args->until, err));
-    form.summary_from_file = malloc(SL_RECORD_TEXT);
+    form.summary_from_file = malloc(SL_TESTIMONY_TEXT);
     SL_TRY(sl_check_alloc(form.summary_from_file, err));
     sl_rc rc = args->summary != NULL
-                   ? sl_record_text(c->sl, args->summary, form.summary_from_file, err)
+                   ? sl_testimony_read_text(c->sl, args->summary, form.summary_from_file, err)
                    : SL_OK;
     if (rc == SL_OK)
-        rc = sl_consent_review(c->sl, &job, &form.ask_again, err);
+        rc = sl_review_testimony(c->sl, &job, &form.ask_again, err);
     free(form.summary_from_file);
     if (rc == SL_OK)
         sl_cli_print(&c->out, _("testimony %s has been reviewed\n"), id);

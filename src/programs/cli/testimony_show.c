@@ -14,11 +14,11 @@
 
 static const char *describe_incident_type(const char *type_name)
 {
-    struct sl_record_act act;
+    struct sl_abuse_type act;
 
-    for (size_t i = 0; sl_record_act_at(i, &act); i++)
-        if (strcmp(act.word, type_name) == 0)
-            return act.says;
+    for (size_t i = 0; sl_abuse_type_at(i, &act); i++)
+        if (strcmp(act.id, type_name) == 0)
+            return act.description;
     return type_name;
 }
 
@@ -41,13 +41,13 @@ static void make_text_preview(const char *text, char ret[4 * PREVIEW_CHARS + 4])
     memcpy(ret + used, rest.len > 0 ? "..." : "", rest.len > 0 ? 4 : 1);
 }
 
-static const char *describe_consent(const struct sl_record_line *testimony)
+static const char *describe_consent(const struct sl_testimony_line *testimony)
 {
-    const char *audience = testimony->as.may;
+    const char *audience = testimony->review.may;
 
     if (testimony->twice)
         return _("nobody may see this testimony: another testimony has the same ID");
-    if (!testimony->believed)
+    if (!testimony->trusted)
         return _("nobody may see this testimony: it came from a blocked or unconfirmed key");
     if (strcmp(audience, "fund,files") == 0)
         return _("a funder may see the summary, and copies of this testimony's files");
@@ -61,13 +61,13 @@ static const char *describe_consent(const struct sl_record_line *testimony)
                : _("nobody may see this testimony yet");
 }
 
-static void print_incident_dates(struct sl_cli_out *o, const struct sl_record_sorted *review)
+static void print_incident_dates(struct sl_cli_out *o, const struct sl_review *review)
 {
-    char solar[SL_RECORD_DAY];
+    char solar[SL_DAY_TEXT];
 
     if (review->date[0] == '\0')
         return;
-    sl_record_solar(review->date, solar);
+    sl_day_to_solar_hijri(review->date, solar);
     if (review->until[0] == '\0')
         sl_cli_print(o, _("  when     %s (%s)\n"), review->date, solar);
     else
@@ -75,11 +75,11 @@ static void print_incident_dates(struct sl_cli_out *o, const struct sl_record_so
                      review->until, solar);
 }
 
-static void print_review(struct sl_cli_out *o, const struct sl_record_line *testimony)
+static void print_review(struct sl_cli_out *o, const struct sl_testimony_line *testimony)
 {
-    const struct sl_record_sorted *review = &testimony->as;
+    const struct sl_review *review = &testimony->review;
 
-    if (!testimony->sorted) {
+    if (!testimony->reviewed) {
         sl_cli_print(o, _("  not reviewed yet: safelight testimony sort %.*s\n"), SHORT_ID_LEN,
                      testimony->id);
         return;
@@ -87,8 +87,8 @@ static void print_review(struct sl_cli_out *o, const struct sl_record_line *test
     print_incident_dates(o, review);
     if (review->act[0] != '\0')
         sl_cli_print(o, _("  what     %s\n"), describe_incident_type(review->act));
-    if (review->who[0] != '\0')
-        sl_cli_print(o, _("  to whom  %s\n"), review->who);
+    if (review->people[0] != '\0')
+        sl_cli_print(o, _("  to whom  %s\n"), review->people);
     if (review->summary[0] != '\0')
         sl_cli_print(o, _("  summary  %s\n"), review->summary);
     sl_cli_print(o, "  %s\n", describe_consent(testimony));
@@ -103,7 +103,7 @@ static void print_verbatim(struct sl_cli_out *o, const char *prefix, const char 
     sl_cli_print(o, "\n");
 }
 
-void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_record_line *testimony,
+void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_testimony_line *testimony,
                             bool full_text)
 {
     char preview[4 * PREVIEW_CHARS + 4];
@@ -113,33 +113,33 @@ void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_record_line *t
                  sl_cli_format_utc_day(testimony->day).text,
                  testimony->author[0] != '\0' ? sl_cli_person(testimony->author).text : "?",
                  testimony->about[0] != '\0' ? _(", about ") : "", SHORT_ID_LEN, testimony->about);
-    if (!full_text && testimony->as.summary[0] == '\0' && preview[0] != '\0')
+    if (!full_text && testimony->review.summary[0] == '\0' && preview[0] != '\0')
         print_verbatim(o, "  ", preview);
     for (size_t i = 0; i < testimony->file_count; i++)
         sl_cli_print(o, _("  file     %s, %s%s\n"), sl_cli_escape(testimony->files[i].name).text,
                      sl_amount_format_bytes(testimony->files[i].bytes).text,
                      testimony->files[i].there ? ""
-                     : testimony->files[i].shut
+                     : testimony->files[i].locked
                          ? _(": its locker is locked here, or the file did not arrive")
                          : _(": the file did not arrive"));
-    if (testimony->dated_unchecked > 0)
+    if (testimony->timestamp_unchecked > 0)
         sl_cli_print(o,
                      _("  stamped  %s, timestamp not verified: this machine does not trust a "
                        "timestamp authority's root certificate\n"),
-                     sl_cli_format_utc_day(testimony->dated_unchecked).text);
-    if (testimony->dated > 0)
+                     sl_cli_format_utc_day(testimony->timestamp_unchecked).text);
+    if (testimony->timestamp > 0)
         sl_cli_print(
             o,
             _("  stamped  this testimony existed by %s, according to two timestamp authorities\n"),
-            sl_cli_format_utc_day(testimony->dated).text);
+            sl_cli_format_utc_day(testimony->timestamp).text);
     print_review(o, testimony);
     if (full_text && testimony->text[0] != '\0')
         print_verbatim(o, "\n", testimony->text);
 }
 
-void sl_cli_testimony_json(struct sl_json_writer *writer, const struct sl_record_line *testimony)
+void sl_cli_testimony_json(struct sl_json_writer *writer, const struct sl_testimony_line *testimony)
 {
-    const struct sl_record_sorted *review = &testimony->as;
+    const struct sl_review *review = &testimony->review;
 
     sl_json_put_string(writer, "id", testimony->id);
     sl_json_put_string(writer, "about", testimony->about);
@@ -147,15 +147,15 @@ void sl_cli_testimony_json(struct sl_json_writer *writer, const struct sl_record
     sl_json_put_string(writer, "locker", testimony->locker);
     sl_cli_json_name(writer, "author", "author64", testimony->author);
     sl_json_put_string(writer, "day", sl_cli_format_utc_day(testimony->day).text);
-    sl_json_put_i64(writer, "dated", testimony->dated);
-    sl_json_put_i64(writer, "dated_unchecked", testimony->dated_unchecked);
-    sl_json_put_bool(writer, "believed", testimony->believed);
+    sl_json_put_i64(writer, "dated", testimony->timestamp);
+    sl_json_put_i64(writer, "dated_unchecked", testimony->timestamp_unchecked);
+    sl_json_put_bool(writer, "believed", testimony->trusted);
     sl_json_put_bool(writer, "twice", testimony->twice);
-    sl_json_put_bool(writer, "sorted", testimony->sorted);
+    sl_json_put_bool(writer, "sorted", testimony->reviewed);
     sl_json_put_string(writer, "date", review->date);
     sl_json_put_string(writer, "until", review->until);
     sl_json_put_string(writer, "act", review->act);
-    sl_json_put_string(writer, "who", review->who);
+    sl_json_put_string(writer, "who", review->people);
     sl_json_put_string(writer, "summary", review->summary);
     sl_json_put_string(writer, "heard", review->heard);
     sl_json_put_string(writer, "may", review->may);

@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "cli/testimony.h"
 
-static void print_timestamp(struct sl_cli_out *o, const struct sl_record_timestamp *timestamp)
+static void print_timestamp(struct sl_cli_out *o, const struct sl_export_timestamp *timestamp)
 {
     static const char MONTHS[][4] = { "Jan", "Feb", "Mar", "Apr", "May", "Jun",
                                       "Jul", "Aug", "Sep", "Oct", "Nov", "Dec" };
@@ -27,11 +27,11 @@ static void print_timestamp(struct sl_cli_out *o, const struct sl_record_timesta
                      timestamp->signer);
 }
 
-static void print_finding(struct sl_cli_out *o, const struct sl_record_finding *finding)
+static void print_finding(struct sl_cli_out *o, const struct sl_export_finding *finding)
 {
-    if (finding->result != SL_RECORD_UNALTERED) {
+    if (finding->result != SL_EXPORT_UNALTERED) {
         sl_cli_print(
-            o, finding->result == SL_RECORD_WRONG ? _("%s: WRONG: %s\n") : _("%s: unproved: %s\n"),
+            o, finding->result == SL_EXPORT_WRONG ? _("%s: WRONG: %s\n") : _("%s: unproved: %s\n"),
             finding->path, finding->reason);
         return;
     }
@@ -44,11 +44,11 @@ static void print_finding(struct sl_cli_out *o, const struct sl_record_finding *
                  finding->statement);
 }
 
-static sl_rc report_finding(void *ctx, const struct sl_record_finding *finding, struct sl_err *err)
+static sl_rc report_finding(void *ctx, const struct sl_export_finding *finding, struct sl_err *err)
 {
-    static const char *const RESULTS[] = { [SL_RECORD_UNALTERED] = "unaltered",
-                                           [SL_RECORD_UNPROVED] = "unproved",
-                                           [SL_RECORD_WRONG] = "wrong" };
+    static const char *const RESULTS[] = { [SL_EXPORT_UNALTERED] = "unaltered",
+                                           [SL_EXPORT_UNVERIFIED] = "unproved",
+                                           [SL_EXPORT_WRONG] = "wrong" };
     struct sl_cli_rows *rows = ctx;
 
     print_finding(rows->out, finding);
@@ -73,21 +73,21 @@ static sl_rc report_finding(void *ctx, const struct sl_record_finding *finding, 
 sl_rc sl_cli_testimony_verify(struct sl_cli *c, struct sl_json_writer *writer,
                               const struct sl_cli_testimony_args *args, struct sl_err *err)
 {
-    struct sl_record_verify job = { .roots = args->roots };
+    struct sl_export_verify job = { .roots = args->roots };
     struct sl_cli_rows rows = { .out = &c->out, .writer = writer };
-    struct sl_record_verified result = { 0 };
+    struct sl_export_verified result = { 0 };
     const char *from_environment = getenv("ROOTS");
 
     SL_TRY(sl_cli_get_args(c, 1, 1, "FOLDER", &job.folder, err));
     if (job.roots == NULL && from_environment != NULL && from_environment[0] != '\0')
         job.roots = from_environment;
     sl_json_begin_array(writer, "findings");
-    const sl_rc rc = sl_record_verify(c->sl, &job, report_finding, &rows, &result, err);
+    const sl_rc rc = sl_export_verify(c->sl, &job, report_finding, &rows, &result, err);
     sl_json_end(writer);
     sl_json_put_bool(writer, "verified", rc == SL_OK);
     sl_json_put_bool(writer, "incomplete", result.incomplete);
     sl_json_put_u64(writer, "unaltered", result.unaltered);
-    sl_json_put_u64(writer, "unproved", result.unproved);
+    sl_json_put_u64(writer, "unproved", result.unverified);
     sl_json_put_u64(writer, "wrong", result.wrong);
     SL_TRY(rc);
     sl_cli_print(&c->out, "%s",

@@ -49,7 +49,7 @@ static void append_check_in_status(const struct sl_text_line *request, char head
             _("  NO CHECK-IN FOR %u DAYS from the requester (you checked %u times); the text may "
               "be signed after %u days\n"
               "  is their network down? Were they arrested? Ask two people who would know\n"),
-            request->silent_days, request->looks, request->wait_days);
+            request->silent_days, request->observations, request->wait_days);
     append_text(
         header,
         _("  this key folder first saw the request to sign on %s; the requester has checked in %u "
@@ -65,26 +65,26 @@ static void append_check_in_status(const struct sl_text_line *request, char head
 /* Describes who requests the signature, and what effect signing would have. */
 static void describe_signing_request(const struct sl_text_line *request, char ret[HEADER_BYTES])
 {
-    const char *own_answer = request->said_yes  ? _("  you have signed this text\n")
-                             : request->said_no ? _("  you have refused this request\n")
+    const char *own_answer = request->approved  ? _("  you have signed this text\n")
+                             : request->refused ? _("  you have refused this request\n")
                              : request->answered
                                  ? _("  you have answered this request, from another machine\n")
                                  : "";
 
     ret[0] = '\0';
-    if (request->namesakes > 0)
+    if (request->same_name_keys > 0)
         append_text(ret, _("ANOTHER KEY IS ALSO CALLED '%s': THIS REQUESTER WAS ADDED ON %s\n"),
-                    sl_cli_escape(sl_message_key_owner(request->who, request->revoked)).text,
+                    sl_cli_escape(sl_message_key_owner(request->requester, request->revoked)).text,
                     sl_cli_format_local_time(request->named).text);
     append_text(ret, _("text %s\n"), request->id);
-    if (request->who[0] == '\0')
+    if (request->requester[0] == '\0')
         append_text(ret, "%s", _("  this request to sign came as a file\n"));
     else
         append_text(
             ret,
             _("  '%s' wants this text signed in the film-makers' name; requested on %s (their "
               "claim)\n"),
-            sl_cli_escape(sl_message_key_owner(request->who, request->revoked)).text,
+            sl_cli_escape(sl_message_key_owner(request->requester, request->revoked)).text,
             sl_cli_format_local_time(request->claimed).text);
     if (request->revoked)
         append_text(
@@ -92,7 +92,7 @@ static void describe_signing_request(const struct sl_text_line *request, char re
             _("  THE ADMINISTRATOR HAS SINCE REVOKED THEIR KEY: SOMEONE ELSE MAY HAVE IT\n"
               "  or the requester was arrested, and this text was prepared in case of arrest: sign "
               "only if you know that it is theirs\n"));
-    if (request->sent > SL_ASKED_NEWEST)
+    if (request->sent > SL_REQUESTS_NEWEST)
         append_text(
             ret,
             _("  they have asked you to sign %u texts; to see all: safelight requests --all\n"),
@@ -147,7 +147,7 @@ sl_rc sl_cli_describe_text_to_sign(const struct sl_text_line *request, struct sl
 void sl_cli_text_to_sign_json(struct sl_json_writer *writer, const struct sl_text_line *request)
 {
     sl_json_put_string(writer, "text", request->id);
-    sl_cli_json_name(writer, "who", "who64", request->who);
+    sl_cli_json_name(writer, "who", "who64", request->requester);
     sl_json_put_string(writer, "purpose", request->purpose);
     if (request->text != NULL)
         sl_json_put_string(writer, "content", request->text);
@@ -155,21 +155,21 @@ void sl_cli_text_to_sign_json(struct sl_json_writer *writer, const struct sl_tex
     sl_cli_message_put(writer, "why_not_message", request->why_not, &request->why_not_meaning);
     sl_json_put_i64(writer, "claimed", request->claimed);
     sl_json_put_bool(writer, "answered", request->answered);
-    sl_json_put_bool(writer, "said_yes", request->said_yes);
-    sl_json_put_bool(writer, "said_no", request->said_no);
+    sl_json_put_bool(writer, "said_yes", request->approved);
+    sl_json_put_bool(writer, "said_no", request->refused);
     sl_json_put_u64(writer, "need", request->need);
     sl_json_put_u64(writer, "trustees", request->trustees);
     sl_json_put_bool(writer, "hands_on", request->hands_on);
     sl_json_put_bool(writer, "revoked", request->revoked);
     sl_json_put_i64(writer, "named", request->named);
-    sl_json_put_u64(writer, "namesakes", request->namesakes);
+    sl_json_put_u64(writer, "namesakes", request->same_name_keys);
     sl_json_put_u64(writer, "sent", request->sent);
     sl_json_put_u64(writer, "wait_days", request->wait_days);
     if (request->wait_days == 0)
         return;
     sl_json_put_bool(writer, "early", request->early);
     sl_json_put_u64(writer, "silent_days", request->silent_days);
-    sl_json_put_u64(writer, "looks", request->looks);
+    sl_json_put_u64(writer, "looks", request->observations);
     sl_json_put_u64(writer, "heard", request->heard);
     sl_json_put_i64(writer, "first_seen", request->first_seen);
 }

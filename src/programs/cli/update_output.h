@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include "cli/cmd.h"
 

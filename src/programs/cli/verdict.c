@@ -49,7 +49,7 @@ static void print_verdict_to_stderr(struct sl_cli_out *o, bool succeeded)
     if (o->verdict_is_optional && !succeeded)
         return;
     if (o->progress == SL_CLI_PROGRESS_JSON)
-        sl_cli_report_message(o, SL_SAY_WARNING,
+        sl_cli_report_message(o, SL_LEVEL_WARNING,
                               sl_verdict_line_build_text(&o->verdict_line, succeeded).text,
                               &(struct sl_meaning){ 0 });
     else
@@ -78,12 +78,12 @@ sl_rc sl_cli_print_verdict_line(struct sl_cli_out *o, sl_rc rc)
  * here. */
 static unsigned count_disks_to_move_off_site(const struct sl_verdict *v)
 {
-    const unsigned local = v->proved - v->far;
+    const unsigned local = v->verified - v->remote;
     const struct sl_raid_facts facts = { .need = v->need,
-                                         .keepers = v->proved,
+                                         .keepers = v->verified,
                                          .seized = local,
                                          .movable = local,
-                                         .surviving = v->far };
+                                         .surviving = v->remote };
 
     return v->safe || v->kept ? sl_raid_plan_keeper_changes(&facts).move : 0;
 }
@@ -91,8 +91,8 @@ static unsigned count_disks_to_move_off_site(const struct sl_verdict *v)
 void sl_cli_print_safety_margin(struct sl_cli_out *o, const struct sl_verdict *v)
 {
     sl_cli_print_wrapped(o, "  %s\n", v->margin);
-    if (v->place[0] != '\0')
-        sl_cli_print_wrapped(o, "  %s\n", v->place);
+    if (v->raid_note[0] != '\0')
+        sl_cli_print_wrapped(o, "  %s\n", v->raid_note);
     sl_cli_mark_verdict_printed(o, v->sentence);
 }
 
@@ -148,11 +148,11 @@ void sl_cli_verdict_json(struct sl_json_writer *writer, const struct sl_verdict 
                        v->reason_count);
     write_string_array(writer, "remarks", v->remarks[0], sizeof v->remarks[0], v->remark_count);
     sl_json_put_u64(writer, "need", v->need);
-    sl_json_put_u64(writer, "proved", v->proved);
+    sl_json_put_u64(writer, "proved", v->verified);
     sl_json_put_u64(writer, "may_be_lost", v->may_be_lost);
-    sl_json_put_u64(writer, "far", v->far);
+    sl_json_put_u64(writer, "far", v->remote);
     sl_json_put_u64(writer, "move_disks", count_disks_to_move_off_site(v));
-    sl_json_put_u64(writer, "said_disks", v->said_disks);
+    sl_json_put_u64(writer, "said_disks", v->declared_disks);
     sl_cli_unplugged_json(writer, unplugged);
     write_message_array(writer, "reason_messages", v->reasons, v->reason_meanings, v->reason_count);
     write_message_array(writer, "remark_messages", v->remarks, v->remark_meanings, v->remark_count);

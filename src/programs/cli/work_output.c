@@ -29,11 +29,11 @@ struct sl_cli_safe_text sl_cli_work_name_author(const struct sl_work_item *item)
 {
     struct sl_cli_safe_text name;
 
-    if (item->who[0] == '\0')
+    if (item->author[0] == '\0')
         (void)snprintf(name.text, sizeof name.text, _("the unknown key %.8s"), item->key);
     else
         (void)snprintf(name.text, sizeof name.text, "'%.290s'",
-                       sl_cli_escape(sl_message_key_owner(item->who, true)).text);
+                       sl_cli_escape(sl_message_key_owner(item->author, true)).text);
     return name;
 }
 
@@ -120,7 +120,7 @@ void sl_cli_work_json(struct sl_json_writer *writer, const char *key,
         const struct sl_work_item *item = &list->items[i];
         sl_json_begin_object(writer, NULL);
         sl_json_put_string(writer, "id", item->id);
-        sl_cli_json_name(writer, "who", "who64", item->who);
+        sl_cli_json_name(writer, "who", "who64", item->author);
         sl_json_put_string(writer, "key", item->key);
         sl_json_put_string(writer, "kind", KIND_NAMES[item->kind]);
         sl_json_put_i64(writer, "claimed", item->claimed);

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include <safelight/key_work.h>
+#include <safelight.h>
 
 #include "cli/cli.h"
 

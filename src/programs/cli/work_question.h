@@ -34,8 +34,8 @@ struct sl_cli_work_question {
     bool asked, asked_at_terminal;
     size_t totals[3]; /* a script's items with each enum sl_work_answer */
 };
-/* The `ask` of a struct sl_work_question, whose `who` is the struct above. */
-sl_rc sl_cli_work_ask(void *who, struct sl_work_list *list, struct sl_err *err);
+/* The `ask` of a struct sl_work_question, whose `ctx` is the struct above. */
+sl_rc sl_cli_work_ask(void *ctx, struct sl_work_list *list, struct sl_err *err);
 /* Call this after the revocation or its dry run. It says what became of the answers. */
 void sl_cli_work_report_answers(const struct sl_cli_work_question *q);
 void sl_cli_work_print_blocked(struct sl_cli_out *o, const char *name, bool is_kit);

@@ -121,12 +121,12 @@ static size_t display_width(struct sl_view text)
  * translated message. A false match only adds a break to a line that is too long anyway. */
 static size_t verification_code_length(struct sl_view text)
 {
-    char start[SL_WORDS_TEXT], numbers[SL_WORDS_TEXT];
+    char start[SL_CODE_TEXT], numbers[SL_CODE_TEXT];
     size_t len = 0, count = 0;
 
     (void)snprintf(start, sizeof start, "%.*s", (int)text.len, (const char *)text.at);
     start[strspn(start, " 0123456789abcdefghijklmnopqrstuvwxyz")] = '\0';
-    sl_words_numbers(start, numbers);
+    sl_code_as_numbers(start, numbers);
     const bool in_words = numbers[0] != '\0';
     for (size_t at = 0, end = strlen(start); at < end; at = len + 1, count++) {
         const size_t word_len = strcspn(start + at, " ");

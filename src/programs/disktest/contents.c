@@ -3,7 +3,7 @@
  * Finds out what a disk holds. A disk with footage must only be read, and only an empty disk may be
  * unplugged during a write. Keys and kits can have any name, so every file counts as valuable.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <fcntl.h>
 #include <stdio.h>

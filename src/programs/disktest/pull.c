@@ -3,7 +3,7 @@
  * The pull test: writes numbered files while the user pulls out a spare USB stick. It then checks
  * that every file that the system reported as flushed is intact.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <errno.h>
 #include <fcntl.h>

@@ -26,7 +26,7 @@ static int rc_to_errno(sl_rc rc)
     }
 }
 
-static struct stat make_stat(fuse_req_t req, const struct sl_look_thing *info)
+static struct stat make_stat(fuse_req_t req, const struct sl_tree_item *info)
 {
     const struct fuse_ctx *caller = fuse_req_ctx(req);
 
@@ -44,7 +44,7 @@ static struct stat make_stat(fuse_req_t req, const struct sl_look_thing *info)
                           .st_ctim = { info->mtime_s, info->mtime_ns } };
 }
 
-static struct fuse_entry_param make_entry_param(fuse_req_t req, const struct sl_look_thing *info)
+static struct fuse_entry_param make_entry_param(fuse_req_t req, const struct sl_tree_item *info)
 {
     return (struct fuse_entry_param){ .ino = info->id,
                                       .attr = make_stat(req, info),
@@ -54,8 +54,8 @@ static struct fuse_entry_param make_entry_param(fuse_req_t req, const struct sl_
 
 static void reply_to_lookup(fuse_req_t req, fuse_ino_t folder, const char *name)
 {
-    struct sl_look_thing info = { 0 };
-    sl_rc rc = sl_look_find(fuse_req_userdata(req), folder, name, &info, NULL);
+    struct sl_tree_item info = { 0 };
+    sl_rc rc = sl_tree_find_item(fuse_req_userdata(req), folder, name, &info, NULL);
 
     if (rc != SL_OK) {
         (void)fuse_reply_err(req, rc_to_errno(rc));
@@ -67,8 +67,8 @@ static void reply_to_lookup(fuse_req_t req, fuse_ino_t folder, const char *name)
 
 static void reply_to_getattr(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
 {
-    struct sl_look_thing info = { 0 };
-    sl_rc rc = sl_look_at(fuse_req_userdata(req), id, &info, NULL);
+    struct sl_tree_item info = { 0 };
+    sl_rc rc = sl_tree_get_item(fuse_req_userdata(req), id, &info, NULL);
 
     (void)fi;
     if (rc != SL_OK) {
@@ -90,7 +90,7 @@ struct readdir_reply {
 };
 
 static bool append_dir_entry(struct readdir_reply *reply, const char *name,
-                             const struct sl_look_thing *info, uint64_t next)
+                             const struct sl_tree_item *info, uint64_t next)
 {
     struct fuse_entry_param e = make_entry_param(reply->req, info);
     size_t left = reply->capacity - reply->used;
@@ -106,7 +106,7 @@ static bool append_dir_entry(struct readdir_reply *reply, const char *name,
     return true;
 }
 
-static bool add_child_to_listing(void *ctx, uint64_t number, const struct sl_look_thing *info)
+static bool add_child_to_listing(void *ctx, uint64_t number, const struct sl_tree_item *info)
 {
     return append_dir_entry(ctx, info->name, info, number + 3);
 }
@@ -117,7 +117,7 @@ static void reply_with_listing(fuse_req_t req, fuse_ino_t folder, size_t size, o
                                bool with_attributes)
 {
     /* With inode number 0, the kernel does not cache these entries. */
-    const struct sl_look_thing dot = { .folder = true };
+    const struct sl_tree_item dot = { .folder = true };
     struct readdir_reply reply = {
         .req = req, .at = calloc(1, size), .capacity = size, .with_attributes = with_attributes
     };
@@ -128,8 +128,8 @@ static void reply_with_listing(fuse_req_t req, fuse_ino_t folder, size_t size, o
     if (rc == SL_OK && off < 2)
         (void)append_dir_entry(&reply, "..", &dot, 2);
     if (rc == SL_OK)
-        rc = sl_look_names(fuse_req_userdata(req), folder, off > 2 ? (uint64_t)off - 2 : 0,
-                           add_child_to_listing, &reply, NULL);
+        rc = sl_tree_list_folder(fuse_req_userdata(req), folder, off > 2 ? (uint64_t)off - 2 : 0,
+                                 add_child_to_listing, &reply, NULL);
     if (rc == SL_OK)
         (void)fuse_reply_buf(req, reply.at, reply.used);
     else
@@ -161,14 +161,15 @@ static void open_folder_with_caching(fuse_req_t req, fuse_ino_t folder, struct f
 
 /* ---- reading files ---- */
 
-static struct sl_look_pace *read_ahead_state_of(const struct fuse_file_info *fi)
+static struct sl_tree_read_ahead *read_ahead_state_of(const struct fuse_file_info *fi)
 {
-    return (struct sl_look_pace *)(uintptr_t)fi->fh; /* NOLINT: libfuse keeps it as a number */
+    return (struct sl_tree_read_ahead *)(uintptr_t)
+        fi->fh; /* NOLINT: libfuse keeps it as a number */
 }
 
 static void open_file_read_only(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
 {
-    struct sl_look_pace *read_ahead = NULL;
+    struct sl_tree_read_ahead *read_ahead = NULL;
 
     (void)id;
     if ((fi->flags & O_ACCMODE) != O_RDONLY) {
@@ -215,8 +216,8 @@ static void reply_with_file_data(fuse_req_t req, fuse_ino_t id, size_t size, off
     char *to = acquire_read_buffer(size);
     size_t got = 0;
     sl_rc rc = to == NULL ? SL_E_SYSTEM
-                          : sl_look_read(fuse_req_userdata(req), id, read_ahead_state_of(fi),
-                                         (uint64_t)off, size, to, &got, NULL);
+                          : sl_tree_read_file(fuse_req_userdata(req), id, read_ahead_state_of(fi),
+                                              (uint64_t)off, size, to, &got, NULL);
 
     if (rc == SL_OK)
         (void)fuse_reply_buf(req, to, got);

@@ -23,7 +23,7 @@
 struct mount_state {
     struct sl *sl;
     const struct sl_mount *job;
-    struct sl_look *reader;
+    struct sl_tree *reader;
     struct fuse_session *session;
     bool loop_ended; /* accessed atomically; libfuse no longer handles requests */
 };
@@ -119,7 +119,7 @@ static void wake_fuse_loop_until_exit(void *ctx, size_t number)
     }
 }
 
-static bool increment_count(void *ctx, uint64_t number, const struct sl_look_thing *info)
+static bool increment_count(void *ctx, uint64_t number, const struct sl_tree_item *info)
 {
     uint64_t *count = ctx;
 
@@ -134,13 +134,14 @@ struct footage_counts {
     uint64_t lockers, rolls;
 };
 
-static bool tally_locker(void *ctx, uint64_t number, const struct sl_look_thing *info)
+static bool tally_locker(void *ctx, uint64_t number, const struct sl_tree_item *info)
 {
     struct footage_counts *c = ctx;
 
     (void)number;
     c->lockers++;
-    return sl_look_names(c->m->reader, info->id, 0, increment_count, &c->rolls, NULL) == SL_OK;
+    return sl_tree_list_folder(c->m->reader, info->id, 0, increment_count, &c->rolls, NULL) ==
+           SL_OK;
 }
 
 static sl_rc serve_fuse_then_unmount(struct mount_state *m, struct sl_err *err)
@@ -149,9 +150,9 @@ static sl_rc serve_fuse_then_unmount(struct mount_state *m, struct sl_err *err)
     struct sl_threads *loop_thread = NULL, *wake_thread = NULL;
     struct footage_counts c = { .m = m };
 
-    SL_TRY(sl_look_names(m->reader, SL_LOOK_TOP, 0, tally_locker, &c, err));
+    SL_TRY(sl_tree_list_folder(m->reader, SL_TREE_ROOT, 0, tally_locker, &c, err));
     SL_TRY(sl_threads_start(1, run_fuse_loop, NULL, m, &loop_thread, err));
-    sl_rc rc = m->job->ready != NULL ? m->job->ready(m->job->who, c.lockers, c.rolls, err) : SL_OK;
+    sl_rc rc = m->job->ready != NULL ? m->job->ready(m->job->ctx, c.lockers, c.rolls, err) : SL_OK;
     while (rc == SL_OK && !__atomic_load_n(&m->loop_ended, __ATOMIC_ACQUIRE) &&
            sl_check_cancelled(m->sl, NULL) == SL_OK)
         os->sleep_ms(os->self, CANCEL_POLL_MS);
@@ -172,7 +173,7 @@ sl_rc sl_mount_serve(struct sl *sl, const struct sl_mount *job, struct sl_err *e
     SL_TRY(sl_mount_prepare_dir(os, job->dir, err));
     SL_TRY(sl_private_path_check(sl, job->dir, err));
     SL_TRY(check_fuse_device_exists(os, err));
-    SL_TRY(sl_look_open(sl, &job->look, &m.reader, err));
+    SL_TRY(sl_tree_open(sl, &job->tree, &m.reader, err));
     sl_rc rc = mount_fuse_session(&m, err);
     if (rc == SL_OK) {
         rc = serve_fuse_then_unmount(&m, err);
@@ -180,6 +181,6 @@ sl_rc sl_mount_serve(struct sl *sl, const struct sl_mount *job, struct sl_err *e
         fuse_session_unmount(m.session);
         fuse_session_destroy(m.session);
     }
-    sl_look_close(m.reader);
+    sl_tree_close(m.reader);
     return rc;
 }

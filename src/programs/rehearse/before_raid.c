@@ -61,7 +61,7 @@ static sl_rc make_sample_card(struct sl_rehearsal *r, int dir, struct sl_err *er
                        SL_SAMPLE_CLIP_MB_MAX, clip_mb);
     SL_TRY(sl_rehearse_check_free_space(r, sl_sample_max_card_size(clip_mb), 64, err));
     sl_log(
-        r->sl, SL_SAY_INFO,
+        r->sl, SL_LEVEL_INFO,
         sl_on_windows
             ? _("making a sample camera card of random data: several small files, and one of %s")
             : _("making a sample camera card with ffmpeg: several short clips, and one clip of %s"),
@@ -81,7 +81,7 @@ static sl_rc copy_user_card(struct sl_rehearsal *r, int dir, struct sl_err *err)
     SL_TRY(sl_card_hash_listing(card, hash, &totals, err));
     SL_TRY(sl_rehearse_check_free_space(r, totals.bytes, totals.files + totals.folders, err));
     sl_log(
-        r->sl, SL_SAY_INFO,
+        r->sl, SL_LEVEL_INFO,
         _("copying your card '%s': the rehearsal uses only the copy, and never changes your card"),
         sl_printable(r->job->card).text);
     sl_rehearse_start_progress(r, "card", totals.bytes, totals.files);
@@ -111,7 +111,7 @@ sl_rc sl_rehearse_prepare_card(struct sl_rehearsal *r, struct sl_err *err)
     const struct sl_work_path card = sl_rehearse_work_path(r, SL_WORK_CARD);
     sl_rehearse_start_progress(r, "facts", 0, 0);
     SL_TRY(sl_snapshot_create(&snapshot_job, card.path, &r->card, err));
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("the card has %llu files in %llu folders, %s; their checksums are saved to compare "
              "later"),
            (unsigned long long)r->card.files, (unsigned long long)r->card.folders,
@@ -142,12 +142,12 @@ static sl_rc expect_good_offload(struct sl_rehearsal *r, sl_rc rc, struct sl_err
                 _("for a real card, the verdict would be: do not format. Safelight cannot verify "
                   "that data in '%s' is on a disk and not only in memory:"),
                 sl_printable(r->work_dir.path).text);
-        report_verdict_reasons(r, SL_SAY_WARNING);
+        report_verdict_reasons(r, SL_LEVEL_WARNING);
         r->log.expects_warnings = false;
         rc = SL_OK;
     }
     if (rc == SL_E_UNSAFE) {
-        report_verdict_reasons(r, SL_SAY_WARNING);
+        report_verdict_reasons(r, SL_LEVEL_WARNING);
         return sl_fail(err, SL_E_UNSAFE, _("the offload says that the card is not safe to format"));
     }
     SL_TRY(sl_note(err, rc, _("offloading the card")));
@@ -172,7 +172,7 @@ static sl_rc offload_card(struct sl *sl, const struct sl_rehearsal *r, const cha
 {
     const struct sl_offload job = { .at = r->on_set, .locker = locker, .no_proxy_roll = true };
 
-    return sl_offload_queue(sl, &job, card, 1, keep_verdict, ret, err);
+    return sl_offload_cards(sl, &job, card, 1, keep_verdict, ret, err);
 }
 
 /* Offloads a small audio card to the second locker, which stays locked for the whole rehearsal. */
@@ -201,13 +201,13 @@ static sl_rc offload_sample_audio(struct sl_rehearsal *r, struct sl_err *err)
 sl_rc sl_rehearse_offload(struct sl_rehearsal *r, struct sl_err *err)
 {
     const struct sl_work_path card = sl_rehearse_work_path(r, SL_WORK_CARD);
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("the laptop on set offloads the card: it encrypts the files and sends them to the "
              "keepers"));
     const struct sl_queued queued = { card.path, SL_CAMERA_ROLL };
     SL_TRY(expect_good_offload(
         r, offload_card(r->sl, r, SL_CAMERA_LOCKER, &queued, &r->verdict, err), err));
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("verdict of the simulated offload: %s\n"
              "  a rehearsal is not a backup: this verdict does not apply to any real card"),
            r->verdict.sentence);
@@ -226,7 +226,7 @@ static sl_rc expect_only_objects(struct sl_rehearsal *r, struct sl_err *err)
         return sl_fail(err, SL_E_BROKEN,
                        _("the rehearsal failed: a keeper should hold files of exactly two sizes, 4 "
                          "MiB and 64 KiB, but it has another size or lacks one of them"));
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("someone who seizes one keeper sees only this:\n"
              "  a folder named %s\n"
              "  encrypted files, %llu of exactly 4 MiB and %llu of exactly 64 KiB, and when each "
@@ -254,7 +254,7 @@ static sl_rc count_locker_secrecy_violations(void *ctx, const struct sl_locker_l
     struct locker_check *check = ctx;
 
     check->locker_count++;
-    check->violations += line->state != SL_LOCKER_SHUT;
+    check->violations += line->state != SL_LOCKER_LOCKED;
     check->violations += strcmp(check->previous_recipient, line->recipient) == 0;
     (void)snprintf(check->previous_recipient, sizeof check->previous_recipient, "%s",
                    line->recipient);
@@ -289,7 +289,7 @@ static sl_rc expect_nobody_can_unlock(struct sl_rehearsal *r, const struct sl_ra
         SL_TRY(sl_rehearse_expect_restore_refused(r, people[i], SL_CAMERA_LOCKER "/" SL_CAMERA_ROLL,
                                                   err));
     }
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("nobody can read the footage alone: the administrator and the editor each try, and "
              "both are refused"));
     return SL_OK;
@@ -316,7 +316,7 @@ static sl_rc expect_no_keys_on_set(struct sl_rehearsal *r, struct sl_raid_keys *
         return sl_fail(err, SL_E_BROKEN,
                        _("the rehearsal found someone's private key on the simulated laptop on "
                          "set, where none may be"));
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            N_("the laptop on set is searched for the team's %u private key: it is not there",
               "the laptop on set is searched for the team's %u private keys: none is there",
               keys->count),

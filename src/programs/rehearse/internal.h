@@ -10,7 +10,6 @@
 #pragma once
 
 #include <safelight.h>
-#include <safelight/cut.h>
 
 #include "base/limits.h"
 #include "context/context.h"
@@ -98,9 +97,9 @@ struct sl_rehearsal {
     const struct sl_story_printer *printer; /* NULL: no story */
     struct sl_message_log log;
     struct sl_work_dir work_dir;
-    struct sl_home_at at[SL_ACTOR_COUNT]; /* each person's home */
+    struct sl_key_location at[SL_ACTOR_COUNT]; /* each person's home */
     struct sl_work_path homes[SL_ACTOR_COUNT];
-    struct sl_home_at on_set; /* the laptop on set, with its kit */
+    struct sl_key_location on_set; /* the laptop on set, with its kit */
     struct sl_work_path home_on_set, kit;
     struct sl_snapshot_totals card;
     struct sl_verdict verdict;

@@ -10,10 +10,10 @@
 #include "base/bytes.h"
 
 struct sl_message_log {
-    struct sl *sl;          /* NULL: not started */
-    struct sl_talk caller;  /* the calling program's callbacks */
-    struct sl_buf messages; /* each is NUL-terminated */
-    bool expects_warnings;  /* the current step provokes warnings, so hold them back too */
+    struct sl *sl;              /* NULL: not started */
+    struct sl_callbacks caller; /* the calling program's callbacks */
+    struct sl_buf messages;     /* each is NUL-terminated */
+    bool expects_warnings;      /* the current step provokes warnings, so hold them back too */
 };
 
 /* Starts to intercept the messages of `sl`. *log must not move until it is stopped. */

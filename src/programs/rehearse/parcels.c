@@ -3,8 +3,7 @@
  * The rehearsal's parcels. The laptop on set packs them after the offload, and the editor receives
  * them after the last raid.
  */
-#include <safelight/parcels_receive.h>
-#include <safelight/parcels_send.h>
+#include <safelight.h>
 
 #include "base/err.h"
 #include "base/message.h"
@@ -28,7 +27,7 @@ sl_rc sl_rehearse_send_parcels(struct sl_rehearsal *r, struct sl_err *err)
     sl_rc rc = sl_parcels_send(r->sl, &job, &sent, err);
     SL_TRY(sl_note(err, rc, _("packing the parcels")));
     r->parcels_sent = sent.parcel_count;
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("the laptop on set packs %s of parcels (numbered, encrypted files) with only its "
              "kit, and a courier takes them abroad"),
            sl_rehearse_format_size(sent.bytes, size));
@@ -52,7 +51,7 @@ sl_rc sl_rehearse_receive_parcels(struct sl_rehearsal *r, struct sl_err *err)
         if (roll->state != SL_ARRIVAL_ARRIVED)
             return sl_fail(err, SL_E_BROKEN, _("the rehearsal failed: roll %s has not arrived"),
                            roll->number);
-        sl_log(r->sl, SL_SAY_INFO, _("the editor verifies the parcels: roll %s has arrived"),
+        sl_log(r->sl, SL_LEVEL_INFO, _("the editor verifies the parcels: roll %s has arrived"),
                roll->number);
     }
     r->parcels_received = received.parcels - received.damaged;

@@ -67,13 +67,13 @@ static sl_rc tamper_with_keeper(struct sl_rehearsal *r, struct sl_raid *raid, st
 static void report_raid(struct sl_rehearsal *r, const struct sl_raid *raid)
 {
     if (raid->tampered_keeper == 0) {
-        sl_log(r->sl, SL_SAY_INFO,
+        sl_log(r->sl, SL_LEVEL_INFO,
                _("first raid: the card, the laptop on set, the administrator's key folder and two "
                  "keepers (pretend-%u, pretend-%u) are erased"),
                raid->wiped[0], raid->wiped[1]);
         return;
     }
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("second raid, starting again from the same backup: the card, the laptop on set, the "
              "administrator's key folder and one keeper (pretend-%u) are erased\n"
              "  another keeper (pretend-%u) is tampered with: %llu of its %llu shards (pieces of "
@@ -106,7 +106,7 @@ static sl_rc simulate_raid(struct sl_rehearsal *r, struct sl_raid *raid, struct 
 static void report_unlock(struct sl_rehearsal *r, const struct sl_raid *raid)
 {
     if (raid->false_trustee == 0)
-        sl_log(r->sl, SL_SAY_INFO,
+        sl_log(r->sl, SL_LEVEL_INFO,
                _("the editor asks the trustees to unlock '%s': %s approves, which is not enough; "
                  "%s approves too, and the editor can restore the footage"),
                SL_CAMERA_LOCKER, sl_rehearse_alias(raid->approvers[0]),
@@ -116,7 +116,7 @@ static void report_unlock(struct sl_rehearsal *r, const struct sl_raid *raid)
                 _("the rehearsal did not detect the simulated false answer of trustee '%s'"),
                 sl_rehearse_alias(raid->false_trustee));
     else
-        sl_log(r->sl, SL_SAY_INFO,
+        sl_log(r->sl, SL_LEVEL_INFO,
                _("the editor asks the trustees to unlock '%s', this time by exchanging files: %s "
                  "approves; %s sends a false answer, which is detected and not counted; %s "
                  "approves, and the editor can restore the footage"),
@@ -136,18 +136,18 @@ static sl_rc rehearse_recovery(struct sl_rehearsal *r, struct sl_raid *raid, str
         sl_story_print_unlock(r, raid);
     } else {
         SL_TRY(sl_rehearse_expect_audio_locked(r, err));
-        sl_log(r->sl, SL_SAY_INFO,
+        sl_log(r->sl, SL_LEVEL_INFO,
                _("the other locker, '%s', stays locked: no trustee approved access to it"),
                SL_AUDIO_LOCKER);
     }
     const struct sl_work_path restored = sl_rehearse_work_path(r, SL_WORK_RESTORED);
     const char *const roll = SL_CAMERA_LOCKER "/" SL_CAMERA_ROLL;
     const struct sl_restore job = {
-        .at = r->at[SL_ACTOR_EDITOR], .words = &roll, .word_count = 1, .dest = restored.path
+        .at = r->at[SL_ACTOR_EDITOR], .paths = &roll, .path_count = 1, .dest = restored.path
     };
     /* The restore warns of each raided keeper. results.c checks that it names the right ones. */
     r->log.expects_warnings = raided;
-    sl_rc rc = sl_restore_cut(r->sl, &job, &raid->restored, &(struct sl_cut_report){ 0 }, err);
+    sl_rc rc = sl_restore_files(r->sl, &job, &raid->restored, &(struct sl_cut_report){ 0 }, err);
     r->log.expects_warnings = false;
     SL_TRY(sl_note(err, rc, _("restoring the footage")));
     sl_rehearse_start_progress(r, "compare", r->card.bytes, r->card.files);
@@ -212,7 +212,7 @@ static sl_rc simulate_seizure_of_every_disk(struct sl_rehearsal *r, struct sl_er
         SL_TRY(sl_tree_remove(r->os, r->work_dir.fd, seized[i], false, err));
     SL_TRY(sl_tree_remove(r->os, r->work_dir.fd, SL_WORK_MAIL, true, err));
     SL_TRY(replace_folder(r, SL_WORK_EARLY_PEOPLE, SL_WORK_PEOPLE, err));
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("last raid: all %u keepers and every restored copy are erased too\n"
              "  the parcels remain, and the key folders of the editor and the trustees, as they "
              "were before the shoot"),

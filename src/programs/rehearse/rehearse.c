@@ -16,7 +16,7 @@
 static void forward_message_as_detail(void *ctx, enum sl_level level, const char *text)
 {
     (void)level;
-    sl_log(ctx, SL_SAY_DETAIL, "%s", text);
+    sl_log(ctx, SL_LEVEL_DETAIL, "%s", text);
 }
 
 static sl_rc run_rehearsal_steps(struct sl_rehearsal *r, struct sl_err *err)
@@ -38,7 +38,7 @@ static sl_rc run_rehearsal_steps(struct sl_rehearsal *r, struct sl_err *err)
         SL_TRY(sl_check_cancelled(r->sl, err));
     }
     SL_TRY(sl_rehearse_report_results(r, err));
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("rehearsal passed: the footage was restored bit for bit four times, and forcing the "
              "director to withdraw the film had no effect"));
     return SL_OK;
@@ -53,7 +53,7 @@ static sl_rc dispose_of_work_dir(struct sl_rehearsal *r, sl_rc rc, struct sl_err
 
     if (r->job->keep || failed) {
         sl_log(
-            r->sl, SL_SAY_INFO,
+            r->sl, SL_LEVEL_INFO,
             _("the rehearsal's files remain in '%s'\n"
               "  that folder contains keys without a passphrase: delete it when you have finished"),
             sl_printable(r->work_dir.path).text);
@@ -96,7 +96,7 @@ sl_rc sl_rehearse_all_with_summary(struct sl *sl, const struct sl_rehearse *job,
     r->job = job;
     r->printer = printer;
     r->work_dir.fd = -1;
-    const struct sl_talk callbacks = { .who = sl, .say = forward_message_as_detail };
+    const struct sl_callbacks callbacks = { .ctx = sl, .message = forward_message_as_detail };
     sl_rc rc = sl_start(&callbacks, &r->quiet, err);
     if (rc == SL_OK)
         rc = sl_rehearse_create_work_dir(r, err);
@@ -112,7 +112,7 @@ sl_rc sl_rehearse_all_with_summary(struct sl *sl, const struct sl_rehearse *job,
     return rc;
 }
 
-sl_rc sl_rehearse_all(struct sl *sl, const struct sl_rehearse *job, struct sl_err *err)
+sl_rc sl_rehearse_production(struct sl *sl, const struct sl_rehearse *job, struct sl_err *err)
 {
     return sl_rehearse_all_with_summary(sl, job, NULL, err);
 }

@@ -14,8 +14,8 @@ struct sl_story_printer {
     bool verbose; /* report every message too, even if nothing fails */
 };
 
-/* Works like sl_rehearse_all(), but prints the story. Other messages are reported only if the
- * rehearsal fails; unexpected warnings are reported at once. With a NULL printer, there is no story
- * and every message is reported. */
+/* Works like sl_rehearse_production(), but prints the story. Other messages are reported only if
+ * the rehearsal fails; unexpected warnings are reported at once. With a NULL printer, there is no
+ * story and every message is reported. */
 sl_rc sl_rehearse_all_with_summary(struct sl *sl, const struct sl_rehearse *job,
                                    const struct sl_story_printer *printer, struct sl_err *err);

@@ -5,8 +5,7 @@
  * verifies both.
  */
 #include <fcntl.h>
-#include <safelight/release.h>
-#include <safelight/voice.h>
+#include <safelight.h>
 
 #include "base/err.h"
 #include "base/message.h"
@@ -25,13 +24,13 @@ static const struct sl_sign_options no_options = { 0 };
 
 sl_rc sl_rehearse_export_signers(struct sl_rehearsal *r, struct sl_err *err)
 {
-    struct sl_voice_got result;
+    struct sl_signers_result result;
 
     const struct sl_work_path out = sl_rehearse_work_path(r, SL_WORK_FESTIVAL);
-    const struct sl_voice_get job = { .at = r->at[SL_ACTOR_ADMIN], .out = out.path };
-    sl_rc rc = sl_voice_fetch(r->quiet, &job, &result, err);
+    const struct sl_signers_job job = { .at = r->at[SL_ACTOR_ADMIN], .out = out.path };
+    sl_rc rc = sl_signers_export_or_import(r->quiet, &job, &result, err);
     SL_TRY(sl_note(err, rc, _("writing the film-makers' signers file")));
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("before the shoot, a festival receives the signers file, which lists the trustees' "
              "%u public keys\n"
              "  the festival will trust a statement from the film-makers only if %u of these keys "
@@ -100,7 +99,7 @@ static sl_rc copy_clip_as_film(struct sl_rehearsal *r, struct sl_err *err)
 /* ---- signing the release and the withdrawal ---- */
 
 static sl_rc sign_as_trustee(struct sl_rehearsal *r, enum sl_actor person,
-                             const struct sl_said_letter *text, struct sl_err *err)
+                             const struct sl_signed_text *text, struct sl_err *err)
 {
     struct sl_answered answer;
 
@@ -112,7 +111,7 @@ static sl_rc sign_as_trustee(struct sl_rehearsal *r, enum sl_actor person,
 
 /* `rc` and `cause` are the result of collecting signatures. Succeeds only if the text has exactly
  * `signers` signatures, and still waits for more. */
-static sl_rc expect_too_few_signatures(sl_rc rc, const struct sl_said_letter *text,
+static sl_rc expect_too_few_signatures(sl_rc rc, const struct sl_signed_text *text,
                                        unsigned signers, const struct sl_err *cause,
                                        struct sl_err *err)
 {
@@ -139,13 +138,13 @@ static sl_rc release_with_two_signatures(struct sl_rehearsal *r, const char *fil
                                          .film = "The Night",
                                          .cut = "rehearsal",
                                          .although = true };
-    sl_rc rc = sl_make_release_with(r->quiet, &job, &no_options, &made, &cause);
+    sl_rc rc = sl_make_release(r->quiet, &job, &no_options, &made, &cause);
     SL_TRY(expect_too_few_signatures(rc, &made.list, 0, &cause, err));
     SL_TRY(sign_as_trustee(r, SL_ACTOR_ANA, &made.list, err));
-    rc = sl_make_release_with(r->quiet, &job, &no_options, &made, &cause);
+    rc = sl_make_release(r->quiet, &job, &no_options, &made, &cause);
     SL_TRY(expect_too_few_signatures(rc, &made.list, 1, &cause, err));
     SL_TRY(sign_as_trustee(r, SL_ACTOR_CY, &made.list, err));
-    rc = sl_make_release_with(r->quiet, &job, &no_options, &made, err);
+    rc = sl_make_release(r->quiet, &job, &no_options, &made, err);
     return sl_note(err, rc, _("releasing the film"));
 }
 
@@ -154,19 +153,19 @@ static sl_rc release_with_two_signatures(struct sl_rehearsal *r, const char *fil
 static sl_rc simulate_forced_withdrawal(struct sl_rehearsal *r, const char *film_dir,
                                         struct sl_err *err)
 {
-    struct sl_said_letter letter;
+    struct sl_signed_text letter;
     struct sl_err cause = { 0 };
 
     const struct sl_work_path seized = sl_rehearse_work_path(r, SL_WORK_SEIZED);
     const struct sl_release_against job = {
-        .at = { .home = seized.path, .from = { .fd = -1 }, .no_passphrase = true },
+        .at = { .key_folder = seized.path, .from = { .fd = -1 }, .no_passphrase = true },
         .folder = film_dir,
         .reason = WITHDRAWAL_TEXT,
     };
-    sl_rc rc = sl_withdraw_release_with(r->quiet, &job, &no_options, &letter, &cause);
+    sl_rc rc = sl_withdraw_release(r->quiet, &job, &no_options, &letter, &cause);
     SL_TRY(expect_too_few_signatures(rc, &letter, 0, &cause, err));
     SL_TRY(sign_as_trustee(r, SL_ACTOR_BO, &letter, err));
-    rc = sl_withdraw_release_with(r->quiet, &job, &no_options, &letter, &cause);
+    rc = sl_withdraw_release(r->quiet, &job, &no_options, &letter, &cause);
     return expect_too_few_signatures(rc, &letter, 1, &cause, err);
 }
 
@@ -179,7 +178,7 @@ static sl_rc verify_release_as_festival(struct sl_rehearsal *r, const char *film
 {
 
     const struct sl_work_path signers_file = sl_rehearse_work_path(r, FESTIVAL_SIGNERS_FILE);
-    const struct sl_release_check job = { .folder = film_dir, .voice = signers_file.path };
+    const struct sl_release_check job = { .folder = film_dir, .signers_file = signers_file.path };
     sl_rc rc = sl_check_release(r->quiet, &job, ret, err);
     return sl_note(err, rc, _("the festival checks the film"));
 }
@@ -192,7 +191,7 @@ sl_rc sl_rehearse_release(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(copy_clip_as_film(r, err));
     SL_TRY(release_with_two_signatures(r, film_dir.path, err));
     SL_TRY(verify_release_as_festival(r, film_dir.path, &result, err));
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("the finished film goes to the festival: %s signs its release, which is not enough; "
              "%s signs too, and it is released\n"
              "  the festival checks it with the signers file that it received earlier: %s"),
@@ -204,12 +203,12 @@ sl_rc sl_rehearse_release(struct sl_rehearsal *r, struct sl_err *err)
         return sl_fail(err, SL_E_BROKEN,
                        _("in the rehearsal, the festival's check miscounted the signatures on a "
                          "forced letter that withdraws the film"));
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("the raiders, who have the administrator's key folder, force the director to write "
              "to the festival, and force %s to sign: \"%s\"\n"
              "  the festival checks again: %s"),
            sl_rehearse_alias(SL_ACTOR_BO), WITHDRAWAL_TEXT, result.sentence);
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("the festival answers: \"Thank you for your letter. The film was released by %u of %u "
              "people together. No single person can withdraw it, not even you. We will show it.\""),
            result.signers, SL_REHEARSE_TRUSTEES);

@@ -58,8 +58,8 @@ static bool keeper_report_matches_raid(const struct sl_raid *raid, unsigned keep
 
     if (k == NULL)
         return false;
-    bool lied = k->lied_shards + k->lied_slips > 0;
-    bool missing = k->away || k->lacks_shards + k->lacks_slips > 0;
+    bool lied = k->lied_shards + k->lied_entries > 0;
+    bool missing = k->unreachable || k->missing_shards + k->missing_entries > 0;
     if (raid->takes_every_disk) /* Parcels hold the shards of only some keepers. */
         return !lied;
     if (keeper == raid->tampered_keeper)
@@ -138,13 +138,13 @@ static void append_tampering_row(struct table *t, const struct sl_raid *raid)
 
     if (raid->tampered_keeper == 0)
         return;
-    if (k != NULL && k->lied_shards + k->lied_slips > 0)
+    if (k != NULL && k->lied_shards + k->lied_entries > 0)
         append_table_text(
             t,
             _("\n"
               "    tampering    detected at pretend-%u, in shards: %llu, in entries: %llu"),
             raid->tampered_keeper, (unsigned long long)k->lied_shards,
-            (unsigned long long)k->lied_slips);
+            (unsigned long long)k->lied_entries);
     else
         append_table_text(t,
                           _("\n"
@@ -246,10 +246,10 @@ static void print_results_table(const struct sl_rehearsal *r)
     append_raid_rows(&last, r, &r->rounds[SL_REHEARSE_LAST]);
     append_table_text(&last, _("\n  memory         %s at most"),
                       sl_rehearse_format_size(r->os->peak_bytes(r->os->self), size_text));
-    sl_log(r->sl, SL_SAY_INFO, "%s", first.text);
-    sl_log(r->sl, SL_SAY_INFO, "%s", second.text);
-    sl_log(r->sl, SL_SAY_INFO, "%s", third.text);
-    sl_log(r->sl, SL_SAY_INFO, "%s", last.text);
+    sl_log(r->sl, SL_LEVEL_INFO, "%s", first.text);
+    sl_log(r->sl, SL_LEVEL_INFO, "%s", second.text);
+    sl_log(r->sl, SL_LEVEL_INFO, "%s", third.text);
+    sl_log(r->sl, SL_LEVEL_INFO, "%s", last.text);
 }
 
 sl_rc sl_rehearse_report_results(const struct sl_rehearsal *r, struct sl_err *err)

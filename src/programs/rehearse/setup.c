@@ -19,7 +19,7 @@
 
 /* The verification code of each person's contact file, as its owner sees it. */
 struct contact_codes {
-    char codes[SL_ACTOR_COUNT][SL_WORDS_TEXT];
+    char codes[SL_ACTOR_COUNT][SL_CODE_TEXT];
 };
 
 const char *sl_rehearse_alias(enum sl_actor person)
@@ -37,15 +37,15 @@ void sl_rehearse_set_home_paths(struct sl_rehearsal *r)
         (void)snprintf(name, sizeof name, SL_WORK_PEOPLE "/%s", sl_rehearse_alias(person));
         r->homes[person] =
             sl_rehearse_work_path(r, person == SL_ACTOR_ADMIN ? SL_WORK_ADMIN : name);
-        r->at[person] = (struct sl_home_at){ .home = r->homes[person].path,
-                                             .from = { .fd = -1 },
-                                             .no_passphrase = true };
+        r->at[person] = (struct sl_key_location){ .key_folder = r->homes[person].path,
+                                                  .from = { .fd = -1 },
+                                                  .no_passphrase = true };
     }
     r->home_on_set = sl_rehearse_work_path(r, SL_WORK_CAPTURE_HOME);
     r->kit = sl_rehearse_work_path(r, SL_WORK_KIT);
-    r->on_set = (struct sl_home_at){ .home = r->home_on_set.path,
-                                     .kit = r->kit.path,
-                                     .from = { .fd = -1 } };
+    r->on_set = (struct sl_key_location){ .key_folder = r->home_on_set.path,
+                                          .kit = r->kit.path,
+                                          .from = { .fd = -1 } };
 }
 
 static struct sl_work_path mail_file_path(const struct sl_rehearsal *r, enum sl_actor person,
@@ -84,8 +84,8 @@ static sl_rc create_contact_files(struct sl_rehearsal *r, struct contact_codes *
         const struct sl_person_new job = { .at = r->at[person],
                                            .name = sl_rehearse_alias(person),
                                            .out = out.path };
-        SL_TRY(sl_contact_make(r->quiet, &job, &shown, err));
-        memcpy(contacts->codes[person], shown.person.words, sizeof shown.person.words);
+        SL_TRY(sl_contact_make_file(r->quiet, &job, &shown, err));
+        memcpy(contacts->codes[person], shown.person.code, sizeof shown.person.code);
     }
     return SL_OK;
 }
@@ -141,10 +141,10 @@ static sl_rc invite_editor(struct sl_rehearsal *r, const struct contact_codes *c
 {
 
     const struct sl_work_path contact = mail_file_path(r, SL_ACTOR_EDITOR, "card");
-    const struct sl_invite job = { .at = r->at[SL_ACTOR_ADMIN], .card = contact.path };
+    const struct sl_invite job = { .at = r->at[SL_ACTOR_ADMIN], .contact = contact.path };
     SL_TRY(sl_invite_person(r->quiet, &job, invited, err));
-    return require_same_code(invited->card_words, contacts->codes[SL_ACTOR_EDITOR], SL_ACTOR_EDITOR,
-                             err);
+    return require_same_code(invited->contact_code, contacts->codes[SL_ACTOR_EDITOR],
+                             SL_ACTOR_EDITOR, err);
 }
 
 static sl_rc rehearse_acceptance(struct sl_rehearsal *r, enum sl_actor person,
@@ -157,13 +157,13 @@ static sl_rc rehearse_acceptance(struct sl_rehearsal *r, enum sl_actor person,
     const struct sl_accept job = { .at = r->at[person],
                                    .invitation = invitation.path,
                                    .trustee = person != SL_ACTOR_EDITOR };
-    sl_rc rc = sl_accept_by_mail(r->quiet, &job, NULL, &accepted, err);
+    sl_rc rc = sl_accept_invitation(r->quiet, &job, NULL, &accepted, err);
     SL_TRY(sl_note(err, rc, _("'%s' accepts the invitation"), sl_rehearse_alias(person)));
     if (accepted.granted != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("in the rehearsal, '%s' has access to a locker that nobody granted"),
                        sl_rehearse_alias(person));
-    return require_same_code(expected_code, accepted.words, person, err);
+    return require_same_code(expected_code, accepted.code, person, err);
 }
 
 /* ---- making the kit ---- */
@@ -181,7 +181,7 @@ static sl_rc make_kit(struct sl_rehearsal *r, struct sl_kit_made *made, struct s
         .new_from = { .fd = -1 },
         .new_no_passphrase = true,
     };
-    return sl_kit_make_one(r->quiet, &job, made, err);
+    return sl_kit_make(r->quiet, &job, made, err);
 }
 
 /* A kit that is made before a quorum of trustees has accepted would encrypt footage to a key that
@@ -208,7 +208,8 @@ static sl_rc expect_kit_created(struct sl_rehearsal *r, struct sl_err *err)
     struct sl_kit_made made;
 
     SL_TRY(make_kit(r, &made, err));
-    if (!made.opened || made.accepted != SL_REHEARSE_TRUSTEES || made.need != SL_REHEARSE_QUORUM)
+    if (!made.test_unlocked || made.accepted != SL_REHEARSE_TRUSTEES ||
+        made.need != SL_REHEARSE_QUORUM)
         return sl_fail(err, SL_E_BROKEN,
                        _("the rehearsal failed: the kit was made before all trustees had proved "
                          "that their key shares work"));
@@ -226,7 +227,7 @@ sl_rc sl_rehearse_set_up_production(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(create_rehearsal_folders(r, err));
     SL_TRY(create_contact_files(r, &contacts, err));
     SL_TRY(create_production(r, &result, err));
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("the film production gets %u keepers (storage locations); any %u of them can restore "
              "the footage\n"
              "  here, folders on one disk act as separate disks (pretend-1 and so on); real "
@@ -241,16 +242,16 @@ sl_rc sl_rehearse_set_up_production(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(expect_kit_refused(r, 0, err));
     for (unsigned i = 0; i < SL_REHEARSE_TRUSTEES; i++) {
         enum sl_actor person = SL_ACTOR_ANA + i;
-        SL_TRY(require_same_code(result.invitations[i].card_words, contacts.codes[person], person,
+        SL_TRY(require_same_code(result.invitations[i].contact_code, contacts.codes[person], person,
                                  err));
-        SL_TRY(rehearse_acceptance(r, person, result.invitations[i].words, err));
+        SL_TRY(rehearse_acceptance(r, person, result.invitations[i].code, err));
         if (i + 2 == SL_REHEARSE_QUORUM) /* The quorum still lacks exactly one acceptance. */
             SL_TRY(expect_kit_refused(r, i + 1, err));
     }
     SL_TRY(invite_editor(r, &contacts, &editor, err));
-    SL_TRY(rehearse_acceptance(r, SL_ACTOR_EDITOR, editor.words, err));
+    SL_TRY(rehearse_acceptance(r, SL_ACTOR_EDITOR, editor.code, err));
     SL_TRY(expect_kit_created(r, err));
-    sl_log(r->sl, SL_SAY_INFO,
+    sl_log(r->sl, SL_LEVEL_INFO,
            _("the footage goes into two lockers (sets of footage, each with its own key): "
              "'camera' and 'sound'\n"
              "  three trustees (people who control access) are ana, bo and cy; any %u together "

@@ -67,7 +67,7 @@ void sl_story_print_offload(const struct sl_rehearsal *r)
     const struct sl_verdict *verdict = &r->verdict;
 
     print_row(r, "offload", _("encrypted and stored in %.1f s; %u of %u keepers verified"),
-              (double)verdict->elapsed_ms / 1000.0, verdict->proved, verdict->keepers);
+              (double)verdict->elapsed_ms / 1000.0, verdict->verified, verdict->keepers);
     print_row(r, _("verdict"), "%s",
               verdict->safe
                   ? _("safe to format, in this simulation only: no real card is backed up")

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include <safelight/release.h>
+#include <safelight.h>
 
 #include "rehearse/internal.h"
 

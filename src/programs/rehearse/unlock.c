@@ -28,9 +28,9 @@ sl_rc sl_rehearse_expect_restore_refused(struct sl_rehearsal *r, enum sl_actor p
 
     const struct sl_work_path restored = sl_rehearse_work_path(r, SL_WORK_RESTORED);
     const struct sl_restore job = {
-        .at = r->at[person], .words = &roll, .word_count = 1, .dest = restored.path
+        .at = r->at[person], .paths = &roll, .path_count = 1, .dest = restored.path
     };
-    sl_rc rc = sl_restore_cut(r->quiet, &job, &result, &(struct sl_cut_report){ 0 }, &cause);
+    sl_rc rc = sl_restore_files(r->quiet, &job, &result, &(struct sl_cut_report){ 0 }, &cause);
     if (rc != SL_OK && rc != SL_E_REFUSED)
         return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK || r->os->fstatat(r->os->self, r->work_dir.fd, SL_WORK_RESTORED, &st) == 0)
@@ -44,13 +44,13 @@ sl_rc sl_rehearse_expect_restore_refused(struct sl_rehearsal *r, enum sl_actor p
 
 /* Sends a request, or collects its answers. `answer_files` is NULL, or a NULL-terminated list of
  * paths in the rehearsal's folder. */
-static sl_rc run_unlock_as_editor(struct sl_rehearsal *r, const struct sl_open *base_job,
-                                  const char *const *answer_files, struct sl_opening *ret,
+static sl_rc run_unlock_as_editor(struct sl_rehearsal *r, const struct sl_unlock *base_job,
+                                  const char *const *answer_files, struct sl_unlock_result *ret,
                                   struct sl_err *err)
 {
     struct sl_work_path paths[SL_REHEARSE_TRUSTEES], out;
     const char *list[SL_REHEARSE_TRUSTEES] = { NULL };
-    struct sl_open job = *base_job;
+    struct sl_unlock job = *base_job;
 
     SL_TRY(sl_check_cancelled(r->sl, err));
     job.at = r->at[SL_ACTOR_EDITOR];
@@ -65,20 +65,20 @@ static sl_rc run_unlock_as_editor(struct sl_rehearsal *r, const struct sl_open *
         out = sl_rehearse_work_path(r, base_job->out);
         job.out = out.path;
     }
-    return sl_open_locker(r->quiet, &job, ret, err);
+    return sl_unlock_locker(r->quiet, &job, ret, err);
 }
 
 static sl_rc request_camera_locker(struct sl_rehearsal *r, const struct sl_raid *raid,
-                                   struct sl_opening *ret, struct sl_err *err)
+                                   struct sl_unlock_result *ret, struct sl_err *err)
 {
-    const struct sl_open job = { .locker = SL_CAMERA_LOCKER,
-                                 .reason = REASON,
-                                 .expires_days = SL_EXPIRES_DAYS,
-                                 .out = raid->uses_files ? REQUEST_FILE : NULL };
+    const struct sl_unlock job = { .locker = SL_CAMERA_LOCKER,
+                                   .reason = REASON,
+                                   .expires_days = SL_EXPIRES_DAYS,
+                                   .out = raid->uses_files ? REQUEST_FILE : NULL };
 
     sl_rc rc = run_unlock_as_editor(r, &job, NULL, ret, err);
     SL_TRY(sl_note(err, rc, _("the editor requests locker '%s'"), SL_CAMERA_LOCKER));
-    if (!ret->asked || ret->open)
+    if (!ret->asked || ret->unlocked)
         return sl_fail(err, SL_E_BROKEN, _("locker '%s' was unlocked before any trustee approved"),
                        SL_CAMERA_LOCKER);
     return SL_OK;
@@ -88,13 +88,13 @@ static sl_rc request_camera_locker(struct sl_rehearsal *r, const struct sl_raid 
 
 /* The request that a trustee is shown before approving must be exactly the one that the editor
  * made. A trustee who has to vouch for the key knows no alias for it. */
-static sl_rc expect_shown_request_matches(const struct sl_opening *request,
+static sl_rc expect_shown_request_matches(const struct sl_unlock_result *request,
                                           const struct sl_request_line *shown, bool vouched,
                                           struct sl_err *err)
 {
-    if ((vouched || strcmp(shown->who, sl_rehearse_alias(SL_ACTOR_EDITOR)) == 0) &&
+    if ((vouched || strcmp(shown->requester, sl_rehearse_alias(SL_ACTOR_EDITOR)) == 0) &&
         strcmp(shown->locker, SL_CAMERA_LOCKER) == 0 && strcmp(shown->reason, REASON) == 0 &&
-        strcmp(shown->id, request->request) == 0 && strcmp(shown->words, request->words) == 0)
+        strcmp(shown->id, request->request) == 0 && strcmp(shown->code, request->code) == 0)
         return SL_OK;
     return sl_fail(err, SL_E_BROKEN,
                    _("in the rehearsal, a trustee sees a different request from the one that the "
@@ -107,7 +107,7 @@ static void format_answer_path(enum sl_actor person, char ret[NAME_BYTES])
 }
 
 static sl_rc approve_as_trustee(struct sl_rehearsal *r, const struct sl_raid *raid,
-                                enum sl_actor person, const struct sl_opening *request,
+                                enum sl_actor person, const struct sl_unlock_result *request,
                                 struct sl_err *err)
 {
     char name[NAME_BYTES];
@@ -137,14 +137,14 @@ static sl_rc approve_as_trustee(struct sl_rehearsal *r, const struct sl_raid *ra
 static sl_rc expect_too_few_approvals(struct sl_rehearsal *r, struct sl_raid *raid,
                                       const char *const *answer_files, struct sl_err *err)
 {
-    const struct sl_open job = { .locker = SL_CAMERA_LOCKER };
-    struct sl_opening state = { 0 };
+    const struct sl_unlock job = { .locker = SL_CAMERA_LOCKER };
+    struct sl_unlock_result state = { 0 };
     struct sl_err cause = { 0 };
 
     sl_rc rc = run_unlock_as_editor(r, &job, answer_files, &state, &cause);
     if (rc != SL_OK && rc != SL_E_RETRY && rc != SL_E_REFUSED)
         return sl_fail_from(err, rc, &cause);
-    if (rc == SL_OK || state.open)
+    if (rc == SL_OK || state.unlocked)
         return sl_fail(err, SL_E_BROKEN,
                        _("the rehearsal failed: locker '%s' was unlocked with only one of the %u "
                          "required approvals"),
@@ -167,12 +167,12 @@ static sl_rc expect_too_few_approvals(struct sl_rehearsal *r, struct sl_raid *ra
 static sl_rc expect_locker_unlocks(struct sl_rehearsal *r, const char *const *answer_files,
                                    struct sl_err *err)
 {
-    const struct sl_open job = { .locker = SL_CAMERA_LOCKER };
-    struct sl_opening state;
+    const struct sl_unlock job = { .locker = SL_CAMERA_LOCKER };
+    struct sl_unlock_result state;
 
     sl_rc rc = run_unlock_as_editor(r, &job, answer_files, &state, err);
     SL_TRY(sl_note(err, rc, _("unlocking locker '%s'"), SL_CAMERA_LOCKER));
-    if (!state.open || state.yes != SL_REHEARSE_QUORUM)
+    if (!state.unlocked || state.yes != SL_REHEARSE_QUORUM)
         return sl_fail(
             err, SL_E_BROKEN,
             _("the rehearsal failed: locker '%s' did not unlock as expected, with %u approvals"),
@@ -186,7 +186,7 @@ sl_rc sl_rehearse_unlock_locker(struct sl_rehearsal *r, struct sl_raid *raid, st
     const char *first_answers[] = { first, raid->false_trustee != 0 ? FALSE_ANSWER_FILE : NULL,
                                     NULL };
     const char *last_answers[] = { second, NULL };
-    struct sl_opening request;
+    struct sl_unlock_result request;
 
     format_answer_path(raid->approvers[0], first);
     format_answer_path(raid->approvers[1], second);
@@ -218,20 +218,20 @@ static sl_rc count_expected_locker_state(void *ctx, const struct sl_locker_line 
 
     (void)err;
     counts->unlocked +=
-        strcmp(locker->alias, SL_CAMERA_LOCKER) == 0 && locker->state == SL_LOCKER_OPENED;
+        strcmp(locker->alias, SL_CAMERA_LOCKER) == 0 && locker->state == SL_LOCKER_UNLOCKED;
     counts->locked +=
-        strcmp(locker->alias, SL_AUDIO_LOCKER) == 0 && locker->state == SL_LOCKER_SHUT;
+        strcmp(locker->alias, SL_AUDIO_LOCKER) == 0 && locker->state == SL_LOCKER_LOCKED;
     return SL_OK;
 }
 
 sl_rc sl_rehearse_expect_audio_locked(struct sl_rehearsal *r, struct sl_err *err)
 {
-    const struct sl_open job = { .locker = SL_AUDIO_LOCKER,
-                                 .reason = REASON,
-                                 .out = AUDIO_REQUEST_FILE };
-    const struct sl_open collect = { .locker = SL_AUDIO_LOCKER };
+    const struct sl_unlock job = { .locker = SL_AUDIO_LOCKER,
+                                   .reason = REASON,
+                                   .out = AUDIO_REQUEST_FILE };
+    const struct sl_unlock collect = { .locker = SL_AUDIO_LOCKER };
     struct locker_counts counts = { 0 };
-    struct sl_opening state = { 0 };
+    struct sl_unlock_result state = { 0 };
     struct sl_err cause = { 0 };
 
     SL_TRY(sl_locker_list(r->quiet, &r->at[SL_ACTOR_EDITOR], count_expected_locker_state, &counts,
@@ -242,10 +242,10 @@ sl_rc sl_rehearse_expect_audio_locked(struct sl_rehearsal *r, struct sl_err *err
                          "as unlocked, but does not"),
                        SL_CAMERA_LOCKER);
     SL_TRY(run_unlock_as_editor(r, &job, NULL, &state, err));
-    sl_rc rc = state.open ? SL_OK : run_unlock_as_editor(r, &collect, NULL, &state, &cause);
+    sl_rc rc = state.unlocked ? SL_OK : run_unlock_as_editor(r, &collect, NULL, &state, &cause);
     if (rc != SL_OK && rc != SL_E_RETRY)
         return sl_fail_from(err, rc, &cause);
-    if (rc == SL_OK || state.open || state.yes > 0)
+    if (rc == SL_OK || state.unlocked || state.yes > 0)
         return sl_fail(
             err, SL_E_BROKEN,
             _("in the rehearsal, an approval for locker '%s' wrongly counted for locker '%s' too"),

@@ -188,7 +188,7 @@ sl_rc sl_rehearse_check_free_space(struct sl_rehearsal *r, uint64_t card_bytes, 
                          "  choose another folder with --dir, or use a smaller card"),
                        need_text, sl_printable(r->work_dir.path).text, free_text);
     sl_log(
-        r->sl, SL_SAY_INFO,
+        r->sl, SL_LEVEL_INFO,
         _("this rehearsal backs up a camera card, simulates three raids, and restores the footage\n"
           "  it runs in '%s' and needs %s there; %s is free"),
         sl_printable(r->work_dir.path).text, need_text, free_text);

@@ -4,12 +4,10 @@
  * the available kits, homes and checklists, and suggestions and tests for a new
  * passphrase. It reads only names, and unlocks nothing.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <stdio.h>
 #include <string.h>
-
-#include <safelight/people.h>
 
 #include "base/io_error.h"
 #include "base/raid_plan.h"
@@ -63,7 +61,8 @@ static sl_rc write_own_production_json(void *ctx, const char *production, struct
     return SL_OK;
 }
 
-static sl_rc write_plugged_home_json(void *ctx, const struct sl_plugged_home *home, struct sl_err *)
+static sl_rc write_plugged_home_json(void *ctx, const struct sl_plugged_key_folder *home,
+                                     struct sl_err *)
 {
     const struct key_lister *lister = ctx;
 
@@ -115,7 +114,7 @@ unsigned web_handle_list_keys(const struct web_request *request)
     SL_AUTO_FREE(home) *home = NULL;
     const struct web_server *server = request->server;
     struct key_lister lister = { request->writer, request->settings, server->os };
-    const struct sl_home_at at = { .home = lister.settings->home };
+    const struct sl_key_location at = { .key_folder = lister.settings->home };
 
     if (server->options->person != NULL)
         sl_json_put_name(request->writer, "person", "person64",
@@ -123,19 +122,20 @@ unsigned web_handle_list_keys(const struct web_request *request)
     sl_json_begin_array(request->writer, "keys");
     if (lister.settings->kit[0] != '\0')
         write_kit_json(&lister, lister.settings->kit, true);
-    sl_rc rc = sl_home_open(server->os, at.home, false, &home, NULL);
+    sl_rc rc = sl_home_open(server->os, at.key_folder, false, &home, NULL);
     if (rc == SL_OK)
         rc = sl_home_list_productions(home, write_own_production_json, &lister, NULL);
     const char *name = lister.settings->production;
     if (sl_is_io_error(rc)) /* Choosing this key shows the error, whatever its name. */
-        write_home_json_unless_filtered(&lister, at.home, name[0] != '\0' ? name : "safelight");
+        write_home_json_unless_filtered(&lister, at.key_folder,
+                                        name[0] != '\0' ? name : "safelight");
     bool ok = sl_kit_list_near(server->sl, &at, NULL, write_kit_json_unless_clicked, &lister,
                                NULL) == SL_OK;
-    ok &= sl_plugged_homes(server->sl, write_plugged_home_json, &lister, NULL) == SL_OK;
+    ok &= sl_plugged_key_folders(server->sl, write_plugged_home_json, &lister, NULL) == SL_OK;
     sl_json_end(request->writer);
-    sl_json_put_name(request->writer, "home", "home64", sl_view_of(at.home));
+    sl_json_put_name(request->writer, "home", "home64", sl_view_of(at.key_folder));
     sl_json_begin_array(request->writer, "setups");
-    list_home_if_has_checklist(&lister, at.home);
+    list_home_if_has_checklist(&lister, at.key_folder);
     ok &= sl_plugged_folders(server->sl, list_checklists_on_disk, &lister, NULL) == SL_OK;
     sl_json_end(request->writer);
     sl_json_begin_array(request->writer, "drives");
@@ -153,7 +153,7 @@ unsigned web_handle_list_keys(const struct web_request *request)
 /* Does the work of `safelight passphrase test`, or of `suggest` if the request has no text. */
 unsigned web_handle_passphrase(const struct web_request *request)
 {
-    char passphrase[SL_VERIFICATION_CODE_BYTES], numbers[SL_WORDS_TEXT];
+    char passphrase[SL_VERIFICATION_CODE_BYTES], numbers[SL_CODE_TEXT];
 
     if (request->input.len > 0) {
         SL_AUTO_FREE(secret) *typed = NULL;
@@ -165,7 +165,7 @@ unsigned web_handle_passphrase(const struct web_request *request)
     }
     sl_bip39_generate_passphrase(passphrase);
     sl_json_put_string(request->writer, "drawn", passphrase);
-    sl_words_numbers(passphrase, numbers);
+    sl_code_as_numbers(passphrase, numbers);
     sl_json_put_string(request->writer, "drawn_numbers", numbers);
     sl_wipe(numbers, sizeof numbers);
     sl_wipe(passphrase, sizeof passphrase);

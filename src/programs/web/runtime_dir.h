@@ -15,7 +15,7 @@
  */
 #pragma once
 
-#include <safelight/web.h>
+#include <safelight.h>
 
 #include "base/limits.h"
 #include "base/os.h"

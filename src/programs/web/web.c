@@ -3,7 +3,7 @@
  * Startup and shutdown of `safelight web`. Each process opens one window. The first one serves them
  * all, for as long as a window is open, a card is being read, or a verdict has not been seen.
  */
-#include <safelight/web.h>
+#include <safelight.h>
 
 #include <fcntl.h>
 #include <inttypes.h>
@@ -52,7 +52,7 @@ static sl_rc set_kit_from_argument(struct sl *sl, const char *path, struct web_s
 static sl_rc build_window_settings(struct sl *sl, const struct sl_web *options,
                                    struct web_settings *ret, struct sl_err *err)
 {
-    const struct sl_home_at *at = &options->at;
+    const struct sl_key_location *at = &options->at;
     const struct {
         const char *option;
         uint64_t value;
@@ -63,10 +63,10 @@ static sl_rc build_window_settings(struct sl *sl, const struct sl_web *options,
                    "each limit needs a slot, and --low-memory has the last one");
     char file[SL_PATH_MAX + 1];
 
-    if (at->home == NULL)
+    if (at->key_folder == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("no key folder (home) was given: use --home DIR or set SAFELIGHT_HOME"));
-    SL_TRY(sl_file_absolute_path(sl, at->home, ret->home, sizeof ret->home, err));
+    SL_TRY(sl_file_absolute_path(sl, at->key_folder, ret->home, sizeof ret->home, err));
     if (options->given != NULL)
         SL_TRY(set_kit_from_argument(sl, options->given, ret, err));
     if (at->production != NULL) {
@@ -203,7 +203,7 @@ static sl_rc open_window(struct web_process *process, struct sl_err *err)
         return start_next_browser(process, err);
     generate_start_address(process);
     SL_TRY(web_runtime_store_token(&process->runtime, process->token, &process->settings, err));
-    return options->print(options->who, process->address, err);
+    return options->print(options->ctx, process->address, err);
 }
 
 /* ---- stopping the browser, the runs and the server ---- */

@@ -110,7 +110,7 @@ static bool has_notice(struct notice_search *s, struct sl_kit_notice notice)
         /* The notice counts all the same, and an offload needs a writable folder anyway. */
         if (open_memory(s, true, &cause) != SL_OK ||
             store_empty_file(s->memory, remembered.text, &cause) != SL_OK)
-            sl_reporter_say(s->reporter, SL_SAY_DETAIL, SL_CAUSE(&cause), "%s", cause.text);
+            sl_reporter_say(s->reporter, SL_LEVEL_DETAIL, SL_CAUSE(&cause), "%s", cause.text);
         return true;
     }
     return false;

@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include <safelight/holdings.h>
+#include <safelight.h>
 
 #include "base/reporter.h"
 #include "home/home.h"

@@ -5,7 +5,7 @@
  * they are verified at the keeper. They move to the end of the queue, and the keeper is checked for
  * each one before it is sent.
  */
-#include <safelight/plugged.h>
+#include <safelight.h>
 
 #include <errno.h>
 #include <fcntl.h>

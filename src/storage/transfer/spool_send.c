@@ -262,7 +262,7 @@ static void report_keeper_already_had_entries(struct sl_uploader *up, struct upl
     sl_mutex_unlock(up->args.mutex);
     if (!should_report)
         return;
-    sl_reporter_say(up->args.reporter, SL_SAY_INFO,
+    sl_reporter_say(up->args.reporter, SL_LEVEL_INFO,
                     SL_TAG("keeper-unverified", .keeper = queue->info->alias),
                     _("keeper '%s' seems to have been updated from other keepers; if nobody did "
                       "that, run: safelight keeper fill %s"),
@@ -323,10 +323,10 @@ struct sl_progress_keeper sl_upload_status_to_progress(const struct sl_upload_st
                                         .done_bytes = done,
                                         .all_bytes = total,
                                         .waiting_bytes = status->pending_bytes,
-                                        .away = status->state == SL_UPLOAD_UNREACHABLE,
-                                        .unproved = status->worst_result == SL_COPY_ACCEPTED ||
-                                                    status->worst_result == SL_COPY_CACHED ||
-                                                    status->read_from_cache };
+                                        .unreachable = status->state == SL_UPLOAD_UNREACHABLE,
+                                        .unverified = status->worst_result == SL_COPY_ACCEPTED ||
+                                                      status->worst_result == SL_COPY_CACHED ||
+                                                      status->read_from_cache };
 }
 
 /* Reports the progress since `baseline`, which was taken after the last object was submitted. */

@@ -22,7 +22,7 @@
 static void report_info(const struct sl_uploader *up, const char *text)
 {
     if (text[0] != '\0')
-        sl_reporter_say(up->args.reporter, SL_SAY_INFO, NULL, "%s", text);
+        sl_reporter_say(up->args.reporter, SL_LEVEL_INFO, NULL, "%s", text);
 }
 
 /* Adds the latest traffic to the moving average of the upload rate. The caller must hold the
@@ -92,7 +92,7 @@ static void report_outage_change(struct sl_uploader *up, uint64_t now)
     monitor->outage_reported = is_down;
     format_clock_time_ago(up, now - monitor->last_transfer_ns, since);
     if (is_down)
-        sl_reporter_say(up->args.reporter, SL_SAY_INFO, SL_TAG("no-connection"),
+        sl_reporter_say(up->args.reporter, SL_LEVEL_INFO, SL_TAG("no-connection"),
                         _("no connection since %s; sending will resume automatically"), since);
     else
         report_info(up, _("the connection is working again"));

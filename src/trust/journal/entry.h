@@ -72,7 +72,7 @@ struct sl_part_fields {
     struct sl_part_body body;
 };
 
-/* Like the public enum sl_entry_belief, but zero is not "trusted": a row that could not be read
+/* Like the public enum sl_entry_trust, but zero is not "trusted": a row that could not be read
  * back from its table is all zeros. */
 enum sl_trust {
     SL_TRUST_UNKNOWN, /* not evaluated yet, or lost */

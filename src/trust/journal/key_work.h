@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include <safelight/key_work.h>
+#include <safelight.h>
 
 #include "format/testimony.h"
 #include "journal/decisions.h"

@@ -1,12 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: run the append-only keeper server for other people, and manage its invitations.
- * Include <safelight.h>, not this file.
+ * Run the append-only keeper server for other people, and manage its invitations.
  */
-#ifndef SAFELIGHT_KEEP_H
-#define SAFELIGHT_KEEP_H
+#ifndef SAFELIGHT_KEEP_SERVER_H
+#define SAFELIGHT_KEEP_SERVER_H
 
-#include <safelight.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <safelight/context.h>
+#include <safelight/err.h>
 
 struct sl_secret;
 
@@ -30,8 +34,8 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
 /* sl_keep_page() returns the address of the owner's page, for a browser on this machine. The
  * address contains a secret that gives access to the page, so the caller must wipe *ret.
  * SL_E_MISSING: this is not a keeper's folder, or no server has run on it yet. */
-#define SL_KEEP_PAGE_ROOM 144
-sl_rc sl_keep_page(struct sl *sl, const char *root, char ret[SL_KEEP_PAGE_ROOM],
+#define SL_KEEP_PAGE_TEXT 144
+sl_rc sl_keep_page(struct sl *sl, const char *root, char ret[SL_KEEP_PAGE_TEXT],
                    struct sl_err *err);
 
 struct sl_keep_invite {
@@ -42,33 +46,34 @@ struct sl_keep_invite {
 };
 struct sl_keep_invited {
     char name[65];
-    char url[400];           /* keep://HOST:PORT/FINGERPRINT */
-    struct sl_secret *words; /* the tokens; freed by sl_keep_invited_clear() */
+    char url[400];            /* keep://HOST:PORT/FINGERPRINT */
+    struct sl_secret *tokens; /* the tokens; freed by sl_keep_invited_clear() */
 };
 void sl_keep_invited_clear(struct sl_keep_invited *i);
 /* Generate the access tokens for one production. They are returned only this once; the keeper
  * stores only their hashes. */
-sl_rc sl_keep_invite_one(struct sl *sl, const struct sl_keep_invite *job,
-                         struct sl_keep_invited *ret, struct sl_err *err);
+sl_rc sl_keep_invite(struct sl *sl, const struct sl_keep_invite *job, struct sl_keep_invited *ret,
+                     struct sl_err *err);
 /* Produce the invitation line: the address and the tokens, without a newline. `each` is called once
  * for every piece of the line. The bytes are borrowed and secret. */
 void sl_keep_invited_line(const struct sl_keep_invited *i,
-                          void (*each)(void *who, const void *bytes, size_t count), void *who);
+                          void (*each)(void *ctx, const void *bytes, size_t count), void *ctx);
 
 struct sl_keep_line { /* one invitation */
     const char *name;
     uint64_t quota, bytes, objects; /* quota 0: no limit */
     bool begun, revoked; /* begun: data has been stored; revoked: its tokens are invalid */
 };
-typedef sl_rc sl_keep_each_line(void *who, const struct sl_keep_line *line, struct sl_err *err);
+typedef sl_rc sl_keep_each_line(void *ctx, const struct sl_keep_line *line, struct sl_err *err);
 /* List the invitations. SL_E_MISSING: this is not a keeper's folder. */
-sl_rc sl_keep_list_all(struct sl *sl, const char *root, sl_keep_each_line *each, void *who,
-                       struct sl_err *err);
+sl_rc sl_keep_list_invitations(struct sl *sl, const char *root, sl_keep_each_line *each, void *ctx,
+                               struct sl_err *err);
 /* Revoke an invitation's tokens. Stored data remains. SL_E_MISSING: no invitation has that name. */
-sl_rc sl_keep_revoke_one(struct sl *sl, const char *root, const char *name, struct sl_err *err);
+sl_rc sl_keep_revoke_invitation(struct sl *sl, const char *root, const char *name,
+                                struct sl_err *err);
 /* Replace an invitation's tokens, even revoked ones; the new tokens reach the same data. ret->url
  * is "". SL_E_MISSING: no invitation has that name. SL_E_REFUSED: the server is running. */
-sl_rc sl_keep_renew_one(struct sl *sl, const char *root, const char *name,
-                        struct sl_keep_invited *ret, struct sl_err *err);
+sl_rc sl_keep_renew_invitation(struct sl *sl, const char *root, const char *name,
+                               struct sl_keep_invited *ret, struct sl_err *err);
 
 #endif

@@ -1,16 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the options for signing a text, and who has signed it. Include <safelight.h>,
- * not this file.
+ * The options for signing a text, and who has signed it.
  */
-#ifndef SAFELIGHT_SAID_H
-#define SAFELIGHT_SAID_H
+#ifndef SAFELIGHT_SIGNING_H
+#define SAFELIGHT_SIGNING_H
 
 #include <stdbool.h>
 #include <stddef.h>
-
-/* a file's fingerprint, for reading aloud: 32 digits of its SHA-256, in groups of four */
-#define SL_DIGITS_TEXT 40u
 
 /* For signing in steps: show the exact text, ask the trustees, and collect the signatures later.
  * Every member may be zero. A file may be "-", which is read after the passphrase. */
@@ -22,11 +18,11 @@ struct sl_sign_options {
     const char *signature; /* file or saved mail whose valid signatures are stored with the text */
     bool collect;          /* do not ask the trustees */
     /* Gets the exact text, and whether the journal had a request to sign it before this call. */
-    void (*text)(void *who, const char *text, size_t len, bool requested);
-    void *who;
+    void (*text)(void *ctx, const char *text, size_t len, bool requested);
+    void *ctx;
 };
 
-struct sl_said_letter {
+struct sl_signed_text {
     char text[4097];      /* path of the signed letter */
     char sha256[65];      /* as sha256sum prints it */
     char signature[4097]; /* with `mine`: path of the signature, next to the letter */
