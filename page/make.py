@@ -57,7 +57,7 @@ MODULES = [
     "base/amount.c", "base/base64.c", "base/bytes.c", "base/confusables.c", "base/err.c",
     "base/fields.c", "base/hex.c", "base/meaning.c", "base/message.c",
     "base/system_files.c", "base/utf8.c",
-    "context/quorum.c", "crypto/age_header.c", "crypto/age_in_memory.c", "crypto/age_keys.c",
+    "lockers/quorum.c", "crypto/age_header.c", "crypto/age_in_memory.c", "crypto/age_keys.c",
     "crypto/age_parse.c", "crypto/age_payload.c", "crypto/age_reader.c", "crypto/age_scrypt.c",
     "crypto/age_writer.c", "crypto/age_x25519.c", "crypto/armor.c", "crypto/bech32.c",
     "crypto/group.c", "crypto/recovery_phrase.c", "crypto/scrypt_cache.c",

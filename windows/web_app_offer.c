@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/files.h"
 #include "publish/app_page.h"
+#include "user_files/files.h"
 #include "web/system.h"
 
 #define NAMES_TRIED 9u

@@ -5,7 +5,6 @@
 #ifndef SAFELIGHT_SCRUB_H
 #define SAFELIGHT_SCRUB_H
 
-#include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -13,7 +12,7 @@
 #include <safelight/context.h>
 #include <safelight/err.h>
 
-#define SL_SCRUB_NO_TRACK UINT_MAX
+#define SL_SCRUB_NO_TRACK (~0u)
 
 struct sl_scrub {
     const char *const *files; /* never modified */

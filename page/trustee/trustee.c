@@ -12,9 +12,9 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/quorum.h"
 #include "crypto/verification_code.h"
 #include "format/contact.h"
+#include "lockers/quorum.h"
 #include "members/invitation_check.h"
 #include "quorum/armor.h"
 #include "quorum/request_file.h"

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/production.h"
+#include "production/production.h"
 
 /* ---- Asking, before an offload, whether to overwrite the card ---- */
 
@@ -28,7 +28,7 @@ static sl_rc confirm_card_overwrite(struct sl *sl, const struct sl_offload *job,
                                     const struct sl_queued *card, struct sl_clear_consent *ret,
                                     struct sl_err *err)
 {
-    const struct sl_reporter reporter = sl_production_reporter(sl);
+    const struct sl_reporter reporter = sl_context_reporter(sl);
     const struct sl_clear_args args = make_clear_args(sl, &reporter, card->card, card->roll);
     bool confirmed = true;
 
@@ -119,7 +119,7 @@ static sl_rc overwrite_empty_card(const struct sl_clear_args *args,
 sl_rc sl_clear_resume(struct sl *sl, const char *card, sl_clear_ask *ask, void *ctx,
                       struct sl_cleared *ret, struct sl_err *err)
 {
-    const struct sl_reporter reporter = sl_production_reporter(sl);
+    const struct sl_reporter reporter = sl_context_reporter(sl);
     const struct sl_clear_args args = make_clear_args(sl, &reporter, card, NULL);
     struct card_snapshots *snapshots = calloc(1, sizeof *snapshots);
 

@@ -6,13 +6,13 @@
 #include <safelight.h>
 
 #include "base/message.h"
-#include "context/files.h"
-#include "context/incoming.h"
 #include "format/parcel.h"
 #include "quorum/request_file.h"
 #include "text/age_scan.h"
 #include "text/text.h"
 #include "trustees/trustee_history.h"
+#include "user_files/files.h"
+#include "user_files/incoming.h"
 
 struct file_scan {
     struct sl_view file;

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "api/siblings.h"
-#include "context/production.h"
+#include "production/production.h"
 
 /* The local state of the rolls, which is kept until the user has the verdicts. */
 struct sl_offload_cleanup {

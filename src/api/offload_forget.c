@@ -7,8 +7,9 @@
 #include <safelight.h>
 
 #include "base/message.h"
-#include "context/production.h"
 #include "home/state.h"
+#include "open_production/open.h"
+#include "production/production.h"
 #include "update/kept_entries.h"
 
 static sl_rc delete_states(const struct sl_production *prod, const struct sl_offload_forget *job,

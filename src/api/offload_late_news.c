@@ -5,7 +5,7 @@
  */
 #include "api/offload.h"
 #include "base/message.h"
-#include "context/exposure.h"
+#include "lockers/exposure.h"
 
 static bool has_new_closing(const struct sl_journal *j, uint32_t late)
 {

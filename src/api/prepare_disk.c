@@ -4,10 +4,10 @@
  */
 #include "api/prepare_disk.h"
 
-#include "context/files.h"
 #include "context/library_state.h"
-#include "context/private_path.h"
 #include "keeper/keeper.h"
+#include "user_files/files.h"
+#include "user_files/private_path.h"
 
 sl_rc sl_prepare_disk(struct sl *sl, const char *path, char ret[SL_PREPARE_DISK_NAME_TEXT],
                       struct sl_err *err)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Applies the rule of context/private_path.h to a folder that exists.
+ * Applies the rule of user_files/private_path.h to a folder that exists.
  */
 #include "api/private_folder.h"
 
@@ -8,7 +8,7 @@
 
 #include "base/message.h"
 #include "context/context.h"
-#include "context/private_path.h"
+#include "user_files/private_path.h"
 
 sl_rc sl_private_folder_check(const struct sl *sl, const char *folder, struct sl_err *err)
 {

@@ -10,8 +10,8 @@
 
 #include "base/message.h"
 #include "context/context.h"
-#include "context/files.h"
-#include "context/private_path.h"
+#include "user_files/files.h"
+#include "user_files/private_path.h"
 
 /* The result ends with a dot, so that it exists only if it is a folder. */
 static void parent_of(const char *path, char ret[SL_PATH_MAX + 1])

@@ -9,12 +9,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/received.h"
 #include "journal/answered.h"
 #include "journal/missing_parts.h"
 #include "journal/newer_entries.h"
 #include "journal/news_count.h"
 #include "journal/unsent_entries.h"
+#include "keeper_changes/received.h"
 #include "restore/holders.h"
 #include "select/hidden_rolls.h"
 #include "select/plug_in.h"

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 #include "select/selection.h"
 
 /* Adds the cause to *failure, the error of a roll that was not restored completely.

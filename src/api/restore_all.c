@@ -14,14 +14,15 @@
 #include "api/restore_layout.h"
 #include "api/restore_survey.h"
 #include "base/message.h"
-#include "context/follow_keepers.h"
-#include "context/private_path.h"
-#include "context/received.h"
 #include "home/later_lockers.h"
 #include "home/scratch.h"
 #include "journal/missing_parts.h"
 #include "journal/newer_entries.h"
+#include "keeper_changes/follow_keepers.h"
+#include "keeper_changes/received.h"
 #include "members/revoked_rolls.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "select/hidden_rolls.h"
 #include "select/proxies.h"
 #include "select/restore_warnings.h"
@@ -29,6 +30,7 @@
 #include "select/saved_folders.h"
 #include "select/selection.h"
 #include "select/untrusted_rolls.h"
+#include "user_files/private_path.h"
 
 struct film_restore {
     struct sl *sl;

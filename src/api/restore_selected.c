@@ -9,15 +9,15 @@
 
 #include "api/restore_advice.h"
 #include "base/message.h"
+#include "cut_match/awaited_rolls.h"
+#include "cut_match/used_in.h"
 #include "journal/answered.h"
 #include "journal/missing_parts.h"
 #include "receive/last_result.h"
-#include "select/awaited_rolls.h"
 #include "select/misread.h"
 #include "select/proxy_copies.h"
 #include "select/restore_warnings.h"
 #include "select/restored_rolls.h"
-#include "select/used_in.h"
 
 struct rolls_restore {
     struct sl *sl;

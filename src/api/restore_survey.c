@@ -8,12 +8,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "context/received.h"
 #include "journal/answered.h"
 #include "journal/decisions.h"
 #include "journal/disk_sets.h"
 #include "journal/missing_parts.h"
 #include "journal/roll_name.h"
+#include "keeper_changes/received.h"
 #include "receive/last_result.h"
 #include "restore/holders.h"
 #include "select/complete_roll.h"

@@ -6,7 +6,7 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* Fills in *ret, and writes nothing. Report i is about the journal's roll i. The originals that are
  * known only from their proxy clips follow. */

@@ -9,16 +9,18 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/private_path.h"
-#include "context/production.h"
 #include "home/kit_notices.h"
 #include "home/lost_keepers.h"
 #include "home/state.h"
 #include "keeper/login_guard.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
+#include "production/production.h"
 #include "status/rotation_report.h"
 #include "transfer/samples.h"
 #include "transfer/upload.h"
 #include "update/spooled_rolls.h"
+#include "user_files/private_path.h"
 
 /* Lists how many objects wait in the spool for each keeper, such as "'lab' 3, 'attic' 12". */
 static sl_rc format_spool_counts(const struct sl_production *prod, char *ret, size_t capacity,

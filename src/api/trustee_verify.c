@@ -5,8 +5,10 @@
 #include <stdio.h>
 
 #include "base/message.h"
-#include "context/mail_copy.h"
-#include "context/quorum.h"
+#include "lockers/quorum.h"
+#include "open_production/mail_copy.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 
 sl_rc sl_share_verify(struct sl *sl, const struct sl_key_location *at, struct sl_accepted *ret,
                       struct sl_err *err)

@@ -6,14 +6,16 @@
 #pragma once
 
 #include "api/trustee_production.h"
-#include "context/entry_writer.h"
-#include "context/files.h"
-#include "context/quorum.h"
 #include "crypto/verification_code.h"
+#include "entry_writing/entry_writer.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "home/keys.h"
+#include "lockers/quorum.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "quorum/internal.h"
+#include "user_files/files.h"
 
 struct inside {
     struct team *c;

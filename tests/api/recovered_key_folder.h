@@ -9,6 +9,7 @@
 
 #include "api/recovery_phrase.h"
 #include "members/recovery_record.h"
+#include "open_production/open.h"
 
 #define RESTORED        "restored"
 #define RESTORED_ORDERS 3u /* of reading, that a test tries */

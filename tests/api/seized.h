@@ -9,6 +9,7 @@
 
 #include "api/dishonest_member.h"
 #include "journal/later_lockers.h"
+#include "open_production/sync_journal.h"
 
 /* The caller clears *ret. */
 static inline sl_rc team_seized(struct team *c, const struct sl_os *os, const char *name,

@@ -7,6 +7,7 @@
 #include "format/signing_bodies.h"
 #include "home/request_notes.h"
 #include "journal/entry_copies.h"
+#include "open_production/sync_journal.h"
 #include "publish/sign_text.h"
 
 #define THE_FILM    ((struct sl_view){ (const uint8_t *)"The film.\n", 10 })

@@ -5,6 +5,7 @@
  */
 #include "api/dishonest_member.h"
 #include "base/hex.h"
+#include "open_production/sync_journal.h"
 #include "trustees/unlock_answers.h"
 
 static bool shut(struct team *c, const char *locker)

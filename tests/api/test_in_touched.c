@@ -7,10 +7,11 @@
 
 #include "api/reasons.h"
 #include "card/card.h"
-#include "context/production.h"
 #include "crypto/aead.h"
 #include "fake/world.h"
 #include "home/state.h"
+#include "open_production/open.h"
+#include "production/production.h"
 #include "reuse.h"
 #include "transfer/spool.h"
 

@@ -6,6 +6,7 @@
 #include "api/recovered_key_folder.h"
 #include "format/signing_bodies.h"
 #include "members/signers_state.h"
+#include "open_production/sync_journal.h"
 #include "publish/sign_text.h"
 
 #define THE_FILM    ((struct sl_view){ (const uint8_t *)"The film.\n", 10 })

@@ -5,6 +5,7 @@
  * administrator can add more.
  */
 #include "api/recovered_key_folder.h"
+#include "open_production/sync_journal.h"
 
 #define HEIR  "reza"
 #define FLOOD (2u * SL_KEEPERS_MAX)

@@ -3,13 +3,15 @@
  * Keepers that the maker added or moved: taken up by another home when it reads the journal, kept
  * there, and left where they stand in another's way (DEED-15).
  */
-#include "context/credentials.h"
-#include "context/entry_writer.h"
+#include "entry_writing/entry_writer.h"
 #include "fake/world.h"
 #include "format/control_bodies.h"
 #include "format/keep_protocol.h"
 #include "keeper/credentials.h"
 #include "keepers/raids.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
+#include "production/credentials.h"
 #include "rotation/rotation.h"
 
 static struct sl_key_location at(const struct world *w, const char *home)

@@ -4,8 +4,9 @@
  * is nearly full: it is found when it is named, and not when a card is offloaded. Also the
  * shard number that an added keeper gets.
  */
-#include "context/production.h"
 #include "fake/world.h"
+#include "open_production/open.h"
+#include "production/production.h"
 
 static ssize_t little_pwritev(void *self, int fd, const struct iovec *from, int count, off_t at)
 {

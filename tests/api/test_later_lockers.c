@@ -4,12 +4,15 @@
  * that floods the journal with false lockers, and the paths of a mount after a replacement.
  */
 #include "api/dishonest_member.h"
-#include "context/later_lockers.h"
-#include "context/recipients.h"
 #include "home/later_lockers.h"
 #include "home/secret_files.h"
 #include "journal/later_lockers.h"
+#include "lockers/later_lockers.h"
+#include "lockers/recipients.h"
 #include "members/invite.h"
+#include "open_production/open.h"
+#include "open_production/read_state.h"
+#include "open_production/sync_journal.h"
 #include "quorum/later_locker.h"
 #include "sample.h"
 

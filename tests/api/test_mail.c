@@ -7,7 +7,7 @@
 
 #include "api/dishonest_member.h"
 #include "check.h"
-#include "context/mail_copy.h"
+#include "open_production/mail_copy.h"
 
 static struct team team;
 static unsigned files;

@@ -6,6 +6,7 @@
 #include "api/dishonest_member.h"
 #include "journal/entry_copies.h"
 #include "journal/quorum_chain.h"
+#include "open_production/sync_journal.h"
 
 #define HEIR   "reza"
 #define READER "t3" /* says nothing, and so has read nothing */

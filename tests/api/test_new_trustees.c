@@ -6,6 +6,7 @@
  */
 #include "api/new_trustees.h"
 #include "journal/motions.h"
+#include "open_production/sync_journal.h"
 #include "quorum/reshare.h"
 #include "trustees/motion_handover.h"
 

@@ -4,7 +4,7 @@
  * liar is named and nobody else, also where the liar can make tags.
  */
 #include "api/insider.h"
-#include "context/production.h"
+#include "production/production.h"
 #include "restore/restore.h"
 #include "sample.h"
 
@@ -304,7 +304,7 @@ static void restore__names_a_keeper_that_is_caught_on_the_way(void)
     sl_object_derive_name_wrapped(&COPY(sl_journal_session_at(in.journal, e->session))->name_key,
                                   SL_OBJECT_ENTRY, &in.vault->keepers[0].id, e->number, 0, 0, &o);
     flip_at(insider_path(&in, 1, &o), 5000, 1);
-    const struct sl_reporter voice = sl_production_reporter(in.sl);
+    const struct sl_reporter voice = sl_context_reporter(in.sl);
     const struct sl_restore_args job = { .os = sl_os_real(),
                                          .reporter = &voice,
                                          .vault = in.vault,

@@ -6,6 +6,7 @@
 #include <glob.h>
 
 #include "api/reuse.h"
+#include "open_production/open.h"
 #include "packing/source.h"
 
 #define TWO_PACKS 4500000u /* with k = 1 */

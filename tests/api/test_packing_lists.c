@@ -6,6 +6,7 @@
 #include <glob.h>
 
 #include "api/guided_offload_fixture.h"
+#include "open_production/open.h"
 #include "packing/source.h"
 #include "update/roll_index.h"
 #include "update/update.h"

@@ -6,6 +6,7 @@
 #include "api/dishonest_member.h"
 #include "api/reasons.h"
 #include "base/hex.h"
+#include "open_production/sync_journal.h"
 
 /* ---- one name with two keys ---- */
 

@@ -7,6 +7,7 @@
 #include "api/dishonest_member.h"
 #include "base/hex.h"
 #include "journal/entry_copies.h"
+#include "open_production/sync_journal.h"
 #include "quorum/request_file.h"
 #include "trustees/unlock_answers.h"
 

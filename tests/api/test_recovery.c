@@ -5,6 +5,7 @@
 #include "api/recovery_phrase.h"
 #include "format/recovery_keys.h"
 #include "members/recovery_record.h"
+#include "open_production/sync_journal.h"
 
 /* ---- a way back ---- */
 

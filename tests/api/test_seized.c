@@ -6,6 +6,7 @@
  */
 #include "api/seized.h"
 #include "base/hex.h"
+#include "open_production/sync_journal.h"
 #include "trustees/trustee_history.h"
 
 /* The editor's revoked key requests a later locker, and claims to grant it to itself. */

@@ -8,6 +8,7 @@
 #include "home/request_notes.h"
 #include "home/secret_files.h"
 #include "members/signers_state.h"
+#include "open_production/sync_journal.h"
 #include "publish/sign_text.h"
 #include "signing/release.h"
 #include "trustees/trustee_history.h"

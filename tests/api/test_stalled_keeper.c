@@ -7,7 +7,7 @@
 #include "base/os.h"
 #include "check.h"
 #include "context/library_state.h"
-#include "context/production.h"
+#include "production/production.h"
 
 #define SECOND UINT64_C(1000000000)
 

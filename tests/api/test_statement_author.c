@@ -4,9 +4,9 @@
  * administrator gives names to mislead.
  */
 #include "api/dishonest_member.h"
-#include "context/testimony_keys.h"
 #include "format/testimony.h"
 #include "journal/fixture.h"
+#include "lockers/testimony_keys.h"
 #include "quorum/locker_text.h"
 
 struct planted {

@@ -5,8 +5,9 @@
  */
 #include <safelight.h>
 
-#include "context/entry_writer.h"
+#include "entry_writing/entry_writer.h"
 #include "fake/world.h"
+#include "open_production/open.h"
 #include "testimony/internal.h"
 
 #define WORDS "They called my mother in, and asked for the film."

@@ -7,9 +7,10 @@
 #include "api/guided_offload_fixture.h"
 #include "base/verdict_line.h"
 #include "base/windows_paths.h"
-#include "context/files.h"
-#include "context/production.h"
 #include "home/scratch.h"
+#include "open_production/open.h"
+#include "production/production.h"
+#include "user_files/files.h"
 
 #define SYSTEM_FOLDER "System Volume Information"
 

@@ -9,8 +9,8 @@
 #include "cli/cmd.h"
 #include "cli/init_questions.h"
 #include "context/library_state.h"
-#include "context/private_path.h"
 #include "fake/plugged_disks.h"
+#include "user_files/private_path.h"
 
 static struct sl_os os;
 static struct sl_cli cli;

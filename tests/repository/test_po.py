@@ -20,7 +20,7 @@ DECIDING = (
     "src/common/net/errors.c", "src/common/sandbox/",
     "src/common/base/verdict_line.c", "src/footage/card/", "src/footage/media/scrub",
     "src/footage/mhl/check.c", "src/footage/mhl/find_manifests.c", "src/jobs/clear/",
-    "src/jobs/context/entry_writer.c", "src/jobs/offload/",
+    "src/jobs/entry_writing/entry_writer.c", "src/jobs/offload/",
     "src/jobs/publish/joint_letter_trustee.c", "src/jobs/reuse/",
     "src/jobs/testimony/abuse_types.c", "src/jobs/testimony/add.c", "src/jobs/testimony/calendar.c",
     "src/jobs/testimony/draft.c", "src/jobs/testimony/export.c", "src/jobs/testimony/export_html.c",

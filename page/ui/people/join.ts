@@ -65,7 +65,7 @@ export async function sendContact(made: WithFile<AnswerOf<"contact">>) {
     if (!made.blob)
         return explainFailure(() => _("The contact file was not made"), made);
     await host.people.lookAgain();
-    // With this prefix, the program takes the person's name from the content (context/files.c).
+    // With this prefix, the program takes the person's name from the content (user_files/files.c).
     return sendFile("contact", made.blob, numberedName("safelight-contact", ".card"), () => [
         heading(_("Send your contact file")),
         big(_("Send it to the person who will invite you. It is not secret."))],

@@ -6,10 +6,12 @@
 #include <stdlib.h>
 
 #include "base/message.h"
-#include "context/production.h"
-#include "context/received.h"
 #include "home/scratch.h"
+#include "keeper_changes/received.h"
 #include "members/revoked_rolls.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
+#include "production/production.h"
 #include "restore/reader.h"
 #include "select/misread.h"
 #include "select/untrusted_rolls.h"

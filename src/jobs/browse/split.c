@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/private_path.h"
-#include "context/stream.h"
 #include "crypto/derive.h"
+#include "user_files/private_path.h"
+#include "user_files/stream.h"
 
 #define BLOCK_BYTES ((size_t)1 << 20)
 

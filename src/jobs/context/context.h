@@ -10,12 +10,17 @@
 
 #include "base/err.h"
 #include "base/os.h"
+#include "base/reporter.h"
 
 /* Returns the OS abstraction that this library context uses. */
 const struct sl_os *sl_context_os(const struct sl *sl);
 
 /* Returns SL_E_CANCELLED once sl_stop() has been called, and SL_OK before that. */
 sl_rc sl_check_cancelled(const struct sl *sl, struct sl_err *err);
+/* The same as a callback. `ctx` is the library context. */
+bool sl_context_is_cancelled(void *ctx);
+/* Returns a reporter through which lower modules reach the calling program. */
+struct sl_reporter sl_context_reporter(struct sl *sl);
 
 /* Returns whether a reading of the journal must neither send nor erase anything (AWAY-9). */
 bool sl_context_is_dry_run(const struct sl *sl);

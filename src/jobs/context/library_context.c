@@ -178,3 +178,25 @@ struct sl_printable_name sl_printable(const char *name)
     (void)sl_message_escape(in, s.text, sizeof s.text);
     return s;
 }
+
+bool sl_context_is_cancelled(void *ctx)
+{
+    return sl_check_cancelled(ctx, NULL) != SL_OK;
+}
+
+static void forward_message_to_log(void *ctx, enum sl_level level, const char *text,
+                                   const struct sl_meaning *meaning)
+{
+    sl_log_message(ctx, level, text, meaning);
+}
+
+static void forward_progress(void *ctx, const struct sl_progress *p)
+{
+    sl_log_progress(ctx, p);
+}
+
+struct sl_reporter sl_context_reporter(struct sl *sl)
+{
+    return (struct sl_reporter){ sl, sl_context_is_cancelled, forward_message_to_log,
+                                 forward_progress };
+}

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The definition of `struct sl`, the library context. Only context/ and api/ may access its
- * members. Other code uses context.h to check for cancellation and to send messages to the calling
- * program.
+ * The definition of `struct sl`, the library context. Only the modules from context/ to
+ * open_production/, and api/, may access its members. Other code uses context.h to check for
+ * cancellation and to send messages to the calling program.
  */
 #pragma once
 
@@ -27,7 +27,7 @@ struct sl {
     } * callback;
     struct {
         _Atomic uint64_t since_ns, warned_ns;
-    } stalls[SL_KEEPERS_MAX + 1]; /* stalled keepers: stall_warning.c */
+    } stalls[SL_KEEPERS_MAX + 1]; /* stalled keepers: production/stall_warning.c */
     bool warned_of_swap;          /* warn only once per run */
     bool warned_of_memory_lock;
     bool warned_of_work_factor;

@@ -6,7 +6,7 @@
 #include <safelight.h>
 
 #include "card/notices.h"
-#include "context/production.h"
+#include "production/production.h"
 
 sl_rc sl_offload_preview(struct sl *sl, const struct sl_offload *job, const char *folder,
                          uint64_t *trashed, struct sl_err *err)
@@ -14,7 +14,7 @@ sl_rc sl_offload_preview(struct sl *sl, const struct sl_offload *job, const char
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(card_walk) *walk = NULL;
     SL_AUTO_CLEAR(notices) notices = { 0 };
-    const struct sl_reporter reporter = sl_production_reporter(sl);
+    const struct sl_reporter reporter = sl_context_reporter(sl);
     struct sl_card_item item;
     bool more = false;
 

@@ -14,8 +14,8 @@
 
 #include "base/mounts.h"
 #include "base/path_probe.h"
-#include "context/production.h"
 #include "members/home_copies.h"
+#include "production/production.h"
 
 #define DIR_BATCH_SIZE 64u
 /* This many key folders are remembered, so that their copies are not listed too. */

@@ -16,8 +16,8 @@
 #include "base/mounts.h"
 #include "base/path_probe.h"
 #include "card/card.h"
-#include "context/production.h"
 #include "members/identity.h"
+#include "production/production.h"
 
 #define DIR_BATCH_SIZE 64u
 #define KIT_LIST_BYTES 300u

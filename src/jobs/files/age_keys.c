@@ -10,12 +10,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/incoming.h"
 #include "crypto/secret.h"
 #include "format/field_writer.h"
 #include "home/passphrase.h"
 #include "text/age_scan.h"
 #include "text/text.h"
+#include "user_files/incoming.h"
 
 #define READ_BUFFER_BYTES 4096u
 #define PLUGIN_NAME_BYTES 64u

@@ -5,8 +5,8 @@
  */
 #pragma once
 
-#include "context/stream.h"
 #include "crypto/age.h"
+#include "user_files/stream.h"
 
 #define SL_KEY_FILE_BYTES_MAX (1u << 20) /* size limit of one recipients or identity file */
 

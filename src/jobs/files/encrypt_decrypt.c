@@ -1,23 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `safelight encrypt` and `safelight decrypt`: encrypt and decrypt standard age files, like `age`
- * and `age -d`. Data is streamed in one pass through context/stream.h and crypto/age_stream.h, in
- * constant memory.
+ * and `age -d`. Data is streamed in one pass through user_files/stream.h and crypto/age_stream.h,
+ * in constant memory.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/fields.h"
 #include "base/message.h"
-#include "context/incoming.h"
-#include "context/private_path.h"
-#include "context/stream.h"
 #include "crypto/age_stream.h"
 #include "files/age_keys.h"
 #include "home/passphrase.h"
 #include "members/new_passphrase.h"
 #include "text/age_scan.h"
 #include "text/text.h"
+#include "user_files/incoming.h"
+#include "user_files/private_path.h"
+#include "user_files/stream.h"
 
 #define INPUT_BYTES   ((size_t)2 * SL_AGE_CHUNK_BYTES)
 #define BUFFER_MAX    (2u * INPUT_BYTES + SL_AGE_STREAM_SLACK)

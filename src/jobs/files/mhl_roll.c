@@ -7,10 +7,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/production.h"
-#include "context/received.h"
 #include "files/mhl_roll.h"
+#include "keeper_changes/received.h"
 #include "members/revoked_rolls.h"
+#include "open_production/open.h"
+#include "open_production/production_path.h"
+#include "production/production.h"
 #include "restore/restore.h"
 #include "select/restore_setup.h"
 

@@ -4,8 +4,8 @@
  */
 #pragma once
 
-#include "context/production.h"
 #include "mhl/manifest.h"
+#include "production/production.h"
 
 /* Get the head of the MHL chain that was stored with the roll `roll_path` ("camera/A001").
  * SL_E_MISSING: there is none. */

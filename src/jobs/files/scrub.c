@@ -10,10 +10,10 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/private_path.h"
-#include "context/stream.h"
 #include "media/sandbox.h"
 #include "media/scrub.h"
+#include "user_files/private_path.h"
+#include "user_files/stream.h"
 
 /* Every copy, and the output folder, gets the date 2000-01-01, which FAT can store too. */
 #define FIXED_DATE_S 946684800

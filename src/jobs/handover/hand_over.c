@@ -7,19 +7,21 @@
 
 #include "base/amount.h"
 #include "base/message.h"
-#include "context/files.h"
-#include "context/later_lockers.h"
-#include "context/received.h"
-#include "context/recipients.h"
+#include "cut_match/awaited_rolls.h"
+#include "cut_match/used_in.h"
 #include "handover/hand_over_output.h"
 #include "home/scratch.h"
+#include "keeper_changes/received.h"
+#include "lockers/later_lockers.h"
+#include "lockers/recipients.h"
 #include "members/contact.h"
+#include "open_production/open.h"
+#include "open_production/production_path.h"
 #include "restore/restore.h"
-#include "select/awaited_rolls.h"
 #include "select/misread.h"
 #include "select/restore_warnings.h"
 #include "select/untrusted_rolls.h"
-#include "select/used_in.h"
+#include "user_files/files.h"
 
 #define CHUNK_BYTES ((size_t)128 << 10)
 

@@ -7,10 +7,10 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
-#include "context/stream.h"
 #include "crypto/age_stream.h"
+#include "production/production.h"
 #include "select/selection.h"
+#include "user_files/stream.h"
 
 struct sl_hand_over_output {
     struct sl *sl;

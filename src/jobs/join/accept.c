@@ -14,26 +14,27 @@
 #include "base/io_error.h"
 #include "base/message.h"
 #include "base/windows_paths.h"
-#include "context/credentials.h"
-#include "context/entry_writer.h"
-#include "context/files.h"
-#include "context/forward_entries.h"
-#include "context/mail_copy.h"
-#include "context/quorum.h"
-#include "context/received.h"
 #include "crypto/verification_code.h"
+#include "entry_writing/entry_writer.h"
+#include "entry_writing/forward_entries.h"
 #include "format/control_bodies.h"
 #include "home/keys.h"
 #include "home/locker_keys.h"
 #include "join/trustee_names.h"
 #include "join/trustee_share.h"
 #include "journal/remembered.h"
+#include "keeper_changes/received.h"
+#include "lockers/quorum.h"
 #include "members/home_copies.h"
 #include "members/invitation_check.h"
 #include "members/invitation_journal_check.h"
 #include "members/invitation_keepers.h"
 #include "members/recovered_keepers.h"
 #include "members/signers_state.h"
+#include "open_production/mail_copy.h"
+#include "open_production/open.h"
+#include "production/credentials.h"
+#include "user_files/files.h"
 
 #define ALIAS_TRIES_MAX 1000u
 
@@ -536,7 +537,7 @@ static sl_rc merge_invitation_keepers(struct acceptance *a, struct sl_production
 
 static sl_rc accept_invitation(struct acceptance *a, struct sl_accepted *ret, struct sl_err *err)
 {
-    struct sl_production prod = { .reporter = sl_production_reporter(a->sl) };
+    struct sl_production prod = { .reporter = sl_context_reporter(a->sl) };
     struct existing_production existing = { .acceptance = a };
     struct sl_quorum q = { 0 };
 

@@ -8,12 +8,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/files.h"
 #include "crypto/verification_code.h"
 #include "home/keys.h"
 #include "join/accept.h"
 #include "members/new_passphrase.h"
 #include "members/recovery_phrase.h"
+#include "user_files/files.h"
 
 /* Maximum number of productions that one person can recover from one folder. */
 #define RECORDS_MAX 64u

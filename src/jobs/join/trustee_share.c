@@ -5,12 +5,13 @@
 #include "join/trustee_share.h"
 
 #include "base/message.h"
-#include "context/entry_writer.h"
-#include "context/forward_entries.h"
-#include "context/mail_copy.h"
+#include "entry_writing/entry_writer.h"
+#include "entry_writing/forward_entries.h"
 #include "format/control_bodies.h"
 #include "members/invitation_check.h"
 #include "members/signers_state.h"
+#include "open_production/mail_copy.h"
+#include "open_production/sync_journal.h"
 #include "trustees/motion_handover.h"
 
 sl_rc sl_trustee_share_publish_acceptance(struct sl *sl, struct sl_production *prod,

@@ -6,8 +6,8 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
-#include "context/quorum.h"
+#include "lockers/quorum.h"
+#include "production/production.h"
 
 /* Publishes an entry that proves to the administrator that `share` works. */
 sl_rc sl_trustee_share_publish_acceptance(struct sl *sl, struct sl_production *prod,

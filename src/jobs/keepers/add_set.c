@@ -9,14 +9,15 @@
 
 #include "base/message.h"
 #include "base/path_probe.h"
-#include "context/added_keepers.h"
-#include "context/cancelled_keepers.h"
-#include "context/moved_keepers.h"
 #include "journal/disk_sets.h"
 #include "journal/remembered.h"
+#include "keeper_changes/added_keepers.h"
+#include "keeper_changes/cancelled_keepers.h"
+#include "keeper_changes/moved_keepers.h"
 #include "keepers/close_set.h"
 #include "keepers/new_keeper.h"
 #include "members/set_kit.h"
+#include "open_production/open.h"
 
 /* Disks that are sold with the same size differ by less than this fraction. */
 #define SIZE_TOLERANCE 20u

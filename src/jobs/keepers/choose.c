@@ -6,11 +6,12 @@
 #include <stdlib.h>
 
 #include "base/message.h"
-#include "context/follow_keepers.h"
-#include "context/moved_keepers.h"
-#include "context/named_folder.h"
-#include "context/received.h"
 #include "keeper/other_copies.h"
+#include "keeper_changes/follow_keepers.h"
+#include "keeper_changes/moved_keepers.h"
+#include "keeper_changes/named_folder.h"
+#include "keeper_changes/received.h"
+#include "open_production/open.h"
 
 static bool folder_contains_keeper(const struct sl_named_folder *folder, const struct sl_vault *v,
                                    const char *alias, size_t *keeper_index)

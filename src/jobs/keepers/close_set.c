@@ -14,14 +14,16 @@
 
 #include "audit/audit.h"
 #include "base/message.h"
-#include "context/entry_writer.h"
-#include "context/follow_keepers.h"
-#include "context/forward_entries.h"
-#include "context/keeper_notes.h"
-#include "context/lost_news.h"
+#include "entry_writing/entry_writer.h"
+#include "entry_writing/forward_entries.h"
 #include "format/next_set.h"
 #include "journal/disk_sets.h"
 #include "journal/unread.h"
+#include "keeper_changes/follow_keepers.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
+#include "production/keeper_notes.h"
+#include "production/lost_news.h"
 
 #define NO_ROOM_NOTE "no-room"
 

@@ -6,7 +6,7 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
+#include "production/production.h"
 
 struct sl_set_run {
     struct sl *sl;

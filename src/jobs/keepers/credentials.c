@@ -6,12 +6,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/credentials.h"
 #include "format/keep_protocol.h"
 #include "keeper/credentials.h"
 #include "keeper/login_guard.h"
 #include "keepers/credentials.h"
 #include "members/stale_credentials.h"
+#include "production/credentials.h"
 #include "transfer/connector.h"
 
 /* ---- Reading new credentials ---- */

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* These change a keeper's credentials in three steps.
  *   - sl_keepers_credentials_replace_from_file() reads them from `file` into the production's

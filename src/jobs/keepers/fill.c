@@ -10,14 +10,16 @@
 
 #include "audit/audit.h"
 #include "base/message.h"
-#include "context/access_copies.h"
-#include "context/cancelled_keepers.h"
-#include "context/follow_keepers.h"
-#include "context/received.h"
-#include "context/replacements.h"
+#include "entry_writing/access_copies.h"
 #include "home/lost_keepers.h"
 #include "journal/newer_entries.h"
 #include "keeper/sets.h"
+#include "keeper_changes/cancelled_keepers.h"
+#include "keeper_changes/follow_keepers.h"
+#include "keeper_changes/received.h"
+#include "keeper_changes/replacements.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 
 struct fill_options {
     bool dry_run, quick;

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* Fills one keeper from the other keepers. `j` must have been loaded after that keeper was added to
  * the production's settings. */

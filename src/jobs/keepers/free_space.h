@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* Both return SL_E_SYSTEM if `bytes` do not fit, and SL_OK if the free space is unknown. */
 

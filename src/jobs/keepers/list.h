@@ -4,8 +4,8 @@
  */
 #pragma once
 
-#include "context/production.h"
 #include "keeper/keeper.h"
+#include "production/production.h"
 
 /* sl_keepers_describe() fills in what this home knows about a keeper.
  * sl_keepers_describe_location() adds what an open handle to the keeper reports. */

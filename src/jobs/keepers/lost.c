@@ -7,11 +7,13 @@
 #include <stdio.h>
 
 #include "base/message.h"
-#include "context/follow_keepers.h"
-#include "context/lost_news.h"
-#include "context/production_state.h"
-#include "context/received.h"
 #include "home/lost_keepers.h"
+#include "keeper_changes/follow_keepers.h"
+#include "keeper_changes/received.h"
+#include "open_production/open.h"
+#include "open_production/read_state.h"
+#include "production/lost_news.h"
+#include "production/production_state.h"
 #include "transfer/samples.h"
 
 /* The user may have typed the wrong name. This is only a warning, because a seized keeper may still

@@ -10,19 +10,21 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/cancelled_keepers.h"
-#include "context/credentials.h"
-#include "context/entry_writer.h"
-#include "context/follow_keepers.h"
-#include "context/moved_keepers.h"
-#include "context/private_path.h"
+#include "entry_writing/entry_writer.h"
 #include "format/control_bodies.h"
 #include "home/lost_keepers.h"
 #include "keeper/keeper.h"
 #include "keeper/sets.h"
+#include "keeper_changes/cancelled_keepers.h"
+#include "keeper_changes/follow_keepers.h"
+#include "keeper_changes/moved_keepers.h"
 #include "keepers/credentials.h"
 #include "members/person_list.h"
 #include "members/stale_credentials.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
+#include "production/credentials.h"
+#include "user_files/private_path.h"
 
 /* ---- Parsing the keeper's new address and credentials ---- */
 

@@ -11,13 +11,13 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/append_rights.h"
-#include "context/credentials.h"
-#include "context/entry_writer.h"
-#include "context/private_path.h"
+#include "entry_writing/append_rights.h"
+#include "entry_writing/entry_writer.h"
 #include "format/control_bodies.h"
 #include "keepers/free_space.h"
 #include "members/resume.h"
+#include "production/credentials.h"
+#include "user_files/private_path.h"
 
 /* Returns a random one of the shard numbers with the lowest `use`. The low numbers that setup
  * assigns are chosen only if all others are used more. */

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 sl_rc sl_new_keeper_pick_shard_number(const struct sl_vault *v, const struct sl_journal *j,
                                       uint8_t *ret, struct sl_err *err);

@@ -6,8 +6,8 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
 #include "keeper/keeper.h"
+#include "production/production.h"
 
 /* Works out which keepers are lost in a raid on each device, operator and country, and on this
  * machine. `lines` and `locations` have one element for each of the production's keepers. */

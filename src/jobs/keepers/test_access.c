@@ -8,11 +8,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/follow_keepers.h"
-#include "context/set_state.h"
 #include "home/lost_keepers.h"
 #include "keeper/login_guard.h"
+#include "keeper_changes/follow_keepers.h"
 #include "keepers/list.h"
+#include "open_production/open.h"
+#include "production/set_state.h"
 
 #define LATENCY_SAMPLES 5u /* small requests whose median is the latency */
 #define TIMED_SHARDS    4u /* complete shards that are read to measure the speed */

@@ -7,12 +7,13 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/credentials.h"
-#include "context/production.h"
 #include "format/field_writer.h"
 #include "keeper/cloud_link.h"
 #include "keeper/keeper.h"
 #include "keeper/server_test.h"
+#include "open_production/open.h"
+#include "production/credentials.h"
+#include "production/production.h"
 #include "text/text.h"
 #include "transfer/connector.h"
 

@@ -9,10 +9,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/entry_writer.h"
-#include "context/mail_copy.h"
 #include "crypto/verification_code.h"
+#include "entry_writing/entry_writer.h"
 #include "journal/roles.h"
+#include "open_production/mail_copy.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 
 /* New entries are limited, because each takes 64 KiB at every keeper. */
 #define NEW_ENTRIES_MAX 1024u

@@ -10,17 +10,19 @@
 
 #include "base/amount.h"
 #include "base/message.h"
-#include "context/cancelled_keepers.h"
-#include "context/files.h"
-#include "context/mail_copy.h"
-#include "context/quorum.h"
-#include "context/received.h"
 #include "crypto/verification_code.h"
 #include "journal/disk_sets.h"
 #include "journal/mail.h"
 #include "journal/remembered.h"
 #include "journal/rollback_check.h"
+#include "keeper_changes/cancelled_keepers.h"
+#include "keeper_changes/received.h"
+#include "lockers/quorum.h"
 #include "members/identity.h"
+#include "open_production/mail_copy.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
+#include "user_files/files.h"
 
 /* Nearly every mail server accepts an attachment of this size. */
 #define ATTACHMENT_BYTES_MAX 5000000u

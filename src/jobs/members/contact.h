@@ -6,7 +6,7 @@
 
 #include <safelight.h>
 
-#include "context/files.h"
+#include "user_files/files.h"
 
 /* Works like sl_contact_read_file(), and also stores the keys in *contact. See identity.c. */
 sl_rc sl_contact_read(struct sl *sl, const char *path, struct sl_contact_info *contact,

@@ -10,12 +10,13 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/cancelled_keepers.h"
-#include "context/leave_notices.h"
+#include "keeper_changes/cancelled_keepers.h"
 #include "members/decision_writer.h"
 #include "members/revoke.h"
 #include "members/work_journal.h"
 #include "members/work_list.h"
+#include "open_production/leave_notices.h"
+#include "open_production/open.h"
 
 struct decision_run {
     struct sl *sl;

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/entry_writer.h"
+#include "entry_writing/entry_writer.h"
 #include "format/control_bodies.h"
 
 /* Set the first three members, and leave the rest zero. */

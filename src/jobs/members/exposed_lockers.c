@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "context/exposure.h"
 #include "home/later_lockers.h"
 #include "journal/roles.h"
+#include "lockers/exposure.h"
 #include "members/old_kits.h"
 
 /* A replacement locker cannot receive footage until enough keepers have its key. */

@@ -13,15 +13,16 @@
 
 #include "base/io_error.h"
 #include "base/message.h"
-#include "context/lost_news.h"
-#include "context/private_path.h"
-#include "context/production.h"
 #include "home/lost_keepers.h"
 #include "home/secret_files.h"
 #include "home/setup_hold.h"
 #include "home/work_factor.h"
 #include "members/identity.h"
 #include "members/resume.h"
+#include "open_production/open.h"
+#include "production/lost_news.h"
+#include "production/production.h"
+#include "user_files/private_path.h"
 
 #define FOLDER_TRIES_MAX 9u
 

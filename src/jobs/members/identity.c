@@ -9,14 +9,14 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/files.h"
-#include "context/private_path.h"
-#include "context/production.h"
 #include "crypto/verification_code.h"
 #include "home/keys.h"
 #include "home/work_factor.h"
 #include "members/contact.h"
 #include "members/new_passphrase.h"
+#include "production/production.h"
+#include "user_files/files.h"
+#include "user_files/private_path.h"
 
 void sl_identity_warn_weak_kdf(struct sl *sl, const struct sl_secret *passphrase,
                                unsigned work_factor)

@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/quorum.h"
 #include "crypto/verification_code.h"
 #include "format/control_bodies.h"
+#include "lockers/quorum.h"
 #include "members/signers_state.h"
 
 /* ---- Building a vault from an invitation ---- */

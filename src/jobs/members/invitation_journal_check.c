@@ -117,7 +117,7 @@ static sl_rc fetch_omitted_locker_keys(struct journal_check *check, struct sl_jo
 static sl_rc collect_invitation_evidence(struct journal_check *check, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_reporter reporter = sl_production_reporter(check->sl);
+    struct sl_reporter reporter = sl_context_reporter(check->sl);
 
     SL_TRY(sl_journal_load_for_invitee(sl_context_os(check->sl), check->vault, &reporter, &j, err));
     note_status_of_parties(check, j);

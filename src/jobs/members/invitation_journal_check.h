@@ -6,9 +6,9 @@
  */
 #pragma once
 
-#include "context/production.h"
 #include "format/contact.h"
 #include "format/mail_file.h"
+#include "production/production.h"
 
 struct sl_invitation_evidence {
     unsigned keepers, answered; /* counting the keepers named at setup */

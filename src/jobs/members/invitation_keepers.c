@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/added_keepers.h"
-#include "context/follow_keepers.h"
-#include "context/moved_keepers.h"
 #include "journal/remembered.h"
+#include "keeper_changes/added_keepers.h"
+#include "keeper_changes/follow_keepers.h"
+#include "keeper_changes/moved_keepers.h"
 #include "members/invitation_journal_check.h"
 
 static sl_rc set_keeper(struct sl *sl, struct sl_vault *v, size_t keeper_index,

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 enum sl_inviter_check {
     SL_INVITER_UNCHECKED,  /* no keeper may be contacted, so new keepers are only reported */

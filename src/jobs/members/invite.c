@@ -10,14 +10,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/chosen_paths.h"
-#include "context/entry_writer.h"
-#include "context/follow_keepers.h"
-#include "context/later_lockers.h"
-#include "context/quorum.h"
-#include "context/received.h"
-#include "context/recipients.h"
 #include "crypto/verification_code.h"
+#include "entry_writing/entry_writer.h"
 #include "format/contact.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
@@ -26,8 +20,16 @@
 #include "journal/bundle.h"
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
+#include "keeper_changes/chosen_paths.h"
+#include "keeper_changes/follow_keepers.h"
+#include "keeper_changes/received.h"
+#include "lockers/later_lockers.h"
+#include "lockers/quorum.h"
+#include "lockers/recipients.h"
 #include "members/recovery_record.h"
 #include "members/trusted_entries.h"
+#include "open_production/open.h"
+#include "open_production/read_state.h"
 #include "quorum/quorum.h"
 
 /* ---- Writing an invitation file ---- */

@@ -7,9 +7,9 @@
  */
 #pragma once
 
-#include "context/files.h"
-#include "context/production.h"
 #include "members/resume.h"
+#include "production/production.h"
+#include "user_files/files.h"
 
 struct sl_invite_args {
     const struct sl_resume *resume; /* the command that invites */

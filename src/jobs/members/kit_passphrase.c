@@ -11,9 +11,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/incoming.h"
 #include "keeper/sets.h"
 #include "members/new_passphrase.h"
+#include "user_files/incoming.h"
 
 #define DIR_BATCH_SIZE 64u
 

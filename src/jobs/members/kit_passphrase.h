@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* Once the film has a second set of disks, a person may type the passphrase of an old kit, because
  * a crew uses both kits together. *ret stays NULL if the job asks for no passphrase. */

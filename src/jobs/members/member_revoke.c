@@ -13,6 +13,8 @@
 #include "members/revoke.h"
 #include "members/seized.h"
 #include "members/trusted_entries.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 
 /* The keys in the setup entry (the administrator's and the trustees') cannot be revoked
  * (DEED-11). */

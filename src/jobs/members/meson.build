@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'confirm_replacement.c',
   'decide.c',
   'decision_writer.c',
+  'exposed_lockers.c',
   'home_copies.c',
   'home_make.c',
   'identity.c',
@@ -14,7 +16,6 @@ sources = files(
   'member_revoke.c',
   'new_locker.c',
   'new_passphrase.c',
-  'exposed_lockers.c',
   'old_kits.c',
   'passphrase.c',
   'person_list.c',

@@ -11,17 +11,19 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/entry_writer.h"
-#include "context/exposure.h"
-#include "context/later_lockers.h"
-#include "context/quorum.h"
+#include "entry_writing/entry_writer.h"
 #include "format/control_bodies.h"
 #include "home/later_lockers.h"
 #include "journal/later_lockers.h"
 #include "journal/roles.h"
+#include "lockers/exposure.h"
+#include "lockers/later_lockers.h"
+#include "lockers/quorum.h"
 #include "members/identity.h"
 #include "members/invite.h"
 #include "members/trusted_entries.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "quorum/later_locker.h"
 
 #define SUFFIX_BYTES 11u /* "-" and the digits of a replacement's number */

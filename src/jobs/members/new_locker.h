@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* Lets one command at a time create lockers in a home: two would each create one with the same
  * name. Call it before opening the production, and keep *ret open until the end. SL_E_RETRY:

@@ -3,14 +3,14 @@
  * Changes the passphrase of a home or a kit.
  */
 #include "base/message.h"
-#include "context/files.h"
-#include "context/incoming.h"
-#include "context/production.h"
-#include "context/stream.h"
 #include "home/keys.h"
 #include "home/work_factor.h"
 #include "members/identity.h"
 #include "members/new_passphrase.h"
+#include "production/production.h"
+#include "user_files/files.h"
+#include "user_files/incoming.h"
+#include "user_files/stream.h"
 
 /* The temporary file replaces the kit only when it is complete, so a crash cannot destroy the
  * kit. */

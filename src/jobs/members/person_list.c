@@ -10,16 +10,18 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/quorum.h"
-#include "context/received.h"
 #include "crypto/verification_code.h"
 #include "format/control_bodies.h"
 #include "journal/decisions.h"
 #include "journal/disk_sets.h"
 #include "journal/duplicate_names.h"
 #include "keeper/sets.h"
+#include "keeper_changes/received.h"
+#include "lockers/quorum.h"
 #include "members/resume.h"
 #include "members/trusted_entries.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 
 static enum sl_person_role to_public_role(enum sl_role role)
 {

@@ -8,10 +8,10 @@
 
 #include "base/hex.h"
 #include "base/utf8.h"
-#include "context/production.h"
 #include "journal/answered.h"
 #include "members/questions.h"
 #include "members/work_list.h"
+#include "production/production.h"
 
 #define KEY_DIGITS 16u
 

@@ -10,9 +10,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/production.h"
 #include "keeper/sets.h"
 #include "members/work_list.h"
+#include "production/production.h"
 
 struct grouping {
     struct sl_journal *j;

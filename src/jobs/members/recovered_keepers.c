@@ -6,10 +6,11 @@
 #include "members/recovered_keepers.h"
 
 #include "base/message.h"
-#include "context/follow_keepers.h"
-#include "context/moved_keepers.h"
-#include "context/named_folder.h"
-#include "context/received.h"
+#include "keeper_changes/follow_keepers.h"
+#include "keeper_changes/moved_keepers.h"
+#include "keeper_changes/named_folder.h"
+#include "keeper_changes/received.h"
+#include "open_production/sync_journal.h"
 
 sl_rc sl_recovered_keepers_get_invitation_evidence(
     struct sl *sl, const struct sl_recovery_record *record, const struct sl_invitation *invitation,

@@ -11,8 +11,6 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/files.h"
-#include "context/incoming.h"
 #include "crypto/recovery_phrase.h"
 #include "home/keys.h"
 #include "home/passphrase.h"
@@ -20,6 +18,8 @@
 #include "members/identity.h"
 #include "members/recovery_record.h"
 #include "text/phrase_sheet.h"
+#include "user_files/files.h"
+#include "user_files/incoming.h"
 
 #define LINE_MAX    2048u
 #define SIMILAR_MAX 150u

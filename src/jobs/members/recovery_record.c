@@ -8,14 +8,16 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/entry_writer.h"
-#include "context/follow_keepers.h"
 #include "crypto/verification_code.h"
+#include "entry_writing/entry_writer.h"
 #include "format/contact.h"
 #include "format/field_writer.h"
 #include "home/setup_hold.h"
+#include "keeper_changes/follow_keepers.h"
 #include "members/home_copies.h"
 #include "members/recovery_phrase.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 
 /* The rest of a stored entry is reserved for the journal's own fields, the session and the
  * encryption overhead. */

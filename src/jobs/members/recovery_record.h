@@ -8,9 +8,9 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
 #include "format/recovery_keys.h"
 #include "members/invite.h"
+#include "production/production.h"
 
 /* An invitation to the owner of a home, with everything that the home has except its share. */
 struct sl_recovery_invitation {

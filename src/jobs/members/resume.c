@@ -11,11 +11,11 @@
 
 #include "base/io_error.h"
 #include "base/message.h"
-#include "context/files.h"
 #include "format/field_writer.h"
 #include "home/keys.h"
 #include "home/secret_files.h"
 #include "keeper/keeper.h"
+#include "user_files/files.h"
 
 #define COMMAND_PREFIX  "b-"
 #define OUTPUT_PREFIX   "p-"

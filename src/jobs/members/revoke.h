@@ -5,8 +5,8 @@
  */
 #pragma once
 
-#include "context/production.h"
 #include "journal/key_work.h"
+#include "production/production.h"
 
 struct sl_kit_revoked {
     uint64_t sessions, parts; /* the sessions and parts of rolls that remain trusted */

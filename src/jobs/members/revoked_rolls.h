@@ -7,7 +7,7 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
+#include "production/production.h"
 
 sl_rc sl_revoked_roll_get_trust(const struct sl_journal *j, const struct sl_roll *roll,
                                 enum sl_roll_trust *ret, struct sl_err *err);

@@ -11,15 +11,18 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/access_copies.h"
-#include "context/later_lockers.h"
+#include "entry_writing/access_copies.h"
 #include "home/lost_keepers.h"
 #include "journal/later_lockers.h"
 #include "journal/news_count.h"
 #include "journal/roles.h"
+#include "lockers/later_lockers.h"
 #include "members/new_locker.h"
 #include "members/old_kits.h"
 #include "members/revoke.h"
+#include "open_production/open.h"
+#include "open_production/read_state.h"
+#include "open_production/sync_journal.h"
 
 struct seizure {
     struct sl *sl;

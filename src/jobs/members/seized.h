@@ -7,7 +7,7 @@
 
 #include <safelight.h>
 
-#include "context/production_state.h"
+#include "production/production_state.h"
 
 /* Finds the one key that `name` means, and sets the alias, key, role and revocation in *ret.
  * Returns SL_E_MISSING if there is none, and SL_E_USAGE if there are several. */

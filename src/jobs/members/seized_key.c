@@ -9,9 +9,9 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/duplicate_names.h"
 #include "journal/quorum_chain.h"
 #include "members/seized.h"
+#include "open_production/duplicate_names.h"
 
 static enum sl_seized_role to_seized_role(const struct sl_journal *j,
                                           const struct sl_journal_author *author)

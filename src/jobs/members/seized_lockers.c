@@ -5,8 +5,8 @@
  */
 #include <stdlib.h>
 
-#include "context/exposure.h"
 #include "home/later_lockers.h"
+#include "lockers/exposure.h"
 #include "members/seized.h"
 
 void sl_exposed_lockers_clear(struct sl_exposed_lockers *list)

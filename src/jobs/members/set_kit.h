@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* Checks the kit's name, file and lockers, and changes nothing. The vault must have the new
  * disks. */

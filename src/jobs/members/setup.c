@@ -16,15 +16,15 @@
 #include "base/message.h"
 #include "base/path_probe.h"
 #include "base/windows_paths.h"
-#include "context/append_rights.h"
-#include "context/credentials.h"
-#include "context/private_path.h"
+#include "entry_writing/append_rights.h"
 #include "format/control_bodies.h"
 #include "members/home_copies.h"
 #include "members/invitation_check.h"
 #include "members/setup.h"
+#include "production/credentials.h"
 #include "signing/signers.h"
 #include "signing/withdrawal.h"
+#include "user_files/private_path.h"
 
 /* ---- Generating the vault ---- */
 

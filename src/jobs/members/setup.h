@@ -5,13 +5,13 @@
  */
 #pragma once
 
-#include "context/entry_writer.h"
-#include "context/files.h"
-#include "context/production.h"
+#include "entry_writing/entry_writer.h"
 #include "members/identity.h"
 #include "members/invite.h"
 #include "members/resume.h"
+#include "production/production.h"
 #include "quorum/quorum.h"
+#include "user_files/files.h"
 
 struct grantee { /* a person who is granted lockers at setup */
     struct sl_contact_file contact;

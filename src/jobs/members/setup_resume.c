@@ -8,6 +8,8 @@
 
 #include "base/message.h"
 #include "members/setup.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "transfer/spool.h"
 
 static void hash_person_arg(struct sl_resume *resume, const struct sl_contact_file *contact)

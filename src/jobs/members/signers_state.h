@@ -7,9 +7,9 @@
  */
 #pragma once
 
-#include "context/entry_writer.h"
-#include "context/quorum.h"
 #include "crypto/ssh_sign.h"
+#include "entry_writing/entry_writer.h"
+#include "lockers/quorum.h"
 #include "signing/signers.h"
 
 struct sl_signers_state {

@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 enum { SL_STALE_FOR_WRITERS = 1u, SL_STALE_FOR_READERS = 2u };
 

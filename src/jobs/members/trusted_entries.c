@@ -7,8 +7,8 @@
 
 #include <stdlib.h>
 
-#include "context/exposure.h"
 #include "journal/later_lockers.h"
+#include "lockers/exposure.h"
 
 const struct sl_journal_entry *sl_trusted_next_entry_about(const struct sl_journal *j,
                                                            uint32_t kind,

@@ -6,11 +6,11 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/files.h"
 #include "format/signing_bodies.h"
 #include "journal/quorum_chain.h"
 #include "members/signers_state.h"
 #include "members/trusted_entries.h"
+#include "user_files/files.h"
 
 /* Adds this trustee's public signing key and signs the result. The caller has set the number and
  * the epoch. */

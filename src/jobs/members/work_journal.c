@@ -6,8 +6,9 @@
 #include "members/work_journal.h"
 
 #include "base/message.h"
-#include "context/cancelled_keepers.h"
 #include "journal/remembered.h"
+#include "keeper_changes/cancelled_keepers.h"
+#include "open_production/sync_journal.h"
 
 sl_rc sl_work_journal_load(struct sl *sl, struct sl_production *prod, bool thorough,
                            struct sl_journal **ret, struct sl_err *unreachable, struct sl_err *err)

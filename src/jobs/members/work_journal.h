@@ -5,8 +5,8 @@
  */
 #pragma once
 
-#include "context/production.h"
 #include "journal/key_work.h"
+#include "production/production.h"
 
 /* If no keeper answers and a server is cancelled, *ret has only the entries that the key folder
  * remembers, and *unreachable has the keepers' error. The caller owns *ret. */

@@ -12,7 +12,6 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "base/utf8.h"
-#include "context/production.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "format/review.h"
@@ -21,6 +20,8 @@
 #include "members/questions.h"
 #include "members/revoke.h"
 #include "members/work_journal.h"
+#include "open_production/open.h"
+#include "production/production.h"
 
 void sl_work_list_clear(struct sl_work_list *list)
 {

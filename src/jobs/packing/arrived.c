@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "context/files.h"
 #include "format/arrival_code.h"
 #include "packing/requests.h"
 #include "packing/run.h"
 #include "text/text.h"
+#include "user_files/files.h"
 
 #define REPORT_BYTES_MAX (8u << 20)
 
@@ -91,8 +91,8 @@ static sl_rc add_file(struct sl_packing *run, struct sl_entered_text *report, co
     return sl_text_read_message(sl_buf_view(&file), &report->text, err);
 }
 
-static sl_rc add_argument(struct sl_packing *run, struct sl_entered_text *report,
-                          const char *typed, struct sl_err *err)
+static sl_rc add_argument(struct sl_packing *run, struct sl_entered_text *report, const char *typed,
+                          struct sl_err *err)
 {
     char number[SL_ROLL_NUMBER_TEXT];
     struct sl_err cause = { 0 };
@@ -328,8 +328,7 @@ static sl_rc accept_loose_codes(struct sl_packing *run, struct sl_entered_text *
                         "  ask the receiver for the ten-digit code of each roll that has arrived"));
 }
 
-static sl_rc accept_text(struct sl_packing *run, struct sl_entered_text *report,
-                         struct sl_err *err)
+static sl_rc accept_text(struct sl_packing *run, struct sl_entered_text *report, struct sl_err *err)
 {
     const uint8_t *production = run->prod.vault->production;
 

@@ -3,8 +3,8 @@
  * Accepts or refuses a whole message of the receiver (WRAP-2).
  */
 #include "base/message.h"
-#include "context/production_state.h"
 #include "packing/run.h"
+#include "production/production_state.h"
 
 /* A stored time in the future comes from a wrong clock, and must not block all later messages. */
 static bool is_later(int64_t stored_ms, int64_t time_ms, int64_t now)

@@ -14,9 +14,9 @@
 #include "base/path_probe.h"
 #include "card/camera.h"
 #include "card/key_search.h"
-#include "context/files.h"
 #include "packing/run.h"
 #include "parcel/writer.h"
+#include "user_files/files.h"
 
 #define FOLDER_FLAGS     (O_RDONLY | O_DIRECTORY)
 #define NAMES_PER_CALL   16u
@@ -91,7 +91,7 @@ static sl_rc reject_unsuitable_ancestor(const struct sl_packing *run, int dir,
 static sl_rc reject_keys(const struct sl_packing *run, int dir, struct sl_err *err)
 {
     struct sl_key_search search = { .os = run->os,
-                                    .reporter = sl_production_reporter(run->sl),
+                                    .reporter = sl_context_reporter(run->sl),
                                     .names_left = UINT64_MAX };
     struct sl_err cause = { 0 };
 
@@ -131,7 +131,7 @@ static sl_rc reject_keys(const struct sl_packing *run, int dir, struct sl_err *e
 static void warn_of_nearby_key(const struct sl_packing *run, const char *parent)
 {
     struct sl_key_search search = { .os = run->os,
-                                    .reporter = sl_production_reporter(run->sl),
+                                    .reporter = sl_context_reporter(run->sl),
                                     .names_left = NEARBY_NAMES_MAX };
     SL_AUTO_FD dir = { run->os,
                        run->os->open(run->os->self, SL_OS_CWD, parent, FOLDER_FLAGS, 0, 0) };

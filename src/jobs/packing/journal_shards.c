@@ -8,7 +8,7 @@
 #include <stdlib.h>
 
 #include "base/message.h"
-#include "context/production_state.h"
+#include "production/production_state.h"
 #include "transfer/findings.h"
 #include "transfer/spool.h"
 

@@ -7,14 +7,14 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/later_lockers.h"
+#include "cut_match/used_in.h"
+#include "lockers/later_lockers.h"
 #include "members/revoked_rolls.h"
 #include "packing/journal_clips.h"
 #include "packing/run.h"
 #include "packing/source_journal.h"
 #include "select/misread.h"
 #include "select/restore_warnings.h"
-#include "select/used_in.h"
 
 static sl_rc name_whole_roll(struct sl_packing *run, size_t index, struct sl_err *err)
 {

@@ -13,7 +13,7 @@
 
 #include "base/message.h"
 #include "base/system_files.h"
-#include "context/ancestors.h"
+#include "user_files/ancestors.h"
 
 #define DEPTH_MAX 8u
 #define DIR_FLAGS (O_RDONLY | O_DIRECTORY | O_NOFOLLOW)

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "home/parcel_files.h"
+#include "open_production/open.h"
 #include "packing/source_journal.h"
 
 sl_rc sl_number_list_add(struct sl_number_list *list, uint32_t number, struct sl_err *err)

@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "cut_match/used_in.h"
 #include "packing/run.h"
 #include "parcel/writer.h"
-#include "select/used_in.h"
 
 void sl_parcels_sent_clear(struct sl_parcels_sent *sent)
 {

@@ -6,8 +6,8 @@
  */
 #pragma once
 
-#include "context/production.h"
 #include "format/session.h"
+#include "production/production.h"
 #include "verdict/abroad.h"
 
 struct sl_source_roll {

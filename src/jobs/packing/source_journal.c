@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/production_state.h"
 #include "journal/decisions.h"
 #include "journal/disk_sets.h"
 #include "journal/missing_parts.h"
@@ -19,10 +18,12 @@
 #include "journal/roll_name.h"
 #include "journal/untrusted_work.h"
 #include "keeper/sets.h"
+#include "open_production/sync_journal.h"
 #include "packing/journal_early.h"
 #include "packing/journal_entries.h"
 #include "packing/journal_packs.h"
 #include "packing/journal_shards.h"
+#include "production/production_state.h"
 #include "transfer/findings.h"
 #include "update/roll_index.h"
 

@@ -7,6 +7,8 @@
 
 #include "keeper/keeper.h"
 #include "members/trusted_entries.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "publish/sign_text.h"
 
 static bool is_at_server(const struct sl_vault *v, const struct sl_journal_entry *e)

@@ -7,9 +7,9 @@
 #include <safelight.h>
 
 #include "base/message.h"
-#include "context/files.h"
 #include "publish/letter_files.h"
 #include "signing/signers.h"
+#include "user_files/files.h"
 
 sl_rc sl_app_page_write(struct sl *sl, const char *out, struct sl_app_page *ret, struct sl_err *err)
 {

@@ -8,7 +8,7 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
+#include "production/production.h"
 #include "publish/joint_letter_count.h"
 #include "signing/duplicate_names.h"
 

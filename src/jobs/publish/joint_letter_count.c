@@ -13,11 +13,11 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "base/path_probe.h"
-#include "context/files.h"
 #include "publish/joint_letter_trustee.h"
 #include "publish/letter_files.h"
 #include "publish/release_folder.h"
 #include "text/age_scan.h"
+#include "user_files/files.h"
 
 #define HEADER_BYTES         168u /* size of an age header with one recipient */
 #define EPHEMERAL_KEY_OFFSET 32u  /* offset of the random ephemeral public key in that header */

@@ -7,11 +7,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/files.h"
-#include "context/private_path.h"
+#include "open_production/open.h"
 #include "publish/joint_letter_answers.h"
 #include "publish/joint_letter_trustee.h"
 #include "publish/letter_files.h"
+#include "user_files/files.h"
+#include "user_files/private_path.h"
 
 #define ID_PREFIX_MIN 4u
 

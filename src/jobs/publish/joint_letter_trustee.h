@@ -6,8 +6,8 @@
  */
 #pragma once
 
-#include "context/production.h"
 #include "members/signers_state.h"
+#include "production/production.h"
 #include "signing/joint_letter.h"
 
 /* Returns the index of the locker with this public key, or -1. */

@@ -12,10 +12,10 @@
 #include "base/fields.h"
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/files.h"
 #include "publish/letter_files.h"
 #include "publish/signature_files.h"
 #include "publish/signers_successor.h"
+#include "user_files/files.h"
 
 _Static_assert(SL_FILE_FINGERPRINT_TEXT == SL_SIGNERS_FINGERPRINT_TEXT, "a fingerprint fits");
 _Static_assert(sizeof((struct sl_letter_checked *)0)->sentence == SL_VERIFY_SENTENCE_SIZE,

@@ -11,9 +11,9 @@
 #include "base/hex.h"
 #include "base/io_error.h"
 #include "base/message.h"
-#include "context/files.h"
 #include "signing/signers.h"
 #include "text/text.h"
+#include "user_files/files.h"
 
 /* These files are supplied by the user, so one that is too long is a usage error and not a sign of
  * damaged storage. */

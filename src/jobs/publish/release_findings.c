@@ -10,8 +10,8 @@
 
 #include "base/message.h"
 #include "base/path_probe.h"
-#include "context/files.h"
 #include "journal/duplicate_names.h"
+#include "user_files/files.h"
 
 /* ---- private names that must not appear in a released film ---- */
 #define HOSTNAME_FILE      "/proc/sys/kernel/hostname"

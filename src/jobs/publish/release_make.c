@@ -11,7 +11,6 @@
 #include "base/message.h"
 #include "base/path_probe.h"
 #include "base/system_files.h"
-#include "context/files.h"
 #include "home/issued_pages.h"
 #include "journal/news_count.h"
 #include "publish/letter_files.h"
@@ -20,6 +19,7 @@
 #include "publish/release_findings.h"
 #include "publish/sign_text.h"
 #include "signing/release.h"
+#include "user_files/files.h"
 
 struct release_builder {
     const struct sl_release_make *job;

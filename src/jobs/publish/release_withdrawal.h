@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 #include "publish/release_folder.h"
 #include "signing/signers.h"
 #include "signing/withdrawal.h"

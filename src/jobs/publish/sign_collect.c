@@ -6,16 +6,18 @@
 #include <stdio.h>
 
 #include "base/message.h"
-#include "context/files.h"
-#include "context/stream.h"
 #include "format/signing_bodies.h"
 #include "members/signers_state.h"
 #include "members/trusted_entries.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "publish/letter_files.h"
 #include "publish/sign_text.h"
 #include "signing/signature_search.h"
 #include "signing/withdrawal.h"
 #include "text/text.h"
+#include "user_files/files.h"
+#include "user_files/stream.h"
 
 #define RECEIVED_FILE_MAX (4u << 20) /* A saved mail may quote the text and its attachments. */
 

@@ -8,17 +8,17 @@
 
 #include "base/bytes.h"
 #include "base/message.h"
-#include "context/files.h"
 #include "context/library_state.h"
-#include "context/production.h"
-#include "context/stream.h"
 #include "home/issued_pages.h"
 #include "home/keys.h"
 #include "members/identity.h"
+#include "production/production.h"
 #include "publish/letter_files.h"
 #include "publish/sign_text.h"
 #include "signing/browser_pages.h"
 #include "signing/signers.h"
+#include "user_files/files.h"
+#include "user_files/stream.h"
 
 /* ---- the personal signing key, which does not speak for a film ---- */
 

@@ -7,9 +7,9 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
 #include "format/signing_bodies.h"
 #include "members/signers_state.h"
+#include "production/production.h"
 
 sl_rc sl_sign_letter_as_filmmakers(struct sl *sl, const struct sl_sign_letter *job,
                                    const struct sl_sign_options *options,

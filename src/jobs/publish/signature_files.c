@@ -14,10 +14,10 @@
 #include "base/io_error.h"
 #include "base/message.h"
 #include "base/path_probe.h"
-#include "context/files.h"
 #include "publish/letter_files.h"
 #include "signing/signature_search.h"
 #include "text/text.h"
+#include "user_files/files.h"
 
 #define SIGNATURE_FILE_MAX 4096u
 /* size limit for a file, such as a saved mail, that is searched for signatures */

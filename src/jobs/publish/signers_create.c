@@ -9,11 +9,13 @@
 
 #include "base/fields.h"
 #include "base/message.h"
-#include "context/files.h"
 #include "format/signing_bodies.h"
 #include "members/signers_state.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "publish/letter_files.h"
 #include "publish/sign_text.h"
+#include "user_files/files.h"
 
 /* ---- creating the signers file ---- */
 

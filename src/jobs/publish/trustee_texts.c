@@ -11,8 +11,7 @@
 
 #include "base/fields.h"
 #include "base/message.h"
-#include "context/files.h"
-#include "context/forward_entries.h"
+#include "entry_writing/forward_entries.h"
 #include "format/signing_bodies.h"
 #include "members/trusted_entries.h"
 #include "publish/joint_letter_trustee.h"
@@ -23,6 +22,7 @@
 #include "publish/text_request.h"
 #include "trustees/trustee_check_in.h"
 #include "trustees/trustee_history.h"
+#include "user_files/files.h"
 
 /* ---- checking a text ---- */
 

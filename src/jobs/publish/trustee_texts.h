@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 #include "trustees/requesters.h"
 
 /* Lists the texts that await signatures in the journal: all of them, or each person's newest. */

@@ -7,7 +7,7 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
+#include "production/production.h"
 #include "select/selection.h"
 
 /* Replaces the awaited cut with the selected clips. It sets report->is_awaited, or warns. */

@@ -10,10 +10,10 @@
 
 #include "base/io_error.h"
 #include "base/message.h"
-#include "context/files.h"
-#include "context/received.h"
+#include "keeper_changes/received.h"
 #include "receive/internal.h"
 #include "receive/receipt.h"
+#include "user_files/files.h"
 
 #define FOLDER_FLAGS (O_RDONLY | O_DIRECTORY)
 

@@ -9,7 +9,7 @@
 
 #include "base/message.h"
 #include "base/path_probe.h"
-#include "context/follow_keepers.h"
+#include "keeper_changes/follow_keepers.h"
 #include "parcel/reader.h"
 #include "receive/internal.h"
 

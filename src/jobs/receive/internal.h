@@ -8,9 +8,9 @@
 #include <safelight.h>
 
 #include "audit/audit.h"
-#include "context/production.h"
 #include "durable/store.h"
 #include "format/whole_message.h"
+#include "production/production.h"
 #include "receive/catalogue.h"
 
 struct sl_receive_keeper { /* a keeper's folder in the destination, open for writing */

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/quorum.h"
 #include "journal/later_lockers.h"
 #include "journal/roles.h"
+#include "lockers/quorum.h"
 #include "receive/internal.h"
 
 static bool holds_key(const struct sl_vault *v, const struct sl_id *locker)

@@ -7,7 +7,7 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
+#include "production/production.h"
 
 struct sl_last_result {
     struct sl_buf rolls; /* the rows of all connected folders */

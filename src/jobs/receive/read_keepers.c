@@ -9,6 +9,7 @@
 #include "audit/disk_watch.h"
 #include "base/message.h"
 #include "journal/disk_sets.h"
+#include "open_production/sync_journal.h"
 #include "packing/source_journal.h"
 #include "receive/internal.h"
 

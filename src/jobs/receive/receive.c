@@ -8,13 +8,15 @@
 #include <stdlib.h>
 
 #include "base/message.h"
-#include "context/files.h"
-#include "context/follow_keepers.h"
-#include "context/received.h"
 #include "crypto/aead.h"
+#include "keeper_changes/follow_keepers.h"
+#include "keeper_changes/received.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "receive/again.h"
 #include "receive/internal.h"
 #include "receive/last_result.h"
+#include "user_files/files.h"
 
 /* Further damaged parcels are named only with --verbose. */
 #define DAMAGE_WARNINGS_MAX 20u

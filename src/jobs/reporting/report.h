@@ -5,8 +5,9 @@
 #pragma once
 
 #include "audit/audit.h"
-#include "context/production.h"
 #include "offload/offload.h"
+#include "open_production/production_path.h"
+#include "production/production.h"
 
 /* Check the destination of the report that `args` asks for. SL_E_USAGE: it is not a folder, or it
  * is on this card. Returns SL_OK if no copy is requested. */

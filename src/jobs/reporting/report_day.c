@@ -11,7 +11,7 @@
 
 #include "base/confusables.h"
 #include "base/message.h"
-#include "context/production.h"
+#include "production/production.h"
 
 #define HOUR_S 3600
 

@@ -9,10 +9,13 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/later_lockers.h"
-#include "context/received.h"
 #include "journal/roll_name.h"
+#include "keeper_changes/received.h"
+#include "lockers/later_lockers.h"
 #include "members/identity.h"
+#include "open_production/open.h"
+#include "open_production/production_path.h"
+#include "open_production/sync_journal.h"
 #include "report/set.h"
 #include "reporting/report.h"
 #include "reporting/report_day.h"

@@ -8,14 +8,12 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/entry_writer.h"
-#include "context/files.h"
-#include "context/forward_entries.h"
-#include "context/incoming.h"
-#include "context/quorum.h"
 #include "crypto/verification_code.h"
+#include "entry_writing/entry_writer.h"
+#include "entry_writing/forward_entries.h"
 #include "format/control_bodies.h"
 #include "journal/roles.h"
+#include "lockers/quorum.h"
 #include "members/signers_state.h"
 #include "members/trusted_entries.h"
 #include "publish/joint_letter_trustee.h"
@@ -27,6 +25,8 @@
 #include "trustees/request_choice.h"
 #include "trustees/requesters.h"
 #include "trustees/trustee_history.h"
+#include "user_files/files.h"
+#include "user_files/incoming.h"
 
 /* ---- finding the request that the user selected ---- */
 

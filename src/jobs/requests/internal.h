@@ -4,8 +4,8 @@
  */
 #pragma once
 
-#include "context/production_state.h"
-#include "context/quorum.h"
+#include "lockers/quorum.h"
+#include "production/production_state.h"
 #include "trustees/request_subject.h"
 #include "trustees/requesters.h"
 

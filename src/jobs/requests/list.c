@@ -6,10 +6,11 @@
 #include <stdlib.h>
 
 #include "base/message.h"
-#include "context/quorum.h"
 #include "journal/roles.h"
+#include "lockers/quorum.h"
 #include "members/identity.h"
 #include "members/trusted_entries.h"
+#include "open_production/open.h"
 #include "publish/trustee_texts.h"
 #include "quorum/answer.h"
 #include "requests/internal.h"

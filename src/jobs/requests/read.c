@@ -3,12 +3,14 @@
  * Opens a trustee's production, and reads, verifies and describes one request to unlock a locker.
  */
 #include "base/message.h"
-#include "context/production_state.h"
-#include "context/quorum.h"
 #include "crypto/verification_code.h"
 #include "journal/roles.h"
+#include "lockers/quorum.h"
 #include "members/identity.h"
 #include "members/trusted_entries.h"
+#include "open_production/open.h"
+#include "open_production/read_state.h"
+#include "production/production_state.h"
 #include "requests/internal.h"
 #include "trustees/request_subject.h"
 #include "trustees/requesters.h"

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 #include "restore/restore.h"
 
 /* If `roll` is incomplete, was given up, or lacks something that could not be read from its card,

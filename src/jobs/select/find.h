@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 #include "restore/restore.h"
 #include "select/roll_versions.h"
 
@@ -34,7 +34,7 @@ struct sl_find_match {
     enum sl_find_kind match_kind;
     const struct sl_roll *roll;          /* valid during this call */
     const struct sl_manifest_line *line; /* may be a fragment: see sl_restore_is_fragment() */
-    bool indirect; /* found by the rules of clip_name.h, not by its own name */
+    bool indirect; /* found by the rules of clip_names/clip_name.h, not by its own name */
 };
 typedef sl_rc sl_find_match_fn(void *ctx, const struct sl_find_match *found, struct sl_err *err);
 /* Calls `callback` for every match of every search term, roll by roll, and then for the indirect

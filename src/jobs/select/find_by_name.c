@@ -2,7 +2,7 @@
  *
  * Finds a clip by its name as written on a log sheet: without the camera's folders, in any letter
  * case, without its extension, or with the wildcards * and ?. This is used when the path that the
- * user gave does not exist. A second pass adds the files that clip_search.c chooses.
+ * user gave does not exist. A second pass adds the files that clip_names/clip_search.c chooses.
  */
 #include "select/find.h"
 
@@ -14,8 +14,8 @@
 
 #include "base/edit_distance.h"
 #include "base/message.h"
+#include "clip_names/clip_search.h"
 #include "home/later_lockers.h"
-#include "select/clip_search.h"
 #include "select/restore_setup.h"
 
 #define SUGGESTIONS_MAX   3u /* similar names listed in one error message */

@@ -14,8 +14,8 @@
 
 #include "base/message.h"
 #include "card/proxy_pairs.h"
-#include "context/production.h"
 #include "crypto/derive.h"
+#include "production/production.h"
 
 #define HASHED_BYTES_MAX (4u << 20) /* of one folder's small files */
 #define FILES_MAX        256u       /* in each subfolder: a few of a clip's frames are enough */

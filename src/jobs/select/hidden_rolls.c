@@ -5,12 +5,12 @@
 #include "select/hidden_rolls.h"
 
 #include "base/message.h"
-#include "context/lost_news.h"
-#include "context/production_state.h"
 #include "journal/answered.h"
 #include "journal/decisions.h"
 #include "journal/disk_sets.h"
 #include "journal/news_count.h"
+#include "production/lost_news.h"
+#include "production/production_state.h"
 
 /* Returns a mask in which bit n stands for set n. The rolls of a closed set are listed at the
  * current set, unless that is lost. */

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 enum sl_hiding_sets {
     SL_HIDING_SETS_IN_USE,

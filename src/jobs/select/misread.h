@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 #define SL_ROLL_PATH_TEXT (SL_ALIAS_MAX + SL_ROLL_NAME_TEXT + 4)
 

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "select/clip_name.h"
+#include "clip_names/clip_name.h"
 
 #define SUFFIX_BYTES (sizeof SL_PROXIES_SUFFIX - 1)
 

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 #define SL_PROXY_ORIGINS_NONE SIZE_MAX
 

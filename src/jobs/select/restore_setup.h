@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 #include "restore/restore.h"
 
 /* Set up a restore of this roll from the unlocked production. The command adds the paths and the

@@ -6,8 +6,8 @@
 
 #include "base/amount.h"
 #include "base/message.h"
-#include "context/later_lockers.h"
-#include "context/received.h"
+#include "keeper_changes/received.h"
+#include "lockers/later_lockers.h"
 #include "restore/restore.h"
 
 void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* Warn about keepers that were unreachable, lied or lacked data. */
 void sl_restore_warn_of_all_keeper_faults(struct sl *sl, const struct sl_vault *v,

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* A roll's version is the beginning of the hash of its last part. */
 #define SL_RESTORED_ROLLS_VERSION_BYTES 8u

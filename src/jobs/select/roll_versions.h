@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 struct sl_roll_versions {
     size_t *rolls; /* indices in the journal, oldest first */

@@ -10,11 +10,13 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/later_lockers.h"
 #include "home/later_lockers.h"
 #include "journal/missing_parts.h"
 #include "journal/roll_name.h"
+#include "lockers/later_lockers.h"
 #include "members/revoked_rolls.h"
+#include "open_production/production_path.h"
+#include "open_production/sync_journal.h"
 #include "select/complete_roll.h"
 #include "select/find.h"
 #include "select/hidden_rolls.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The selection for a restore: the user's arguments, resolved to rolls and to paths in them.
- * selection.c resolves the arguments, used_in.c reduces the selection to the clips that an
- * edit uses, and selection_totals.c computes its size.
+ * selection.c resolves the arguments, cut_match/used_in.c reduces the selection to the clips that
+ * an edit uses, and selection_totals.c computes its size.
  */
 #pragma once
 

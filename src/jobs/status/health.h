@@ -7,7 +7,7 @@
 #include <safelight.h>
 
 #include "audit/health_survey.h"
-#include "context/production.h"
+#include "production/production.h"
 
 /* Asks the keepers which shards they have; `list_all` is as for sl_holdings_query_keepers(). The
  * copies of entries are taken from the journal. The caller clears *survey, even after a failure. */

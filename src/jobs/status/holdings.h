@@ -7,7 +7,7 @@
 #include <safelight.h>
 
 #include "audit/health_survey.h"
-#include "context/production.h"
+#include "production/production.h"
 #include "restore/holders.h"
 #include "rotation/copy_table.h"
 

@@ -4,8 +4,9 @@
  */
 #include <stdlib.h>
 
-#include "context/cancelled_keepers.h"
+#include "keeper_changes/cancelled_keepers.h"
 #include "keepers/list.h"
+#include "open_production/open.h"
 #include "status/holdings.h"
 
 static sl_rc describe_keepers(struct sl *sl, struct sl_production *prod, struct sl_status *status,

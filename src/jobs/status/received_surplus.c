@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/received.h"
 #include "journal/answered.h"
+#include "keeper_changes/received.h"
 #include "transfer/fetch.h"
 #include "transfer/findings.h"
 

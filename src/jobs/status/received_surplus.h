@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* Returns whether the connected received copies have an entry that no answering keeper has, or
  * complete a pack that those keepers cannot rebuild. In doubt, it returns true. */

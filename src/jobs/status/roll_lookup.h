@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* Return a bit mask of the keepers whose folder is inside a card on this machine.
  * `unreachable` receives the folder keepers that could not be opened. */

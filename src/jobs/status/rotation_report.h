@@ -6,7 +6,7 @@
 
 #include <safelight.h>
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* Reports on this key's own rolls. While a disk is elsewhere, a member also reads the journal, so
  * that no swap brings all copies of another key's roll to the set (SHOOT-6). */

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 /* struct sl_same_card holds the rolls that come from one card, among those with the same name. The
  * caller clears it, even after a failure. */

@@ -7,11 +7,13 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/files.h"
-#include "context/recipients.h"
-#include "context/stream.h"
+#include "lockers/recipients.h"
+#include "open_production/open.h"
+#include "open_production/read_state.h"
 #include "testimony/default_locker.h"
 #include "testimony/internal.h"
+#include "user_files/files.h"
+#include "user_files/stream.h"
 
 struct add_run {
     struct sl *sl;

@@ -9,9 +9,9 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/stream.h"
 #include "crypto/age_stream.h"
 #include "testimony/internal.h"
+#include "user_files/stream.h"
 
 #define CHUNK_BYTES ((size_t)1 << 20)
 

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "context/production_state.h"
+#include "production/production_state.h"
 
 #define SL_DEFAULT_LOCKER_NAME        "notes"
 #define SL_DEFAULT_LOCKER_ROLL_PREFIX "told-" /* begins the name of each roll of attached files */

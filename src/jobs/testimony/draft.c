@@ -13,10 +13,10 @@
 #include "base/amount.h"
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/files.h"
-#include "context/stream.h"
 #include "testimony/internal.h"
 #include "text/text.h"
+#include "user_files/files.h"
+#include "user_files/stream.h"
 
 #define TEXT_READ_MAX     (1u << 20) /* A larger file is never treated as text. */
 #define EXTENSION_MAX     8u

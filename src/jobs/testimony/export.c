@@ -8,13 +8,13 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/files.h"
 #include "media/sandbox.h"
 #include "testimony/export_obstacles.h"
 #include "testimony/export_output.h"
 #include "testimony/export_proof.h"
 #include "testimony/export_views.h"
 #include "testimony/withdrawal_majority.h"
+#include "user_files/files.h"
 
 #define VIEW_BYTES_MAX ((size_t)256 << 20)
 

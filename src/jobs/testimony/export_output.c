@@ -9,10 +9,10 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/files.h"
-#include "context/private_path.h"
-#include "context/recipients.h"
 #include "format/tar.h"
+#include "lockers/recipients.h"
+#include "user_files/files.h"
+#include "user_files/private_path.h"
 
 #define CHUNK_BYTES    ((size_t)1 << 20)
 #define TAR_HEADER_MAX (4u * SL_TAR_BLOCK)

@@ -6,9 +6,9 @@
 #pragma once
 
 #include "base/own.h"
-#include "context/production_state.h"
-#include "context/stream.h"
 #include "crypto/age_stream.h"
+#include "production/production_state.h"
+#include "user_files/stream.h"
 
 struct sl_export_output {
     struct sl *sl;

@@ -10,14 +10,14 @@
 
 #include "base/fields.h"
 #include "base/message.h"
-#include "context/incoming.h"
-#include "context/stream.h"
 #include "crypto/age_stream.h"
 #include "crypto/armor.h"
 #include "testimony/internal.h"
 #include "testimony/tar_reader.h"
 #include "text/container.h"
 #include "text/text.h"
+#include "user_files/incoming.h"
+#include "user_files/stream.h"
 
 #define TEXT_BYTES_MAX  (1u << 20)
 #define CHUNK_BYTES     ((size_t)2 * SL_AGE_CHUNK_BYTES)

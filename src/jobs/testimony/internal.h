@@ -8,10 +8,10 @@
 #include <safelight.h>
 
 #include "base/own.h"
-#include "context/production.h"
 #include "crypto/derive.h"
 #include "format/review.h"
 #include "journal/decisions.h"
+#include "production/production.h"
 #include "testimony/timestamps.h"
 #include "text/age_scan.h"
 

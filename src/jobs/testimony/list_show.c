@@ -6,9 +6,11 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/received.h"
-#include "context/testimony_author.h"
-#include "context/testimony_keys.h"
+#include "keeper_changes/received.h"
+#include "lockers/testimony_author.h"
+#include "lockers/testimony_keys.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "testimony/export_obstacles.h"
 #include "testimony/export_output.h"
 #include "testimony/internal.h"

@@ -8,8 +8,8 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/testimony_keys.h"
 #include "journal/disk_sets.h"
+#include "lockers/testimony_keys.h"
 #include "testimony/internal.h"
 
 void sl_testimony_entries_clear(struct sl_testimony_entries *all)

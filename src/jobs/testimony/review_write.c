@@ -10,9 +10,9 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/recipients.h"
 #include "journal/later_lockers.h"
 #include "journal/remembered.h"
+#include "lockers/recipients.h"
 #include "testimony/review_history.h"
 
 /* One entry lists at most this many replaced reviews, plus the entry written just before it. */

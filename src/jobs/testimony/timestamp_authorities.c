@@ -8,9 +8,9 @@
 
 #include "base/message.h"
 #include "base/path_probe.h"
-#include "context/files.h"
 #include "testimony/timestamps.h"
 #include "text/text.h"
+#include "user_files/files.h"
 
 #define FILE_NAME "authorities"
 #define FILE_MAX  8192u

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/entry_writer.h"
+#include "entry_writing/entry_writer.h"
 #include "keeper/remote_requests.h"
 #include "testimony/internal.h"
 

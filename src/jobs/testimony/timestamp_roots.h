@@ -11,7 +11,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 
 struct sl_timestamp_roots {
     struct sl *sl;

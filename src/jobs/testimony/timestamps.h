@@ -6,9 +6,9 @@
  */
 #pragma once
 
-#include "context/production.h"
 #include "crypto/timestamp_root.h"
 #include "format/timestamps.h"
+#include "production/production.h"
 #include "testimony/timestamp_roots.h"
 
 #define SL_AUTHORITIES_MAX     SL_TIMESTAMP_PROOFS_MAX

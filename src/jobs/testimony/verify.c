@@ -14,7 +14,7 @@
 #include "base/hex.h"
 #include "base/io_error.h"
 #include "base/message.h"
-#include "context/files.h"
+#include "user_files/files.h"
 
 /* The size limit allows a file with all root certificates of a system. */
 #define ROOTS_MAX   ((size_t)4 << 20)

@@ -8,14 +8,15 @@
 #include <stdio.h>
 
 #include "base/message.h"
-#include "context/keeper_records.h"
-#include "context/lost_news.h"
-#include "context/news_advice.h"
-#include "context/received.h"
 #include "journal/disk_sets.h"
 #include "journal/key_work.h"
 #include "journal/unsent_entries.h"
+#include "keeper_changes/keeper_records.h"
+#include "keeper_changes/received.h"
 #include "members/trusted_entries.h"
+#include "open_production/sync_journal.h"
+#include "production/lost_news.h"
+#include "production/news_advice.h"
 
 #define REASON_TEXT 512u
 

@@ -3,7 +3,7 @@
  * Ensures that an export sees every withdrawal of consent (TELL-13, TELL-14). A withdrawal succeeds
  * once more than half of the keepers hold it, and an export reads at least half of them, so one
  * keeper is in both sets. journal/news_count.h says which keepers count; see also
- * context/lost_news.h.
+ * production/lost_news.h.
  */
 #pragma once
 

@@ -9,13 +9,15 @@
 #include <stdio.h>
 
 #include "base/message.h"
-#include "context/files.h"
-#include "context/quorum.h"
-#include "context/recipients.h"
+#include "lockers/quorum.h"
+#include "lockers/recipients.h"
+#include "open_production/open.h"
+#include "open_production/read_state.h"
 #include "publish/letter_files.h"
 #include "signing/browser_pages.h"
 #include "signing/signers.h"
 #include "testimony/default_locker.h"
+#include "user_files/files.h"
 
 #define PAGE_BYTES_MAX (16u << 20)
 

@@ -6,12 +6,14 @@
 #include <stdio.h>
 
 #include "base/message.h"
-#include "context/files.h"
-#include "context/incoming.h"
 #include "format/control_bodies.h"
 #include "members/invitation_check.h"
 #include "members/signers_state.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "quorum/answer.h"
+#include "user_files/files.h"
+#include "user_files/incoming.h"
 
 struct ack_import {
     struct sl *sl;

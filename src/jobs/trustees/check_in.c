@@ -4,11 +4,13 @@
  * still active. Any other entry by the person shows the same.
  */
 #include "base/message.h"
-#include "context/follow_keepers.h"
-#include "context/news_advice.h"
 #include "format/signing_bodies.h"
 #include "journal/disk_sets.h"
+#include "keeper_changes/follow_keepers.h"
 #include "members/signers_state.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
+#include "production/news_advice.h"
 
 /* A trustee counts a day after reading more than half of the keepers, so half of them must have the
  * check-in (AWAY-3). `j` may be NULL. */

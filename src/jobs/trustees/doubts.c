@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/production.h"
 #include "journal/decisions.h"
 #include "journal/roles.h"
+#include "production/production.h"
 
 struct sl_err *sl_doubts_add(struct sl_doubts *doubts)
 {

@@ -4,17 +4,19 @@
  * again.
  */
 #include "base/message.h"
-#include "context/exposure.h"
-#include "context/later_lockers.h"
-#include "context/mail_copy.h"
-#include "context/member_lockers.h"
 #include "home/later_lockers.h"
 #include "home/locker_keys.h"
 #include "journal/later_lockers.h"
 #include "journal/rollback_check.h"
 #include "journal/unread.h"
+#include "lockers/exposure.h"
+#include "lockers/later_lockers.h"
+#include "lockers/member_lockers.h"
 #include "members/identity.h"
 #include "members/trusted_entries.h"
+#include "open_production/mail_copy.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "trustees/unlock_answers.h"
 
 static bool is_locker_granted_to_me(const struct sl_vault *v, const struct sl_journal *j,

@@ -5,8 +5,8 @@
  */
 #pragma once
 
-#include "context/production.h"
 #include "journal/motions.h"
+#include "production/production.h"
 
 /* Lists the current administrators as a motion names them, and returns their number. */
 size_t sl_motion_get_current_admins(const struct sl_journal *j,

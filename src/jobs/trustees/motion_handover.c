@@ -10,10 +10,10 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/entry_writer.h"
-#include "context/quorum.h"
 #include "crypto/verification_code.h"
+#include "entry_writing/entry_writer.h"
 #include "home/secret_files.h"
+#include "lockers/quorum.h"
 #include "members/signers_state.h"
 #include "members/trusted_entries.h"
 #include "trustees/motion_checks.h"

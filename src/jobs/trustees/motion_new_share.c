@@ -7,10 +7,10 @@
 
 #include "base/io_error.h"
 #include "base/message.h"
-#include "context/entry_writer.h"
-#include "context/forward_entries.h"
-#include "context/quorum.h"
+#include "entry_writing/entry_writer.h"
+#include "entry_writing/forward_entries.h"
 #include "home/keys.h"
+#include "lockers/quorum.h"
 #include "members/recovery_phrase.h"
 #include "members/signers_state.h"
 #include "trustees/motion_handover.h"

@@ -8,12 +8,14 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/access_copies.h"
+#include "entry_writing/access_copies.h"
 #include "journal/motions.h"
 #include "journal/roles.h"
 #include "members/identity.h"
 #include "members/revoke.h"
 #include "members/work_journal.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 
 struct takeover {
     struct sl_production prod;

@@ -7,11 +7,13 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/files.h"
-#include "context/mail_copy.h"
 #include "members/identity.h"
+#include "open_production/mail_copy.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "trustees/motion_checks.h"
 #include "trustees/motion_handover.h"
+#include "user_files/files.h"
 
 struct trustee_proposal {
     const struct sl_propose_trustees *job;

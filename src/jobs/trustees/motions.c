@@ -12,18 +12,20 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/entry_writer.h"
-#include "context/files.h"
-#include "context/forward_entries.h"
-#include "context/mail_copy.h"
-#include "context/quorum.h"
 #include "crypto/verification_code.h"
+#include "entry_writing/entry_writer.h"
+#include "entry_writing/forward_entries.h"
 #include "journal/roles.h"
+#include "lockers/quorum.h"
 #include "members/identity.h"
 #include "members/signers_state.h"
+#include "open_production/mail_copy.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "signing/signers.h"
 #include "trustees/motion_checks.h"
 #include "trustees/motion_handover.h"
+#include "user_files/files.h"
 
 #define ID_PREFIX_MIN 6u /* fewest hex digits of a motion's id that the user must type */
 

@@ -5,8 +5,8 @@
  */
 #pragma once
 
-#include "context/production.h"
 #include "journal/motions.h"
+#include "production/production.h"
 
 /* Fills in the display fields of one motion. */
 sl_rc sl_motion_describe(const struct sl_production *prod, struct sl_journal *j,

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/files.h"
+#include "user_files/files.h"
 
 #define SL_REQUEST_ID_MIN 6u
 

@@ -9,10 +9,10 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/quorum.h"
-#include "context/testimony_author.h"
 #include "crypto/verification_code.h"
 #include "journal/later_lockers.h"
+#include "lockers/quorum.h"
+#include "lockers/testimony_author.h"
 
 /* LTEXT-5: the trustee is shown a statement's author only as far as that can be verified.
  * `claim_count` is the number of keys that claim the statement in the journal, or 0 if it was

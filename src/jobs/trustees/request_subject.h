@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include "context/testimony_keys.h"
+#include "lockers/testimony_keys.h"
 #include "quorum/request.h"
 #include "trustees/requesters.h"
 

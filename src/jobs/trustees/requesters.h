@@ -9,8 +9,8 @@
 
 #include <safelight.h>
 
-#include "context/production_state.h"
 #include "journal/duplicate_names.h"
+#include "production/production_state.h"
 #include "quorum/request.h"
 #include "trustees/doubts.h"
 

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 
 #include "base/message.h"
-#include "context/news_advice.h"
 #include "home/request_notes.h"
+#include "production/news_advice.h"
 
 _Static_assert(SL_CHECK_IN_BYTES_MAX <= SL_REQUEST_NOTE_BYTES_MAX, "the record fits a note");
 

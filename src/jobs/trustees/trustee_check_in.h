@@ -6,8 +6,8 @@
  */
 #pragma once
 
-#include "context/production.h"
 #include "journal/check_in.h"
+#include "production/production.h"
 
 /* Counts this reading of the journal, and fills in the check-in fields of `line`. `hash` is the
  * text's hash. If the count cannot be saved, a warning is printed, and counting continues from the

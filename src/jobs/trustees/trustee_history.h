@@ -7,7 +7,7 @@
  */
 #pragma once
 
-#include "context/production.h"
+#include "production/production.h"
 #include "quorum/request.h"
 
 enum sl_history_answer { SL_HISTORY_UNANSWERED, SL_HISTORY_APPROVED, SL_HISTORY_REFUSED };

@@ -8,17 +8,19 @@
 
 #include "base/message.h"
 #include "base/utf8.h"
-#include "context/files.h"
-#include "context/later_lockers.h"
-#include "context/mail_copy.h"
-#include "context/testimony_keys.h"
 #include "crypto/verification_code.h"
 #include "home/locker_keys.h"
 #include "journal/quorum_chain.h"
+#include "lockers/later_lockers.h"
+#include "lockers/testimony_keys.h"
 #include "members/identity.h"
+#include "open_production/mail_copy.h"
+#include "open_production/open.h"
+#include "open_production/sync_journal.h"
 #include "text/text.h"
 #include "trustees/trustee_history.h"
 #include "trustees/unlock_answers.h"
+#include "user_files/files.h"
 
 #define SECONDS_PER_DAY  86400
 #define STATEMENT_PREFIX "text-"

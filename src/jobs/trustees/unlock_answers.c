@@ -12,16 +12,16 @@
 #include "base/io_error.h"
 #include "base/message.h"
 #include "base/utf8.h"
-#include "context/entry_writer.h"
-#include "context/files.h"
-#include "context/forward_entries.h"
-#include "context/incoming.h"
-#include "context/testimony_author.h"
+#include "entry_writing/entry_writer.h"
+#include "entry_writing/forward_entries.h"
 #include "format/control_bodies.h"
 #include "format/signing_bodies.h"
 #include "home/secret_files.h"
+#include "lockers/testimony_author.h"
 #include "members/trusted_entries.h"
 #include "quorum/request_file.h"
+#include "user_files/files.h"
+#include "user_files/incoming.h"
 
 #define FILE_NAME_BYTES (SL_SECRET_FILE_NAME_MAX + 1)
 

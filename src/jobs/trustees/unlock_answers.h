@@ -9,7 +9,7 @@
  */
 #pragma once
 
-#include "context/quorum.h"
+#include "lockers/quorum.h"
 #include "quorum/answer.h"
 
 struct sl_unlock_request {

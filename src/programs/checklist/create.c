@@ -11,6 +11,7 @@
 #include "home/setup_files.h"
 #include "home/setup_hold.h"
 #include "members/resume.h"
+#include "open_production/open.h"
 
 #define ARGUMENT_BYTES (2 * SL_ALIAS_MAX + 32u)
 

@@ -6,9 +6,9 @@
 
 #include "base/message.h"
 #include "checklist/list.h"
-#include "context/files.h"
-#include "context/production.h"
 #include "members/identity.h"
+#include "production/production.h"
+#include "user_files/files.h"
 
 struct sl_checklist_cmd {
     struct sl *sl;

@@ -11,10 +11,11 @@
 
 #include "base/hex.h"
 #include "checklist/internal.h"
-#include "context/quorum.h"
 #include "home/later_lockers.h"
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
+#include "lockers/quorum.h"
+#include "open_production/sync_journal.h"
 
 /* ---- Updating each person's progress from the journal ---- */
 

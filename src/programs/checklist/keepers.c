@@ -3,8 +3,8 @@
  * The checklist's keepers: their addresses and credentials, which of them a raid would take, and
  * how many are needed to restore the film.
  */
-#include "context/private_path.h"
 #include "keepers/raids.h"
+#include "user_files/private_path.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,8 +13,8 @@
 #include "base/disk_kind.h"
 #include "base/raid_plan.h"
 #include "checklist/internal.h"
-#include "context/credentials.h"
 #include "keeper/keeper.h"
+#include "production/credentials.h"
 
 /* ---- Adding and changing keepers ---- */
 

@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "checklist/internal.h"
-#include "context/incoming.h"
 #include "text/age_scan.h"
 #include "text/text.h"
+#include "user_files/incoming.h"
 
 void sl_checklist_add_import_to_report(struct sl_checklist_cmd *cmd, const char *kind,
                                        const char *name, bool already_known)

@@ -13,9 +13,9 @@
 #include "base/limits.h"
 #include "base/message.h"
 #include "context/library_state.h"
-#include "context/private_path.h"
 #include "mount/internal.h"
 #include "pipeline/threads.h"
+#include "user_files/private_path.h"
 
 #define IDLE_THREADS   8u
 #define CANCEL_POLL_MS 200u

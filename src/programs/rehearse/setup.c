@@ -10,10 +10,10 @@
 #include "base/err.h"
 #include "base/message.h"
 #include "base/own.h"
-#include "context/ancestors.h"
 #include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
 #include "rehearse/story.h"
+#include "user_files/ancestors.h"
 
 #define SPEC_BYTES (SL_PATH_MAX + 64u)
 

@@ -11,10 +11,10 @@
 #include "base/message.h"
 #include "base/own.h"
 #include "base/user_paths.h"
-#include "context/ancestors.h"
-#include "context/private_path.h"
 #include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
+#include "user_files/ancestors.h"
+#include "user_files/private_path.h"
 
 #define PROBE_BYTES         8192u
 #define PROBE_ALIGN         4096u

@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/files.h"
+#include "user_files/files.h"
 #include "web/browser.h"
 #include "web/internal.h"
 

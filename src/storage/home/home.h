@@ -81,10 +81,10 @@ struct sl_vault {
     struct sl_secret *credentials[SL_KEEPERS_MAX];
     /* bit i: this home's user declared keeper i lost (lost_keepers.h); not in the vault file */
     uint32_t lost;
-    /* bit i: keeper i is cancelled (context/cancelled_keepers.h); also set in `lost` */
+    /* bit i: keeper i is cancelled (keeper_changes/cancelled_keepers.h); also set in `lost` */
     uint32_t cancelled;
     /* Bit n: the administrator has declared set n of disks full, or set n is not yet in use
-     * (context/set_state.h). Neither is in the vault file, and both are 0 in a kit. */
+     * (production/set_state.h). Neither is in the vault file, and both are 0 in a kit. */
     uint32_t full_sets, spare_sets;
     struct sl_net_settings net; /* connection settings; only the network proxy is stored */
     struct sl_net_rate_limiter rate_limiter; /* counters for the limits in `net` */

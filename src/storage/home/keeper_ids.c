@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds the keepers that a note lists. context/keeper_notes.c writes such notes.
+ * Finds the keepers that a note lists. production/keeper_notes.c writes such notes.
  */
 #include "home/keeper_ids.h"
 

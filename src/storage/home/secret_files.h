@@ -30,7 +30,7 @@
  *   `roll-versions`      the first 8 bytes of the last part's hash of each restored roll, the
  *                        newest first, at most 2048
  *   `n-HEX`              see request_notes.h
- *   `heard`              see context/lost_news.h
+ *   `heard`              see production/lost_news.h
  *   `h-HEX`              the SHA-256 of the one new quorum to which this trustee has handed over.
  *                        HEX is derived as for `n-HEX`, from the production's id, over
  *                        "handed over"

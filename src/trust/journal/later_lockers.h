@@ -2,7 +2,7 @@
  *
  * The lockers that the journal announces after setup (docs/format/later-lockers.md). A loaded
  * journal lists them in `later_lockers`. Being listed lets a locker be requested and read; it never
- * lets a home encrypt to it (context/later_lockers.h).
+ * lets a home encrypt to it (lockers/later_lockers.h).
  */
 #pragma once
 

@@ -377,8 +377,8 @@ static sl_rc parse_next_set(struct entry_parser *p, struct sl_err *err)
     return SL_OK;
 }
 
-/* Only validates the body. The code that uses it fetches it again (context/keeper_claims.h,
- * context/moved_keepers.h). */
+/* Only validates the body. The code that uses it fetches it again (keeper_changes/keeper_claims.h,
+ * keeper_changes/moved_keepers.h). */
 static sl_rc validate_keeper_entry_body(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_keeper_body k;

@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+sources = files(
+  'ancestors.c',
+  'files.c',
+  'incoming.c',
+  'private_path.c',
+  'stream.c',
+)
