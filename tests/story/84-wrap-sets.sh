@@ -118,9 +118,10 @@ that "  so_its_report_is_refused" yields 5 "said('message-counts-lost', keeper='
 that "  until_the_mark_is_removed" as maker keeper lost --undo b
 that "  and_then_counts" answers all-abroad again.txt
 
-ahead() { only bc && faketime -f +10h "$SAFELIGHT" --home homes/friend receive --report "$@"; }
+cp -R homes/friend homes/hasty
+ahead() { only bc && faketime -f +10h "$SAFELIGHT" --home homes/hasty receive --report "$@"; }
 that "a_clock__is_ahead" ahead --out ahead.txt
-only ad && cp -R homes/maker homes/misled
+only ad && cp -R homes/maker homes/misled && cp -R homes/maker homes/pasting
 that "  and_its_report_counts" as misled send --arrived ahead.txt
 
 only bc
@@ -136,4 +137,13 @@ that "  and_takes_back_only_its_set" answers cards-missing newer.txt \
 only ad
 that "bad_news__seems_older" yields 3 "said('message-old')" as misled send --arrived empty.txt
 that "  but_ends_the_yes" yields 0 "j.abroad.answer == 'stale'" as misled send --arrived newer.txt
+
+# WRAP-1
+only bc
+that "a_corrected_clock__reports_bad_news" yields 6 True as hasty receive --report --out late.txt
+only ad && cat late.txt ahead.txt >chat.txt
+that "  which_wins_in_one_text" yields 0 "j.abroad.answer == 'cards-missing'" \
+    as pasting send --arrived chat.txt
+that "  and_if_it_is_entered_first" yields 3 "said('message-old')" \
+    as pasting send --arrived ahead.txt
 the_end

@@ -54,7 +54,6 @@ sl_rc sl_receive_compute_codes(struct sl_receive_run *run, struct sl_err *err)
     struct sl_closing closing = { .spare = (uint8_t)result->keepers.spare,
                                   .unplugged = result->keepers.unplugged,
                                   .is_of_parcels = run->job->to != NULL };
-    struct timespec now = { 0 };
 
     if (run->journal == NULL)
         return SL_OK;
@@ -73,9 +72,7 @@ sl_rc sl_receive_compute_codes(struct sl_receive_run *run, struct sl_err *err)
     SL_TRY(sl_journal_io_status(run->journal, err));
     if (run->job->dry_run) /* It does not know which keys are here. */
         return SL_OK;
-    if (run->os->clock(run->os->self, &now) != 0)
-        return sl_fail_errno(err, _("cannot read the clock"));
-    closing.time_ms = (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+    SL_TRY(sl_receive_date_message(run, &closing.time_ms, err));
     if (!closing.is_of_parcels)
         SL_TRY(sl_receive_name_what_was_read(run, &closing, err));
     return sl_closing_format(v->production, &closing, &codes, result->closing, err);

@@ -128,3 +128,5 @@ void sl_receive_warn_of_rolls_without_key(struct sl_receive_run *run);
 bool sl_receive_has_code(const struct sl_receive_run *run, size_t index);
 /* Sets the code in each report, finds out which are new, and makes the closing line. */
 sl_rc sl_receive_compute_codes(struct sl_receive_run *run, struct sl_err *err);
+/* Returns a time after that of the previous message of this key folder, and records it. */
+sl_rc sl_receive_date_message(struct sl_receive_run *run, int64_t *ret_ms, struct sl_err *err);

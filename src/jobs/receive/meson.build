@@ -9,6 +9,7 @@ sources = files(
   'find_parcels.c',
   'keys_abroad.c',
   'last_result.c',
+  'message_time.c',
   'read_keepers.c',
   'receipt.c',
   'receive.c',
