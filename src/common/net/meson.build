@@ -7,6 +7,7 @@ sources = files(
   'dialler_client.c',
   'errors.c',
   'handle.c',
+  'http_date.c',
   'rate_limit.c',
   'request.c',
   'tcp_tuning.c',

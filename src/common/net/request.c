@@ -313,14 +313,3 @@ sl_rc sl_net_send_http_with_retries(struct sl_net *net, const struct sl_net_requ
             request->append_to->len = append_start;
     }
 }
-
-int64_t sl_net_parse_date(struct sl_view text)
-{
-    char date[64] = "";
-
-    if (text.len == 0 || text.len >= sizeof date)
-        return -1;
-    memcpy(date, text.at, text.len);
-    const time_t seconds = curl_getdate(date, NULL);
-    return seconds >= 0 ? seconds : -1;
-}
