@@ -20,7 +20,7 @@ from proof_table import BASE, FORMAT, TABLE, Proof, read_table
 SECONDS_MAX = 120  # of processor time for one run, so that a busy machine fails no proof
 DAYS_MAX = 30
 SHARED = [f"{BASE}/bytes.c", f"{FORMAT}/field_writer.c"]
-PREPROCESSOR = ["-Iinclude", "-Isrc/common", "-Isrc/storage", "-Itests/proofs",
+PREPROCESSOR = ["-std=c11", "-Iinclude", "-Isrc/common", "-Isrc/storage", "-Itests/proofs",
                 "-Itests/proofs/include", "-include", "compiler.h"]
 REDIRECTS = ("-Dsl_cur_take=split_sl_cur_take -Dsl_field_read_text=split_sl_field_read_text "
              "-Dsl_alias_check=stub_alias_check")  # see harness.h and stubs.h
