@@ -83,8 +83,8 @@ sl_rc sl_list_motions(struct sl *sl, const struct sl_key_location *at,
 /* Find the motion whose id starts with `id` (at least 6 digits). Unless `out` is NULL, write its
  * text to that new file, for a trustee who works offline. SL_E_MISSING: no motion matches, or more
  * than one does. */
-sl_rc sl_export_motion(struct sl *sl, const struct sl_key_location *at, const char *id,
-                       const char *out, struct sl_motion_shown *ret, struct sl_err *err);
+sl_rc sl_show_trustees_motion(struct sl *sl, const struct sl_key_location *at, const char *id,
+                              const char *out, struct sl_motion_shown *ret, struct sl_err *err);
 
 struct sl_settle_former_admins {
     struct sl_key_location at;

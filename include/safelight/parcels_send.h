@@ -96,8 +96,8 @@ struct sl_parcels_send {
 /* Writes the next parcels. Stopping at the budget is SL_OK. SL_E_RETRY: the disk is full, another
  * run is packing, or something was left out. SL_E_BROKEN: something was left out, and no other disk
  * can help. The caller clears *ret, which is also filled after these failures. */
-sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct sl_parcels_sent *ret,
-                      struct sl_err *err);
+sl_rc sl_write_parcels(struct sl *sl, const struct sl_parcels_send *job,
+                       struct sl_parcels_sent *ret, struct sl_err *err);
 
 /* Records that the receiver reported these rolls as arrived: all of them or, on failure, none.
  * Each string is a roll, an arrival code, the receiver's message, or a file with that message. Of a

@@ -70,7 +70,7 @@ struct sl_report_result {
  * SL_E_MISSING: a name or the day matches no roll, or the single roll has no report, and nothing is
  * written; or, with the reason code "report-partial", the report was written and says what it
  * lacks. */
-sl_rc sl_report_fetch_rolls(struct sl *sl, const struct sl_report_rolls *job,
-                            struct sl_report_result *ret, struct sl_err *err);
+sl_rc sl_write_report(struct sl *sl, const struct sl_report_rolls *job,
+                      struct sl_report_result *ret, struct sl_err *err);
 
 #endif

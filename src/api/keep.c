@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight keep`: the public API for creating, listing and revoking the keeper server's
+ * `safelight keep`: the entry points for creating, listing and revoking the keeper server's
  * invitations.
  */
 #include <stdio.h>

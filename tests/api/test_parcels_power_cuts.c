@@ -27,7 +27,7 @@ static sl_rc send_parcels(void)
     SL_AUTO_CLEAR(parcels_sent) sent = { 0 };
     struct sl *sl = world_start(&desk.w, &desk.m.os);
 
-    return world_finish(&desk.w, sl, sl_parcels_send(sl, &job, &sent, &desk.w.err));
+    return world_finish(&desk.w, sl, sl_write_parcels(sl, &job, &sent, &desk.w.err));
 }
 
 static sl_rc receive_parcels(void)

@@ -31,7 +31,7 @@ static void send_and_lose_keepers(void)
     const struct sl_parcels_send job = { .at = world_on_set(&world),
                                          .folder = world_path(&world, "parcels") };
     struct sl *sl = world_start(&world, NULL);
-    CHECK_EQ(world_finish(&world, sl, sl_parcels_send(sl, &job, &sent, &world.err)), SL_OK);
+    CHECK_EQ(world_finish(&world, sl, sl_write_parcels(sl, &job, &sent, &world.err)), SL_OK);
     folder_remove(world_path(&world, "keepers"));
     world_folder(&world, "keepers");
 }

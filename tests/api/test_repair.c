@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Repair through the public API: what it rebuilds, what it refuses, where it continues, and how it
+ * Repair through safelight.h: what it rebuilds, what it refuses, where it continues, and how it
  * meets a kill, a full or absent keeper, and a second repair.
  */
 #include "api/repair.h"

@@ -33,7 +33,7 @@ static sl_rc send_parcels(struct world *w, const struct sl_os *os, const char *f
     struct sl *sl = world_start(w, os);
 
     sl_parcels_sent_clear(ret);
-    return sl == NULL ? w->rc : world_finish(w, sl, sl_parcels_send(sl, &job, ret, &w->err));
+    return sl == NULL ? w->rc : world_finish(w, sl, sl_write_parcels(sl, &job, ret, &w->err));
 }
 
 /* Every file in the folder must be a whole parcel. */

@@ -618,7 +618,7 @@ static inline sl_rc world_fetch_report(struct sl *sl, const struct sl_report_out
 {
     const struct sl_report_rolls rolls = { .get = *job, .names = &roll, .name_count = 1 };
     static struct sl_report_result result;
-    const sl_rc rc = sl_report_fetch_rolls(sl, &rolls, &result, err);
+    const sl_rc rc = sl_write_report(sl, &rolls, &result, err);
 
     *ret = result.got;
     return rc;

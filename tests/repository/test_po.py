@@ -15,7 +15,7 @@ POT, SOURCE = sys.argv[1], pathlib.Path(sys.argv[2])
 # Who decides by them: whoever formats a card, a trustee, whoever shows a film.
 DECIDING = (
     "page/", "src/api/clear_confirm.c", "src/jobs/disks/kit_default.c", "src/api/offload",
-    "src/jobs/files/scrub.c", "src/api/send.c",
+    "src/jobs/file_commands/scrub.c", "src/api/send.c",
     "src/common/base/amount.c", "src/common/base/fields.c",
     "src/common/net/errors.c", "src/common/sandbox/",
     "src/common/base/verdict_line.c", "src/footage/card/", "src/footage/media/scrub",

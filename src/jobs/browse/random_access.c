@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The public API for random access to any part of any clip, for `safelight mount` and other
+ * The entry points for random access to any part of any clip, for `safelight mount` and other
  * programs that browse or play footage without restoring it.
  */
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The parts of `struct sl` that modules built on the public API may use: the OS abstraction, the
+ * The parts of `struct sl` that modules built on safelight.h may use: the OS abstraction, the
  * cancellation flag, and messages to the calling program. For everything else they use safelight.h,
  * like any other program.
  */

@@ -247,7 +247,7 @@ static sl_rc describe_membership(const struct sl_vault *v, struct sl_mail_state 
     const struct sl_trustee_info *trustees = sl_vault_current_trustees(v, &count);
 
     static_assert(sizeof ret->trustees / sizeof *ret->trustees >= SL_TRUSTEES_MAX,
-                  "the public API has room for every trustee");
+                  "the result has space for every trustee");
     ret->role = v->role == SL_ROLE_ADMIN     ? "maker"
                 : v->role == SL_ROLE_TRUSTEE ? "trustee"
                                              : "member";

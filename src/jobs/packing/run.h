@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The state of one run of `send --parcels`, and its steps. sl_parcels_send() in send.c calls them
+ * The state of one run of `send --parcels`, and its steps. sl_write_parcels() in send.c calls them
  * in order. This header is internal to the module.
  *
  * ---- What a run packs ----

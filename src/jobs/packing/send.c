@@ -116,8 +116,8 @@ static sl_rc fail_if_incomplete(const struct sl_packing *run, struct sl_err *err
                       _("not everything could be packed: %s"), run->left_out_cause.text);
 }
 
-sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct sl_parcels_sent *ret,
-                      struct sl_err *err)
+sl_rc sl_write_parcels(struct sl *sl, const struct sl_parcels_send *job,
+                       struct sl_parcels_sent *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(packing) run = { 0 };
 

@@ -388,8 +388,8 @@ static sl_rc run_set_report(struct set_report *r, struct sl_err *err)
                       _("the report was written, but is incomplete: it says what is missing"));
 }
 
-sl_rc sl_report_fetch_rolls(struct sl *sl, const struct sl_report_rolls *job,
-                            struct sl_report_result *ret, struct sl_err *err)
+sl_rc sl_write_report(struct sl *sl, const struct sl_report_rolls *job,
+                      struct sl_report_result *ret, struct sl_err *err)
 {
     struct set_report *r = calloc(1, sizeof *r);
 

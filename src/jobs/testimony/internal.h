@@ -199,7 +199,7 @@ bool sl_testimony_find_attachment_roll(const struct sl_journal *j,
                                        const struct sl_testimony_entry *file, size_t nth,
                                        struct sl_roll *ret);
 
-/* A testimony in the form of the public API, with its own NUL-terminated copies of the strings. */
+/* A testimony in the form of safelight.h, with its own NUL-terminated copies of the strings. */
 struct sl_testimony_view {
     struct sl_testimony_line line;
     struct sl_attachment *files;

@@ -147,8 +147,8 @@ static sl_rc write_motion_file(struct sl *sl, const struct sl_journal_motion *mo
 
 /* Describes the motion whose id begins with `id`, and writes its text to `out` unless that is
  * NULL. */
-sl_rc sl_export_motion(struct sl *sl, const struct sl_key_location *at, const char *id,
-                       const char *out, struct sl_motion_shown *ret, struct sl_err *err)
+sl_rc sl_show_trustees_motion(struct sl *sl, const struct sl_key_location *at, const char *id,
+                              const char *out, struct sl_motion_shown *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;

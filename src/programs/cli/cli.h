@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The state of one run of the program, the table of commands, and argument parsing. Each command is
- * one file, cmd_<command>.c, and one row in command_table.c. It parses its arguments, calls the
- * public API, writes its results through struct sl_cli_out, and returns.
+ * one file, cmd_<command>.c, and one row in command_table.c. It parses its arguments, calls
+ * safelight.h, writes its results through struct sl_cli_out, and returns.
  */
 #pragma once
 

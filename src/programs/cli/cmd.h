@@ -144,7 +144,7 @@ void sl_cli_print_verification_code(struct sl_cli_out *o, const char *label, con
 /* Writes a verification code as two JSON fields: `key`, and `key` with the suffix "_numbers". */
 void sl_cli_json_verification_code(struct sl_json_writer *writer, const char *key,
                                    const char *code);
-/* These name the version of Safelight that is sure to read a new kit, invitation or key folder. */
+/* Names the version of Safelight that is sure to read a new kit, invitation or key folder. */
 void sl_cli_needed_version_json(struct sl_json_writer *writer);
 void sl_cli_print_invitation(struct sl_cli_out *o, const struct sl_cli_invitation *invitation);
 /* Prints how to compare verification codes. `call_advice` is a full sentence that says whom to

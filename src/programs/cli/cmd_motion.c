@@ -253,7 +253,7 @@ static sl_rc export_motion(struct sl_cli *c, const char *id, const char *out, st
     struct sl_motion_shown motion = { 0 };
 
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, out, err));
-    SL_TRY(sl_export_motion(c->sl, &c->at, id, out, &motion, err));
+    SL_TRY(sl_show_trustees_motion(c->sl, &c->at, id, out, &motion, err));
     sl_cli_print_motion(&motion, &c->out, false);
     if (out != NULL && strcmp(out, "-") != 0)
         sl_cli_print(

@@ -157,7 +157,7 @@ sl_rc sl_cmd_report(struct sl_cli *c, struct sl_err *err)
     if (job.get.out == NULL)
         SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, "-", err));
     job.get.at = c->at;
-    const sl_rc rc = sl_report_fetch_rolls(c->sl, &job, &result, err);
+    const sl_rc rc = sl_write_report(c->sl, &job, &result, err);
     sl_cli_erase_progress(&c->out);
     c->out.verdict_is_optional = true;
     if (output.writer != NULL)

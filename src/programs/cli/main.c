@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Entry point of `safelight`: turns a command line into a call of the public API. Sets up the
+ * Entry point of `safelight`: turns a command line into a call of safelight.h. Sets up the
  * process (language, signals, file descriptors), finds the command, runs it and reports the
  * outcome.
  */

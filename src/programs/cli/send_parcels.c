@@ -302,7 +302,7 @@ static sl_rc make_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *
         SL_TRY(sl_cli_parse_size(options->budget, "--budget", &job.budget, err));
     if (options->parcel_size != NULL)
         SL_TRY(sl_cli_parse_size(options->parcel_size, "--parcel-size", &job.parcel_bytes, err));
-    const sl_rc rc = sl_parcels_send(c->sl, &job, sent, err);
+    const sl_rc rc = sl_write_parcels(c->sl, &job, sent, err);
     sl_cli_erase_progress(&c->out);
     if (sent->cut.file_count > 0)
         sl_cli_show_clips_used_in_cut(&c->out, sl_cli_json_begin(&c->out, "send"), &sent->cut,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Internals of the mount module, which presents a home's footage as a read-only FUSE file system.
- * Its public API is sl_mount_serve() in safelight/tree.h, and it reads the footage through that
+ * Its entry point is sl_mount_serve() in safelight/tree.h, and it reads the footage through that
  * header too.
  */
 #pragma once

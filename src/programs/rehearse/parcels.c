@@ -24,7 +24,7 @@ sl_rc sl_rehearse_send_parcels(struct sl_rehearsal *r, struct sl_err *err)
     const struct sl_parcels_send job = {
         .at = r->on_set, .folder = folder.path, .courier = true, .disk_stays = true
     };
-    sl_rc rc = sl_parcels_send(r->sl, &job, &sent, err);
+    sl_rc rc = sl_write_parcels(r->sl, &job, &sent, err);
     SL_TRY(sl_note(err, rc, _("packing the parcels")));
     r->parcels_sent = sent.parcel_count;
     sl_log(r->sl, SL_LEVEL_INFO,

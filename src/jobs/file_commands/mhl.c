@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "card/card.h"
 #include "card/read_first.h"
-#include "files/mhl_roll.h"
+#include "file_commands/mhl_roll.h"
 #include "home/scratch.h"
 #include "mhl/add_generation.h"
 #include "mhl/check.h"

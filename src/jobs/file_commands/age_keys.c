@@ -3,7 +3,7 @@
  * Parses lists of age recipients and identities. Identity files are read into guarded memory and
  * never leave it, and no error message quotes a line of one.
  */
-#include "files/age_keys.h"
+#include "file_commands/age_keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -10,7 +10,7 @@
 #include "base/fields.h"
 #include "base/message.h"
 #include "crypto/age_stream.h"
-#include "files/age_keys.h"
+#include "file_commands/age_keys.h"
 #include "home/passphrase.h"
 #include "members/new_passphrase.h"
 #include "text/age_scan.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "files/mhl_roll.h"
+#include "file_commands/mhl_roll.h"
 #include "keeper_changes/received.h"
 #include "members/revoked_rolls.h"
 #include "open_production/open.h"
