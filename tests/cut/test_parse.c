@@ -85,7 +85,7 @@ static void cut__is_utf8_unless_it_names_its_encoding(void)
     GIVES("<?xml version='1.0' encoding='windows-1251'?><mlt><chain resource='\xff.mov'/></mlt>",
           "Vя.mov||;mlt");
     GIVES("1 AX V C 0 1 0 1\n*FROM CLIP NAME: \xe3.mov\n2 AX V C 0 1 0 1\n*FROM CLIP NAME: b.mov",
-          "V|" SL_CUT_UNREADABLE ".mov|;V|b.mov|;edl");
+          "V|\uf7e3.mov|;V|b.mov|;edl");
 }
 
 static void cut__may_have_a_byte_order_mark_and_carriage_returns(void)

@@ -66,8 +66,9 @@ printf 'TITLE: cut\n001  AX V C 00:00:00:00 00:00:01:00 01:00:00:00 01:00:01:00\
 that "a_cut__gets_its_originals" as admin restore camera --used-in cut.edl cut
 that "  beside_their_own_proxy" has_both three cut/A001
 { cat cut.edl && printf '002  AX V C 00:00:00:00 00:00:01:00 01:00:01:00 01:00:02:00\n%s\n' \
-    '* FROM CLIP NAME: سلام.MP4'; } | iconv -f UTF-8 -t WINDOWS-1256 >persian.edl
-that "a_cut_in_windows_1256__is_named" yields 3 "said('cut-not-utf8')" \
+    '* FROM CLIP NAME: سلام.MP4' '* FROM CLIP NAME: باغم.MP4'; } |
+    iconv -f UTF-8 -t WINDOWS-1256 >persian.edl
+that "a_cut_in_windows_1256__is_named" yields 3 "said('cut-not-utf8') and len(j.media) == 3" \
     as admin restore camera --used-in persian.edl persian
 that "  and_its_other_clips_come" test -n "$(find persian -name C0001.MP4)"
 iconv -t UTF-16BE cut.edl >unmarked.edl

@@ -18,8 +18,9 @@ struct sl_cut_time {
     bool is_elapsed;
 };
 
-/* U+FFFD replaces each byte that is not UTF-8, unless the file declares its encoding. */
-#define SL_CUT_UNREADABLE "\xef\xbf\xbd"
+/* Unless the file declares its encoding, each byte that is not UTF-8 becomes one of the private-use
+ * characters from U+F780, so that different names stay different. This finds such a character. */
+bool sl_cut_is_unreadable(const char *name);
 
 /* The strings are UTF-8, never NULL, and "" if the cut does not say. They are valid during the
  * call. The same media may be reported more than once. */

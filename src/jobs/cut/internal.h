@@ -39,8 +39,8 @@ bool sl_cut_is_one_of_nocase(struct sl_view text, const char *list);
 bool sl_cut_contains(struct sl_view text, const char *part);
 size_t sl_cut_count_leading_digits(struct sl_view text);
 struct sl_view sl_cut_first_nonempty(struct sl_view preferred, struct sl_view other);
-/* Appends UTF-8 that is at most 3 times as long. Other bytes become SL_CUT_UNREADABLE, and control
- * characters that XML forbids become spaces. */
+/* Appends UTF-8 that is at most 3 times as long. Other bytes become private-use characters (cut.h),
+ * and control characters that XML forbids become spaces. */
 sl_rc sl_cut_append_as_utf8(struct sl_buf *out, struct sl_view text, struct sl_err *err);
 
 /* ---- media.c ---- */

@@ -50,13 +50,25 @@ struct sl_view sl_cut_first_nonempty(struct sl_view preferred, struct sl_view ot
     return preferred.len > 0 ? preferred : other;
 }
 
+bool sl_cut_is_unreadable(const char *name)
+{
+    return strstr(name, "\xef\x9e") != NULL || strstr(name, "\xef\x9f") != NULL;
+}
+
+static sl_rc append_unreadable(struct sl_buf *out, uint8_t byte, struct sl_err *err)
+{
+    const uint8_t encoded[] = { 0xef, byte < 0xc0 ? 0x9e : 0x9f, (uint8_t)(byte & 0xbf) };
+
+    return sl_buf_put(out, (struct sl_view){ encoded, sizeof encoded }, err);
+}
+
 sl_rc sl_cut_append_as_utf8(struct sl_buf *out, struct sl_view text, struct sl_err *err)
 {
     while (text.len > 0) {
         size_t len = 0;
         uint32_t point = sl_utf8_decode_char(text, &len);
         if (len == 0)
-            SL_TRY(sl_buf_put(out, sl_view_of(SL_CUT_UNREADABLE), err));
+            SL_TRY(append_unreadable(out, text.at[0], err));
         else if (point < ' ' && point != '\t' && point != '\n' && point != '\r')
             SL_TRY(sl_buf_put(out, sl_view_of(" "), err));
         else

@@ -78,9 +78,8 @@ static sl_rc add_media_as_reference(void *ctx, const struct sl_cut_media *m, str
                                                              : SL_USED_STILL;
     struct cut_reader *r = ctx;
 
-    r->has_unreadable_name |= strstr(m->path, SL_CUT_UNREADABLE) != NULL ||
-                              strstr(m->name, SL_CUT_UNREADABLE) != NULL ||
-                              strstr(m->reel, SL_CUT_UNREADABLE) != NULL;
+    r->has_unreadable_name |= sl_cut_is_unreadable(m->path) || sl_cut_is_unreadable(m->name) ||
+                              sl_cut_is_unreadable(m->reel);
     r->on_sound_track = m->on_edl_sound_track;
     r->time = m->time;
     return add_reference(r, SL_FROM_PARSER, kind, m->path, m->reel, m->name, err);
