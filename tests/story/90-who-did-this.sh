@@ -71,7 +71,7 @@ done
 exits 3 seized__refuses_an_unknown_id as maker seized friend --answer "$(printf %032d 0)=no"
 exits 2 answers__go_only_with_revoke as maker person list --answer unseen=no
 exits 2 dry_run__makes_no_kit as maker kit camera --out no.kit --new-no-passphrase --dry-run
-that the_answers__are_recorded as maker seized friend \
+that the_answers__are_recorded fails 0 "is left out until you answer" as maker seized friend \
     --answer "$first=no,$forged=no,${ids##* }=yes"
 exits 5 the_thiefs_consent__exports_nothing \
     as maker testimony export --for court --out out "$account"

@@ -73,8 +73,10 @@ static const char *locker_state_json_name(enum sl_seized_state state)
 
 /* ---- printing what was revoked and replaced ---- */
 
-static void print_revocation(struct sl_cli_out *o, const struct sl_seized_done *result)
+static void print_revocation(const struct sl_cli_work_question *q,
+                             const struct sl_seized_done *result)
 {
+    struct sl_cli_out *o = &q->c->out;
     const struct sl_cli_safe_text name = sl_cli_escape(result->alias);
 
     if (result->role == SL_SEIZED_FORMER_TRUSTEE)
@@ -89,7 +91,7 @@ static void print_revocation(struct sl_cli_out *o, const struct sl_seized_done *
     else if (result->again)
         sl_cli_print(o, _("'%s' is already blocked.\n"), name.text);
     else if (result->revoked)
-        sl_cli_work_print_blocked(o, result->alias, result->role == SL_SEIZED_KIT);
+        sl_cli_work_print_blocked(q, result->alias, result->role == SL_SEIZED_KIT);
     else
         sl_cli_print(o, _("'%s' would be blocked.\n"), name.text);
 }
@@ -392,15 +394,16 @@ void sl_cli_show_replaced_lockers(struct sl_cli *c, struct sl_json_writer *write
 }
 
 /* After a failure no steps are listed, because the error message says what to do next. */
-static void show_seized_result(struct sl_cli *c, const struct sl_seized_done *result, bool dry_run,
-                               sl_rc rc)
+static void show_seized_result(const struct sl_cli_work_question *q,
+                               const struct sl_seized_done *result, bool dry_run, sl_rc rc)
 {
+    struct sl_cli *c = q->c;
     struct step_list steps = { .c = c, .writer = sl_cli_json_begin(&c->out, "seized") };
 
     sl_cli_erase_progress(&c->out);
     write_seized_json(steps.writer, result, dry_run);
     if (rc == SL_OK || (result->revoked && result->lockers != NULL)) {
-        print_revocation(&c->out, result);
+        print_revocation(q, result);
         print_exposed_lockers(&c->out, result);
     }
     sl_json_begin_array(steps.writer, "steps");
@@ -441,6 +444,6 @@ sl_rc sl_cmd_seized(struct sl_cli *c, struct sl_err *err)
     if (rc == SL_OK || result.revoked)
         sl_cli_work_report_answers(&q);
     if (result.role != SL_SEIZED_NOBODY)
-        show_seized_result(c, &result, job.dry_run, rc);
+        show_seized_result(&q, &result, job.dry_run, rc);
     return rc;
 }

@@ -346,7 +346,7 @@ static sl_rc run_revoke_member(struct sl_cli *c, const struct person_args *args,
     SL_TRY(sl_cli_get_args(c, 1, 1, "NAME", &job.name, err));
     SL_TRY(sl_cli_work_revoke_key(&q, job, &result, err));
     if (!args->dry_run)
-        sl_cli_work_print_blocked(&c->out, job.name, false);
+        sl_cli_work_print_blocked(&q, job.name, false);
     sl_cli_show_replaced_lockers(c, args->writer, &replaced);
     sl_json_begin_array(args->writer, "lockers");
     for (unsigned i = 0; i < result.locker_count; i++) {

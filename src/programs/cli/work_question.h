@@ -38,7 +38,7 @@ struct sl_cli_work_question {
 sl_rc sl_cli_work_ask(void *ctx, struct sl_work_list *list, struct sl_err *err);
 /* Call this after the revocation or its dry run. It says what became of the answers. */
 void sl_cli_work_report_answers(const struct sl_cli_work_question *q);
-void sl_cli_work_print_blocked(struct sl_cli_out *o, const char *name, bool is_kit);
+void sl_cli_work_print_blocked(const struct sl_cli_work_question *q, const char *name, bool is_kit);
 struct sl_seized_done;
 /* Reports the lockers that `person revoke` has replaced, and the next steps (cmd_seized.c). */
 void sl_cli_show_replaced_lockers(struct sl_cli *c, struct sl_json_writer *writer,
