@@ -133,9 +133,9 @@ that "all__sign_the_new_voice" all_approve "$(field sha256 .voice)" mina nils an
 that "voice__is_handed_on" as reza signers --out voice2
 that "invite__does_not_give_a_new_trustees_name" fails 5 "name of a trustee" \
     as reza invite mina=cards/other1.card
-that "kit__refuses_a_locker_that_the_blocked_key_reads" fails 5 "safelight seized ed" \
+that "kit__replaces_a_locker_that_the_blocked_key_reads" fails 0 "camera-2" \
     as reza kit camera --out exposed.kit --new-no-passphrase
-that "  until_it_is_replaced" as reza seized ed
+that "  and_seized_finds_it_done" as reza seized ed
 cards_to="camera-2"
 that "trustees__open_the_replacement" opens reza "$cards_to" mina omid
 round 2 reza voice2 mina omid
