@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures what the network sandbox costs, beside a release without it. bench/sandbox calls this.
+"""Measures what the network sandbox costs, beside a build without it. bench/sandbox calls this.
 
 Both programs offload the same card to two `safelight keep` servers on loopback, of which one is
 needed, and restore it. Processor time includes the helper programs, but not the servers.
