@@ -15,7 +15,7 @@ STRING = r'"((?:\\.|[^"\\])*)"'
 # No screen runs the code in these files, or shows their warnings.
 ONLY_IN_TERMINAL = re.compile(
     r"/(testimony(?!_page)|publish(?!/trustee_texts)|rehearse|reporting|keepd|web|"
-    r"files/mhl|keep_serve|cmd_scrub|cmd_web)")
+    r"file_commands/mhl|keep_serve|cmd_scrub|cmd_web)")
 WARNINGS_ONLY_IN_TERMINAL = re.compile("from an old page|the replaced keeper|--low-memory may")
 
 
