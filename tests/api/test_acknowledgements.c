@@ -7,7 +7,7 @@
 /* Returns the number of texts in the acknowledgement of `who`, and their plaintexts. */
 static size_t decrypt_texts(struct inside *admin, const char *who, struct sl_buf plain[3])
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(3 * SL_ARMOR_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto((size_t)3 * SL_ARMOR_TEXT_MAX);
     size_t count = 0;
 
     CHECK_EQ(sl_file_read(admin->sl, team_paper(admin->c, who, "ack"), "file", &file, NULL), SL_OK);
@@ -36,7 +36,7 @@ static void append_text(struct sl_buf *file, const struct sl_buf *plain,
 /* The oldest form has only the first of these texts. */
 static void write_older_form(struct team *c, const char *who, bool has_three_texts)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(3 * SL_ARMOR_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto((size_t)3 * SL_ARMOR_TEXT_MAX);
     struct sl_buf plain[3] = { 0 };
     struct sl_age_recipient to[2];
     struct sl_request request;
