@@ -327,7 +327,8 @@ def a_locker_is_asked_for(laptop: Laptop) -> None:
     laptop.say("", "kit", "camera", "--out", "cam.kit", "--new-no-passphrase")
     for roll in ("A001", "A002"):
         laptop.card(roll, roll)
-        laptop.say("set", "offload", roll, "--kit", "cam.kit", "--to", "camera", "--roll", roll)
+        laptop.say("set", "offload", roll, "--kit", "cam.kit", "--to", "camera", "--roll", roll,
+                   exits=0 if roll == "A001" else 7)
         if roll == "A001":
             laptop.say("", "kit", "revoke", "cam")
     window = Window(laptop)
