@@ -60,12 +60,12 @@ def first_day(page, top, language):
     page.choose_folders(world.top / "editor")
     page.at("parcels-store")
     page.choose_folders(world.top / "store")
-    page.reads(late.name, "#at-parcels-received")
+    page.reads(late.stem, "#at-parcels-received")
     message = page.text("#message")
     assert ("send again" in message) == (language == "en"), message
     assert len(world.native("send", "--arrived", message + "\n")["rolls"]) == 1
     page.place("home")
-    page.reads(late.name, "#missing")
+    page.reads(late.stem, "#missing")
     page.reads("A002", "#missing")
     page.reads("A001", "#arrived")
     blames_no_disk(page)
@@ -97,7 +97,7 @@ def three_days(page, top, language):
     page.click("read")
     page.run("host.footage.isPrivate = true")
     page.click("clip")
-    page.reads(late.name, "#unfetched")
+    page.reads(late.stem, "#unfetched")
     blames_no_disk(page)
 
     page.again()
@@ -110,7 +110,7 @@ def three_days(page, top, language):
     page.has(".wrong")
     page.choose_folders(world.top / "store")
     page.reads("A001", "#saved")
-    page.reads(late.name, "#missing")
+    page.reads(late.stem, "#missing")
     send(world, "night2", "A003")
     for dropped in (late.rename(world.top / "renamed"), world.top / "night2"):
         page.drop([dropped])
