@@ -72,7 +72,7 @@ def first_day(page, top, language):
     look(page, "home-abroad", language)
     page.click("next-step")
     save_to(page, world.top / "cut")
-    assert result(page) == "failed" and late.name in page.text(), page.text()
+    assert result(page) == "failed" and late.stem in page.text(), page.text()
     assert files_in(world.top / "cut/A001") == CARDS["A001"]
     blames_no_disk(page)
     page.click("done")
@@ -88,7 +88,7 @@ def three_days(page, top, language):
     page.click("footage")
     page.click("save-roll-A002")
     save_to(page, world.top / "cut")
-    assert result(page) == "failed" and late.name in page.text("[data-save]"), page.text()
+    assert result(page) == "failed" and late.stem in page.text("[data-save]"), page.text()
     assert "warnings below" not in page.text(), page.text()
     blames_no_disk(page)
     page.size(1366, 650)
