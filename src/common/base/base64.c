@@ -23,6 +23,7 @@ static size_t encode(struct sl_view in, int variant, char *out)
         memcpy(out + written, text, len);
         written += len;
     }
+    sodium_memzero(text, sizeof text); /* The input may be a secret. */
     return written;
 }
 
