@@ -327,7 +327,7 @@ static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view vi
     if (s->revoked_count > 0)
         sl_cli_print_wrapped(
             o, "%s",
-            _("rolls that appeared after their key was blocked, from its owner or from a thief\n"
+            _("rolls of a blocked key that are not trusted, from its owner or from a thief\n"
               "  the owner may have been told that the card is safe to format: ask the crew\n"));
     for (size_t i = 0; i < s->revoked_count; i++) {
         if (i == UNTRUSTED_ROLLS_PRINTED && !o->verbose) {
