@@ -7,6 +7,9 @@ import { _, digits } from "../../common/language";
 /** The first administrator has this alias in every film, and nobody else can be given it. */
 const FIRST_ADMINISTRATOR = "maker";
 
+/** SL_ENTRUSTED_KEY_LOCKER: the key of this locker is a director's own key. */
+export const ENTRUSTED_KEY_LOCKER = "film-key";
+
 export function personName(alias: string): string {
     return alias === FIRST_ADMINISTRATOR ? _("Administrator") : alias;
 }

@@ -8,6 +8,9 @@
 
 #include "quorum/locker_key.h"
 
+/* The name of the later locker whose key is a director's own identity. */
+#define SL_ENTRUSTED_KEY_LOCKER "film-key"
+
 /* Computes the id that a later locker must have (LTEXT-3). `c` is the C of its encrypted key, or
  * NULL in a production without trustees. `recipient` is in age's text form. */
 void sl_later_locker_derive_id(const uint8_t production[SL_PRODUCTION_BYTES],
