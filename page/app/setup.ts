@@ -12,6 +12,7 @@ import { bytesOf, pathOf } from "../ui/core/paths";
 import { type Back, BACK, moment, pause, stage, type View, within } from "../ui/core/screen";
 import { say } from "../ui/core/text";
 import { type Disk } from "../ui/core/world";
+import { isNamedDisk } from "../ui/keepers/disk_name";
 import { tell } from "../ui/people/parts";
 import { isPrepared } from "../ui/setup/checklist_disks";
 import {
@@ -165,13 +166,17 @@ async function tryKeepers(keepers: KeeperDisk[]) {
 async function chooseKeepersAgain(setup: Setup) {
     const keeperOn = (disk: Folder) => setup.list.keepers.find((one) =>
         one.name === disk.keeperName && pathOf(one, "place") === disk.path);
+    const names = setup.list.keepers.map((one) => one.name);
     for (const keeper of setup.list.keepers) {
         if (keeper.remote || isPrepared(keeper) ||
             folders().some((disk) => keeperOn(disk)?.name === keeper.name))
             continue;
-        const chosen = await askFolder("setup-disk",
+        const ask = () => askFolder("setup-disk",
             () => [heading(say(_("Choose the disk “%s” again"), keeper.name)), freeSocketAdvice()],
             { write: true, refuse: (one) => (keeperOn(one) || !canStoreFilm(one)) && inUse(one) });
+        let chosen = await ask();
+        while (chosen !== BACK && !await isNamedDisk(chosen, keeper.name, names))
+            chosen = await ask();
         const disk = chosen !== BACK && await nameAfterKeeper(chosen, keeper.name);
         if (!disk || !await changeSetup(setup, "setup-disk",
             { keeper: bytesOf(keeper.name), disk: disk.path, labels: pathOf(keeper, "labels") }))

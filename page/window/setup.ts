@@ -8,11 +8,14 @@ import { countForVerdict, diskNote, diskOf, holdsKey, roomy } from "../ui/core/d
 import { host, type KeyFolder } from "../ui/core/host";
 import { type KeyFile, readers } from "../ui/core/keys";
 import { big, heading } from "../ui/core/parts";
+import { pathOf } from "../ui/core/paths";
 import { type Back, question, within } from "../ui/core/screen";
 import { keyChoices } from "../ui/core/unlock";
-import { world } from "../ui/core/world";
+import { type Disk, world } from "../ui/core/world";
+import { isNamedDisk } from "../ui/keepers/disk_name";
 import { addRemoteKeeper } from "../ui/keepers/remote_keeper";
 import { type SetupKeeper } from "../ui/setup/answers";
+import { isPrepared } from "../ui/setup/checklist_disks";
 import { type SetupHost } from "../ui/setup/host";
 import { hasSetup, nothingCreatedYet, type Setup } from "../ui/setup/setup";
 import { unmountedDisks } from "../ui/shoot/disk_trouble";
@@ -36,13 +39,29 @@ function addSetupServer({ path, passphrase, list }: Setup, keeper?: SetupKeeper)
     return addRemoteKeeper({ setup: path, key: { passphrase }, row: keeper, list });
 }
 
+/** The checklist knows each disk by its path, and Windows gives a drive letter to any disk. */
+async function checkKeeperDisks({ list: { keepers } }: Setup) {
+    const names = keepers.map((one) => one.name);
+    for (const keeper of keepers.filter((one) => !one.remote && !isPrepared(one))) {
+        const disk = diskOf(pathOf(keeper, "place"));
+        if (disk && !await isNamedDisk(disk, keeper.name, names))
+            return false;
+    }
+    return true;
+}
+
+/** Another disk may have taken its path. */
+async function findSameDisk({ path, name, all_bytes: size }: Partial<Disk>) {
+    return world.disks.find((one) =>
+        one.path === path && (!name || one.name === name) && (!size || one.all_bytes === size));
+}
+
 export const setupHost: SetupHost = {
     findUnfinished: findConnectedSetup,
     stickChooser: connectedSticks,
     diskAdder: plugInAdvice,
     returningDiskChooser: () => unmountedDisks,
-    findPlugged: async ({ path, all_bytes: size }) =>
-        world.disks.find((one) => one.path === path && (!size || one.all_bytes === size)),
+    findPlugged: findSameDisk,
     forgetUnpluggedSticks: () => within(host.lookAround()),
     assess: (disk) => ({ film: roomy().includes(disk) && !holdsKey(disk),
         key: sticks().includes(disk), note: diskNote(disk) }),
@@ -50,7 +69,7 @@ export const setupHost: SetupHost = {
     allow: async () => true,
     prepareKeepers: testDisks,
     proposeNeed: async (keepers) => world.proposedNeed[countForVerdict(keepers)],
-    reconnectKeepers: async () => true,
+    reconnectKeepers: checkKeeperDisks,
     refresh: () => within(host.lookAround()),
     release: () => {},
     get addServer() {

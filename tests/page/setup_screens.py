@@ -173,12 +173,12 @@ class Director(User):
         self.new_passphrase("film-passphrase")
         self.user.has("#at-setup-people")
 
-    def name_people(self, **names: str) -> None:
+    def name_people(self, *disks: str, **names: str) -> None:
         """By line of the form: trustee_0="Ana". The disks follow."""
         for line, name in names.items():
             self.user.write("#" + line.replace("_", "-"), name)
         self.answer("setup-people")
-        self.add_disks()
+        self.add_disks(*disks)
 
     def kill(self) -> None:
         """Ends the window's server without warning, and then its browser."""
@@ -237,16 +237,18 @@ class Director(User):
         self.drop(*files)
         return self.results()
 
-    def add_disks(self) -> None:
+    def add_disks(self, red: str = "red", blue: str = "blue") -> None:
         """RED and BLUE, which must be the only ones on offer."""
         self.at("setup-disks")
         assert self.user.count(".uses button") == 2
-        name_disks(self.user, {"RED": "red", "BLUE": "blue"})
+        name_disks(self.user, {"RED": red, "BLUE": blue})
 
-    def create(self) -> None:
-        """Creates the production."""
+    def create(self, *clicks: str) -> None:
+        """Creates the production. `clicks` answer the questions about the disks' names."""
         self.do_next("create")
         self.click("setup-create", "yes")
+        for button in clicks:
+            self.click("other-disk", button)
         assert self.rows()["create"] == "done"
 
     def call(self, name: str, variant: str = "") -> list[str]:

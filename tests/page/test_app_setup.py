@@ -381,6 +381,10 @@ def the_checklist_leads_to_a_kit_that_works(film):
     take(film, "ana.card")
     steps.click("checklist", "create")
     steps.click("setup-create", "yes")
+    (film.top / "BLUE").mkdir()
+    user.reads("“red” again")
+    user.choose_folders(film.top / "BLUE")
+    steps.click("other-disk", "back")
     for name, disk in disks.items():
         user.reads(f"“{name}” again")
         user.choose_folders(disk)

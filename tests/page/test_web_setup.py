@@ -202,7 +202,7 @@ def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> No
     laptop.plug("BLUE")
     director = Director(laptop, Effort())
     director.start("abroad", "laptop")
-    director.name_people(trustee_0="Ana", editor_0="Ed", crew_0="Sam")
+    director.name_people("blue", "green", trustee_0="Ana", editor_0="Ed", crew_0="Sam")
     director.drop(top / "other.card", top / "letter.txt", top / "ana.card")
     director.click("setup-whose", "from-Ana")
     director.click("setup-second-key", "keep")
@@ -210,7 +210,7 @@ def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> No
     director.click("checklist", "more-person-Ed", "checklist-refused")
     director.click("setup-person", "remove")
     director.click("setup-remove", "yes")
-    director.create()
+    director.create("label-matches")  # The disk BLUE is at the path of the keeper "green".
     director.send("person-Ana")
     director.at("checklist")
     director.user.click("lock")
@@ -232,7 +232,7 @@ def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> No
     assert director.rows()["person-Ana"] == "ask"
 
     assert director.take(top / "ana.card") == ["contact"]
-    director.create()
+    director.create("label-matches")
     accepted = laptop.say("ana", "trustee", "accept", director.send("person-Ana"))
     director.click("checklist", "place-people")
     assert director.rows()["person-Sam"] == "wait-kit"  # an acceptance is no call

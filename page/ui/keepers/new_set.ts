@@ -25,6 +25,7 @@ import { eachField, makeCrewKit } from "../people/kit";
 import { codeCheck, explainFailure, tell } from "../people/parts";
 import { builtInWarnings, diskWarnings } from "../shoot/disk_trouble";
 import { type ChangedSet, type SetJob } from "./answers";
+import { isNamedDisk } from "./disk_name";
 import { confirmTeamWasAsked } from "./lost_news";
 import { confirmOrCancel, taskWithStatus } from "./parts";
 import { ENTRY_BYTES, keeperNameProblem, mayAddKeeper } from "./replace_disk";
@@ -112,7 +113,7 @@ async function addDisk(key: Key, status: Status, set: NewSet, name: string) {
                 listed(ready)))], status.entries * ENTRY_BYTES);
         if (disk === BACK)
             return undefined;
-        if (!await acceptsWarnings(disk))
+        if (!await isNamedDisk(disk, name, set.names) || !await acceptsWarnings(disk))
             continue;
         moment(() => _("Leave all disks plugged in"));
         const tested = await host.keepers.testDisk(disk);
