@@ -8,7 +8,7 @@ import { _, date, day } from "../common/language";
 import { unknownRequesterTitle, withoutClaimedName } from "../ui/core/claimed_name";
 import { actions, button } from "../ui/core/controls";
 import { row, small, tile, warning } from "../ui/core/parts";
-import { accessTo } from "../ui/core/terms";
+import { accessTo, entrustedKeyWarning, isEntrustedKey } from "../ui/core/terms";
 import { named, say } from "../ui/core/text";
 import { call, type RequestDetails } from "./calls";
 import { asProblem, Problem } from "./problems";
@@ -129,6 +129,9 @@ export async function decideEach(requests: UnlockRequest[], onCall: boolean) {
                 throw details;
             if (details.statement)
                 await notice("statement", () => statementView(details));
+            if (isEntrustedKey(details.locker))
+                await notice("entrusted-key", () =>
+                    [title("key", headline(details), position()), warning(entrustedKeyWarning())]);
             const decision = await decideRequest(details, position, onCall);
             if (decision === "later" ||
                 (decision === "yes" && details.maker === undefined && !await vouchForRequester()))

@@ -5,7 +5,7 @@ created, with key files from before it existed.
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, Iterator
+from typing import TYPE_CHECKING, Callable, Iterator
 
 from statements import asking_for, bytes_of, decrypted, named, paste, says_yes
 
@@ -43,6 +43,23 @@ def forgeries(film: Film, letter: str) -> list[str]:
             asking_for(from_setup, bytes_of("REQUEST", letter)) + named("camera-2", from_setup)]
 
 
+def entrust_key(run: Callable[..., object]) -> None:
+    """The administrator gives her key to the trustees. `run` is that of a Film."""
+    run("maker", "locker", "new", "film-key")
+
+
+def warns_of_the_directors_key(person: Person, film: Film, key: str) -> Iterator[str]:
+    """LTEXT-6"""
+    entrust_key(film.run)
+    film.run("maker", "unlock", "film-key", "--reason", "the cut", "--out", "key-request.txt")
+    person.open(film.top / "key-request.txt", key)
+    person.shown("entrusted-key")
+    if "act as the director" not in person.read() or "film-key" in person.read():
+        yield person.read()
+    person.press("on")
+    person.shown("ask")
+
+
 def pages_open_a_replacement(person: Person, film: Film) -> Iterator[str]:
     """A card that the new kit wrote comes back with the answers of two pages."""
     looks, person.looks = person.looks, False  # earlier steps have checked these screens
@@ -67,3 +84,4 @@ def pages_open_a_replacement(person: Person, film: Film) -> Iterator[str]:
     film.run("maker", "restore", "camera-2/A002", "back")
     if (film.top / "back/clip.mov").read_text() != "week three":
         yield "the clip is not the card's"
+    yield from warns_of_the_directors_key(person, film, keys["ana"])

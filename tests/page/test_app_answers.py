@@ -16,6 +16,7 @@ import tempfile
 
 import app
 from app_screens import AppUser, run_cases
+from later_lockers import entrust_key
 from people_screens import PASSPHRASE, Steps
 from test_app_people import Film, in_turn
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
@@ -121,6 +122,27 @@ def a_trustee_unlocks_a_statement(film: Film) -> None:
     assert film.run("ed", "testimony", "list")["told"][0]["text"] == "I take part freely."
 
 
+def a_trustee_is_warned_of_the_directors_key(film: Film) -> None:
+    """LTEXT-6, from a file and from the journal."""
+    steps, user = film.steps, film.user
+    entrust_key(film.run)
+    asked = film.run("ed", "unlock", "film-key", "--reason=the cut")
+    film.run("ed", "unlock", "film-key", "--out=key-request")
+    steps.click("answer-sent")
+    steps.desk()
+    user.drop([film.top / "key-request"])
+    steps.at("request-file", "request-file-key")
+    assert user.text().count("act as the director") == 1
+    user.click("later")
+    steps.refresh()
+    assert user.count("#approve") == 0  # People offers no approval without the warning.
+    user.click("request-" + asked["request"])
+    steps.at("request", "request-key")
+    assert user.text().count("act as the director") == 1 and "film-key" not in user.text()
+    steps.confirm("request", asked["words"])
+    steps.at("answer-sent")
+
+
 def a_new_trustee_who_joined_early_takes_over_her_share(film: Film) -> None:
     """By mail, after an incomplete journal file and a damaged copy."""
     steps = film.steps
@@ -178,6 +200,7 @@ def main() -> int:
         return run_cases("answers", [*map(in_turn, [
             a_trustee_compares_and_signs_a_release, a_trustee_signs_a_withdrawal,
             a_release_that_waits_is_signed_early_only_on_purpose, a_trustee_unlocks_a_statement,
+            a_trustee_is_warned_of_the_directors_key,
             a_new_trustee_who_joined_early_takes_over_her_share,
             a_candidate_sees_the_code_of_the_motion]), every_screen_fits_and_speaks_every_language,
             axe_finds_nothing_on_any_screen], Film(pathlib.Path(top), user, NamedSteps))

@@ -14,8 +14,20 @@ export function personName(alias: string): string {
     return alias === FIRST_ADMINISTRATOR ? _("Administrator") : alias;
 }
 
+/** Lockers that share a name are called NAME~DIGITS. */
+export function isEntrustedKey(locker = ""): boolean {
+    return locker.split("~")[0] === ENTRUSTED_KEY_LOCKER;
+}
+
+/** LTEXT-6 */
+export function entrustedKeyWarning(): string {
+    return _("This person will read everything and act as the director, for ever. Never approve for somebody in the country, or because she asks from there.");
+}
+
 /** What a locker holds: "camera footage (part 2)". A name that the user chose stays as it is. */
 export function lockerContents(locker: string): string {
+    if (isEntrustedKey(locker))
+        return _("the director's key");
     const [, first, part] = /^([a-z]+)(?:-([1-9]\d{0,3}))?$/.exec(locker) ?? [];
     const contents = new Map([["camera", _("camera footage")], ["sound", _("sound recordings")],
         ["interviews", _("interviews")], ["notes", _("testimony")]]).get(first);
@@ -31,6 +43,8 @@ export function lockerContents(locker: string): string {
 export function accessTo(locker: string | undefined): string {
     if (locker === undefined)
         return _("read one person's testimony, for ever");
+    if (isEntrustedKey(locker))
+        return _("get the director's key, for ever");
     const access = new Map([["camera", _("watch all camera footage, for ever")],
         ["sound", _("hear all sound recordings, for ever")],
         ["interviews", _("watch all interviews, for ever")],

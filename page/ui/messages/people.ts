@@ -126,6 +126,8 @@ export const PEOPLE_SENTENCES: Sentences = {
     "answer-repeated": () => [_("This trustee has already approved, and counts only once.")],
     "answer-false": () =>
         [_("Trustee %s sent false data, which does not count. Tell the other trustees."), "name"],
+    "entrusted-key": () =>
+        [_("This person will read everything and act as the director, for ever. Never approve for somebody in the country, or because she asks from there.")],
     "already-approved": () => [_("You have already approved, and an approval cannot be revoked.")],
     "request-outdated": () => [_("This request is out of date. A new one is needed.")],
     "request-unusable": () => [_("A request cannot be answered.")],

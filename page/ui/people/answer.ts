@@ -12,7 +12,7 @@ import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { big, heading, pageHead, row, sixNumbers, small, soft, tile, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
-import { accessTo, personName } from "../core/terms";
+import { accessTo, entrustedKeyWarning, isEntrustedKey, personName } from "../core/terms";
 import { named, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import {
@@ -67,7 +67,8 @@ export async function giveAnswer(job: AnswerJob, id: string, key: Key, tried: Pr
     if (!isRecorded(answer, "yes"))
         return explainFailure(() => _("No answer was given"), answer);
     return tell(answer.exit === 0 ? "answer-sent" : "answer-waits", () => answer.exit === 0
-        ? [heading(_("Your answer is in the journal")), warningNotes(answer, ...DOUBT_KINDS)]
+        ? [heading(_("Your answer is in the journal")),
+            warningNotes(answer, "entrusted-key", ...DOUBT_KINDS)]
         : [heading(_("Your answer is saved, but not sent yet")),
             big(_("When you have answered everything, save the reply file and send it back."))]);
 }
@@ -119,7 +120,8 @@ export function approvalsNeeded(need: number, line: Matter) {
 }
 
 export function requestWarnings(line: LockerRequest) {
-    return [...askerWarnings(line), line.expired && warning(_("This request has expired.")),
+    return [isEntrustedKey(line.locker) && warning(entrustedKeyWarning()),
+        ...askerWarnings(line), line.expired && warning(_("This request has expired.")),
         line.locker_trusted === false &&
             warning(_("A previous administrator created this part of the film, and it was cancelled.")),
         line.statement && statementBox(line.statement)];

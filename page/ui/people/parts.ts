@@ -129,6 +129,7 @@ export function tell(name: string, view: View) {
 /** A job's warnings. People itself says whether a keeper is connected, and a reply is due. */
 export function journalNotes(answer: Answer) {
     return warningNotes(answer, "no-keeper-reachable", "keeper-spooled", "answer-for-other",
+        "entrusted-key", // The request's own screen says this.
         "sender-unconfirmed", "sender-revoked"); // vouch.ts asks about these two.
 }
 

@@ -299,6 +299,7 @@ static sl_rc answer_named_request(struct trustee_context *trustee, const struct 
     ret->line.reason = ret->reason;
     /* A refusal reveals nothing, so it is allowed whoever asks. */
     if (job->yes) {
+        sl_requests_warn_if_entrusted_key(trustee->sl, loaded, &ret->line);
         SL_TRY(check_may_approve(trustee, loaded, &ret->line, job->vouch, err));
         SL_TRY(sl_joint_require_enough_names_to_unlock(trustee->sl, &trustee->prod,
                                                        trustee->journal, loaded->subject.locker,

@@ -49,3 +49,6 @@ sl_rc sl_requests_load_entry(struct trustee_context *trustee, const struct sl_jo
 /* Fills in *line, and records in the key folder that the trustee has seen the request. */
 void sl_requests_present(struct trustee_context *trustee, const struct loaded_request *loaded,
                          struct sl_request_line *line);
+/* Says what an approval for a director's own key means (LTEXT-6). */
+void sl_requests_warn_if_entrusted_key(struct sl *sl, const struct loaded_request *loaded,
+                                       const struct sl_request_line *line);

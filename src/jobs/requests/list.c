@@ -77,6 +77,7 @@ static sl_rc list_unlock_request(struct trustee_context *trustee,
         sl_requests_present(trustee, &loaded, &line);
         line.production = trustee->prod.vault->alias;
         line.sent = row->sent;
+        sl_requests_warn_if_entrusted_key(trustee->sl, &loaded, &line);
         rc = lister->on_request(lister->ctx, &line, &loaded.subject.shown, err);
     } else if (trustee->quorum.epoch > 0 && !can_decrypt_request(trustee, row->entry)) {
         rc = SL_OK; /* The request was addressed to the previous trustees. */

@@ -160,3 +160,14 @@ void sl_requests_present(struct trustee_context *trustee, const struct loaded_re
     line->trustees = trustee->quorum.count;
     sync_with_history(trustee, loaded, line);
 }
+
+void sl_requests_warn_if_entrusted_key(struct sl *sl, const struct loaded_request *loaded,
+                                       const struct sl_request_line *line)
+{
+    if (sl_subject_is_entrusted_key(&loaded->subject))
+        sl_warn(sl, SL_TAG("entrusted-key"),
+                _("request %.*s is for the director's key\n"
+                  "  This person will read everything and act as the director, for ever. Never "
+                  "approve for somebody in the country, or because she asks from there."),
+                SL_REQUEST_ID_SHOW, line->id);
+}

@@ -13,6 +13,7 @@
 #include "journal/later_lockers.h"
 #include "lockers/quorum.h"
 #include "lockers/testimony_author.h"
+#include "quorum/later_locker.h"
 
 /* LTEXT-5: the trustee is shown a statement's author only as far as that can be verified.
  * `claim_count` is the number of keys that claim the statement in the journal, or 0 if it was
@@ -121,6 +122,11 @@ static sl_rc find_request_subject(struct sl_subject_sources *sources, const stru
     return rc == SL_E_MISSING && file_text.len > 0 ? sl_fail_from(err, rc, &cause) : rc;
 }
 
+bool sl_subject_is_entrusted_key(const struct sl_subject *subject)
+{
+    return sl_later_locker_matches_name(&subject->key, SL_ENTRUSTED_KEY_LOCKER);
+}
+
 sl_rc sl_subject_find(struct sl_subject_sources *sources, const struct sl_request *r,
                       struct sl_view file_text, struct sl_subject *ret, struct sl_err *err)
 {
@@ -129,5 +135,10 @@ sl_rc sl_subject_find(struct sl_subject_sources *sources, const struct sl_reques
         .locker = sl_vault_find_locker_by_id(sources->vault, &r->locker, r->locker_epoch),
     };
     SL_TRY(find_request_subject(sources, r, file_text, ret, err));
+    /* A keeper or a journal file may leave out the entry that has the name. */
+    if (!ret->shown.later && sl_subject_is_entrusted_key(ret)) {
+        (void)snprintf(ret->name, sizeof ret->name, "%s", SL_ENTRUSTED_KEY_LOCKER);
+        ret->shown.later = true;
+    }
     return sl_locker_key_verify(sources->quorum, &ret->key, err);
 }

@@ -29,3 +29,7 @@ struct sl_subject {
  * request, or empty if it came from the journal. */
 sl_rc sl_subject_find(struct sl_subject_sources *sources, const struct sl_request *r,
                       struct sl_view file_text, struct sl_subject *ret, struct sl_err *err);
+
+/* Returns whether an approval would give away a director's own key. The answer comes from the
+ * encrypted key, whose id binds the locker's name (LTEXT-3). */
+bool sl_subject_is_entrusted_key(const struct sl_subject *subject);
