@@ -19,6 +19,7 @@ import {
 import { say } from "../ui/core/text";
 import { keyChoices, unlock } from "../ui/core/unlock";
 import { world } from "../ui/core/world";
+import { askSomebodyElse } from "../ui/people/parts";
 import { phraseProblem, wrongPosition } from "../ui/people/recovery_phrase";
 import { continueSetup } from "../ui/setup/setup";
 import { askKeepers, folderChooser } from "./folder_screens";
@@ -78,6 +79,7 @@ async function askInvitation(home: string, noRecord: boolean, parcels?: string):
     const accepted = answer;
     const same = await question<boolean>("invitation-code", (done) => [
         heading(_("Call the person who invited you")),
+        askSomebodyElse(),
         big(_("Ask them to read out the verification code of the invitation. Does it match?")),
         sixNumbers(accepted), button("yes", _("Yes, it matches"), () => done(true), "main"),
         button("no", _("No: cancel"), () => done(false))]);

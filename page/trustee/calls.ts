@@ -63,7 +63,7 @@ interface Results {
     page_unlock: { name: string, trustee?: "" };
     page_show_recovery_phrase: { paper: string };
     page_recover: unknown;
-    page_read_invitation: Code & { name: string, need: string, count: string };
+    page_read_invitation: Code & { name: string, need: string, count: string, "key-file"?: "" };
     page_accept: { text: string, key: string };
     page_read_request: RequestDetails;
     page_answer_request: { text: string };

@@ -6,6 +6,7 @@ import { numberedName } from "../common/hand_on";
 import { _ } from "../common/language";
 import { actions, button, choice } from "../ui/core/controls";
 import { row, small, tile, warning } from "../ui/core/parts";
+import { phoneAdvice } from "../ui/core/terms";
 import { say } from "../ui/core/text";
 import { call } from "./calls";
 import { openKeyFile, saveKeyFile } from "./key_file";
@@ -36,7 +37,13 @@ export async function acceptInvitation(file: Uint8Array) {
     const invitation = await call("page_read_invitation", file);
     nameFilesAfter(invitation.name);
     const requests = await readRequests(file);
-    const decision = await decide("invited", ({ tick, buttons }) => [
+    // Anybody can make a file that looks like a key file, so only its owner knows about the call.
+    const inKeyFile = invitation["key-file"] !== undefined;
+    const decision = await decide("invited", ({ tick, buttons }) => inKeyFile ? [
+        title("key", _("Is this your own old key file?")),
+        paragraph(_("Then you compared this code before you saved it, and need not call again.")),
+        codeGrid("code", invitation), tick(_("I saved this file myself. Nobody sent it to me.")),
+        buttons(_("Yes, accept"), _("No"))] : [
         title("mail", _("Did the film's administrator invite you?")),
         row(tile("phone"), _("Call the administrator, and listen to the code"),
             _("Use a number that you already have.")),
@@ -46,12 +53,12 @@ export async function acceptInvitation(file: Uint8Array) {
             paragraph(_("Stay on the call. There is more to compare after this.")),
         buttons(_("Yes, accept"), _("No"))]);
     if (decision === "differ")
-        return warnOfDifferentCodes();
+        return warnOfDifferentCodes(!inKeyFile);
     if (decision !== "yes")
         return notice("declined", () => [title("x", _("Nothing was accepted.")),
             paragraph(_("If the codes differ, tell the administrator now: somebody may have replaced a file. Keep your key file. It will also open a new invitation."))]);
 
-    const { answers, postponed } = await decideEach(requests, true);
+    const { answers, postponed } = await decideEach(requests, !inKeyFile);
     const accepted = await call("page_accept");
     await saveKeyFile(accepted.key, "film-key", () => hadShare
         ? _("Keep both key files. The new one is for this film, and your older one may be the only key to another film.")
@@ -59,7 +66,7 @@ export async function acceptInvitation(file: Uint8Array) {
     const reply = new Output(numberedName("safelight-accepted"),
         [accepted, ...answers].map(({ text }) => text).join(""));
     await step("accepted", (done) => [
-        title("mail", _("Send this reply to the administrator.")),
+        title("mail", _("Send this reply to the administrator."), inKeyFile && phoneAdvice()),
         paragraph(invitation.need === "1"
             ? _("Your share of the key is valid. Your approval alone unlocks the footage, so guard your key file well.")
             : say(_("Your share of the key is valid. Any %1$s of the %2$s trustees can unlock the footage. You cannot unlock anything alone."),

@@ -8,7 +8,7 @@ import { _, date, day } from "../common/language";
 import { unknownRequesterTitle, withoutClaimedName } from "../ui/core/claimed_name";
 import { actions, button } from "../ui/core/controls";
 import { row, small, tile, warning } from "../ui/core/parts";
-import { accessTo, entrustedKeyWarning, isEntrustedKey } from "../ui/core/terms";
+import { accessTo, entrustedKeyWarning, isEntrustedKey, phoneAdvice } from "../ui/core/terms";
 import { named, say } from "../ui/core/text";
 import { call, type RequestDetails } from "./calls";
 import { asProblem, Problem } from "./problems";
@@ -88,7 +88,8 @@ function decideRequest(request: RequestDetails, position: () => Content, onCall:
         onCall ? row(tile("phone"), _("Stay on the call, and listen to this code"),
             _("Ask the administrator who made this request. You may also call that person."))
             : row(tile("phone"), _("Call the sender, and listen to the code"),
-                _("Use a number that you already have.")),
+                [_("Use a number that you already have."), " ",
+                    request.maker !== undefined && phoneAdvice()]),
         codeGrid("code", request), tick(_("I called. All six numbers are the same.")),
         warning(request.statement
             ? _("Your approval unlocks only this statement (one testimony), and cannot be revoked. Approve only if its author would want that now.")
@@ -108,9 +109,12 @@ function vouchForRequester() {
             button("vouch", _("Yes, I am sure"), () => done(true)))]);
 }
 
-export function warnOfDifferentCodes() {
+/** @param onCall the trustee is speaking with the administrator */
+export function warnOfDifferentCodes(onCall = false) {
     return notice("differ", () => [title("alert", _("The codes differ")),
-        warning(_("Somebody may have replaced the file. Tell the administrator now, and ask for a new file.")),
+        warning(onCall
+            ? _("Somebody may have replaced the file. Tell the administrator now, and ask for a new file.")
+            : _("Somebody may have replaced the file. Warn the other trustees, and ask for a new file.")),
         paragraph(_("You have not agreed to it. Keep your key file."))]);
 }
 
@@ -137,7 +141,7 @@ export async function decideEach(requests: UnlockRequest[], onCall: boolean) {
                 (decision === "yes" && details.maker === undefined && !await vouchForRequester()))
                 postponed = true;
             else if (decision === "differ")
-                await warnOfDifferentCodes();
+                await warnOfDifferentCodes(onCall);
             else {
                 await select();
                 const approved = decision === "yes";

@@ -49,6 +49,7 @@ function compareDays() {
         throw new Problem("too-early");
 }
 
+/** Returns whether the text has a waiting time. */
 async function checkWaitingTime() {
     const mustWait = await step<boolean>("silence", (done) => [
         title("clock", _("Should this text be signed only if its author stops making contact?")),
@@ -65,6 +66,7 @@ async function checkWaitingTime() {
                     numeric),
                 field("silent-days", _("For how many days has nobody heard from them?"), numeric),
                 problem, actions(submit(_("Continue"))))]);
+    return mustWait;
 }
 
 function textView({ kind, text, film, cut, files, "not-before": notBefore }: TextToSign) {
@@ -78,13 +80,17 @@ function textView({ kind, text, film, cut, files, "not-before": notBefore }: Tex
         make("div letter", { id: "letter", dir: "auto" }, text)];
 }
 
-function decideText(text: TextToSign) {
+function decideText(text: TextToSign, isAuthorSilent: boolean) {
     return decide("sign", ({ tick, buttons, done }) => [
         title("paper", _("Is this text true, and may it be published? Your name does not appear.")),
-        row(tile("phone"), _("Call the sender, and listen to the code"),
-            _("Use a number that you already have.")),
+        isAuthorSilent ? row(tile("phone"), _("Do not call the author, who may be arrested"),
+            _("Compare the code with another trustee."))
+            : row(tile("phone"), _("Call the sender, and listen to the code"),
+                _("Use a number that you already have.")),
         textCode(text.digits), small(_("If any number differs, do not sign.")),
-        tick(_("I have read all of it, and spoken with the person who asks.")),
+        tick(isAuthorSilent
+            ? _("I cannot call. Two people confirm that this text is theirs, and is due now.")
+            : _("I have read all of it, and spoken with the person who asks.")),
         warning(_("A signature cannot be revoked. The text must be right today and in ten years.")),
         buttons(_("Yes, sign it"), _("No")),
         button("later", _("Read the text again"), () => done("later"), "link")]);
@@ -103,13 +109,13 @@ export async function signText(name: string, file: Uint8Array, purpose: () => Co
     await checkSigners(purpose);
     if (text.kind === "list")
         await checkLetterOfList();
-    await checkWaitingTime();
+    const isAuthorSilent = await checkWaitingTime();
     let decision;
     do {
         // The button follows the whole text, however long, so that no part is overlooked.
         await step("read", (done) => [textView(text), limitsView(),
             actions(button("on", _("I have read it. Continue"), done))]);
-        decision = await decideText(text);
+        decision = await decideText(text, isAuthorSilent);
     } while (decision === "later");
     if (decision === "differ")
         return warnOfDifferentCodes();

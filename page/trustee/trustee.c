@@ -136,6 +136,8 @@ PAGE_CALL(page_read_invitation)
         return trustee_report_error(error_code);
     trustee_report_verification_code(code);
     trustee_report_name();
+    if (sl_age_scan_first_armored(&scan)->needs_passphrase)
+        page_pass_text_to_script("key-file", "");
     page_pass_number_to_script("need", current_trustee.quorum.need);
     page_pass_number_to_script("count", current_trustee.quorum.count);
 }

@@ -32,6 +32,7 @@ static void request_text__says_who_asks_for_what_and_why(void)
 
     CHECK(says(&line, "'Editor' asks to unlock locker 'camera'\n"));
     CHECK(says(&line, "reason: the cut\n"));
+    CHECK(says(&line, "call 'Editor', unless they may be arrested"));
     CHECK(says(&line, "verification code (request): abandon ability able about above zoo\n"));
     CHECK(says(&line, "in numbers: 1 2 3 4 5 2048\n"));
     CHECK(says(&line, "the request has no date; it does not expire\n"));

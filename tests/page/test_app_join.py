@@ -56,6 +56,7 @@ def a_trustee_accepts_and_answers_two_requests_in_one_file(film: Film) -> None:
     (top / "ana.invite").write_text("".join((top / name).read_text()
                                             for name in ("ana.invite", "other", "request")))
     join(film, "ana")
+    film.user.reads("may be arrested", "#at-request-file")  # The administrator asks.
     steps.approve_requests(top / "from-ana", other["words"], code)
     steps.click("joined")
     steps.desk()

@@ -132,6 +132,7 @@ def a_trustee_has_been_using_safelight_html(film: Film) -> None:
                     "--locker=camera", "--locker=sound",
                     *(f"--trustee={who}.card" for who in ("ana", "bo", "cy")))
     (film.top / "ana.json").write_text(json.dumps(made["invitations"][0]))
+    (film.top / "ana.first-key").write_text(key)
     text, key = ana.accept(key, (film.top / "ana.invite").read_text())
     (film.top / "ana.ack").write_text(text)
     (film.top / "ana.key").write_text(key, newline="\r\n")  # as Windows saves it
@@ -202,19 +203,32 @@ def the_key_file_is_accepted_and_votes_by_mail(film: Film) -> None:
     """With a wrong passphrase, a cut file and the wrong kind of file on the way."""
     steps, user = film.steps, film.user
     made = json.loads((film.top / "ana.json").read_text())
+    (film.top / "ana.mail").write_text("Both files:\n" + (film.top / "ana.key").read_text())
+    for file in ("ana.first-key", "ana.mail"):  # Neither shows that she has called.
+        film.begin("key-file", "ana")
+        steps.give("key-file", film.top / file)
+        steps.answer("own-passphrase", passphrase=(film.top / "ana.paper").read_text())
+        if file == "ana.first-key":
+            steps.give("invitation", film.top / "ana.invite")
+        steps.at("invitation-codes", "invitation-codes-first-key")
+        assert steps.codes() == [made["words"]] and "may be arrested" in user.text()
+    assert not any(film.stick("ana").iterdir())  # nothing is stored before the codes match
     film.begin("key-file", "ana")
     steps.give("key-file", film.top / "ana.key")
     steps.answer("own-passphrase", passphrase="not this one")
     user.has("#at-own-passphrase .wrong")
     steps.answer("own-passphrase", passphrase=(film.top / "ana.paper").read_text())
-    steps.at("invitation-codes")
-    assert not any(film.stick("ana").iterdir())  # nothing is stored before the codes match
-    steps.confirm("invitation-codes", made["words"])
-    steps.click("joined")
+    steps.click("joined")  # without a call to the administrator, who may be arrested
     (film.top / "cut").write_bytes((film.top / "from-bo").read_bytes()[:-100])
     steps.desk("open-journal")
     steps.give("journal-file", film.top / "cut")
     steps.fails("mail-damaged")
+    film.run("maker", "mail", "make", "--out=from-maker")
+    steps.desk("open-journal")
+    steps.give("journal-file", film.top / "from-maker")
+    steps.at("journal-code", "journal-code-administrator")
+    assert "may be arrested" in user.text()
+    user.click("no")
     film.open_journal(film.top / "from-bo", {"words": (film.top / "from-bo.code").read_text()})
     film.vote("", "answer-waits")
     assert not film.counted()["holds"]

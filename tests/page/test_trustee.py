@@ -192,6 +192,8 @@ def key_file_opens_with_the_program(person: Person, film: Film) -> Iterator[str]
     if (film.top / "homes/wrong").exists():
         yield "a wrong passphrase leaves a home"
     said = film.run("ana", "trustee", "accept", "ana.key", *words)
+    if "Do not call again" not in " ".join(said.split()):
+        yield said
     if "share 1 of 3 is valid" not in film.run("ana", "trustee", "verify", *words):
         yield said
     film.run("ana", "trustee", "accept", "ana.key", *words)  # once more, as any invitation
@@ -204,6 +206,9 @@ def paper_brings_the_key_back(person: Person, film: Film) -> Iterator[str]:
     person.give(film.top / "ana.key", "invited")
     person.open(film.top / "ana.key", mine)
     person.shown("invited")
+    person.look("invited-key-file")
+    if "I called" in person.read():
+        yield "her old key file needs another call to the administrator"
     (film.top / "identity.age").write_text(recover(person, ["Legal", "winn", *VECTOR[2:]]))
     terminal = pathlib.Path(os.environ["SL_SOURCE"], "tests/story/terminal.py")
     subprocess.run([sys.executable, terminal, "answers", "80",
@@ -352,8 +357,7 @@ def signs_a_text(person: Person, film: Film) -> Iterator[str]:
         person.shown(screen)
     person.give(letter, "signers")
     for name, code in (("letter.txt", "not-voice"), ("mine.txt", "other-voice")):
-        said = person.give(film.top / name)
-        if said != code:
+        if (said := person.give(film.top / name)) != code:
             yield f"{name}: {said}, not {code}"
     person.give(voice, "silence")
     person.press("yes")
@@ -369,6 +373,8 @@ def signs_a_text(person: Person, film: Film) -> Iterator[str]:
         yield person.read("letter")
     person.press("on")
     person.shown("sign")
+    person.look("sign-silent")
+    assert "Call the sender" not in person.read()  # The text waited for that person's silence.
     person.click("summary")
     # What `say` tells who asks, and sha256sum anybody.
     if not hashlib.sha256(letter.read_bytes()).hexdigest().startswith(

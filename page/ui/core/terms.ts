@@ -14,6 +14,15 @@ export function personName(alias: string): string {
     return alias === FIRST_ADMINISTRATOR ? _("Administrator") : alias;
 }
 
+export function phoneAdvice(): string {
+    return _("Never call or write to the phone of a person who may be arrested.");
+}
+
+/** Goes with every advice to call `alias`: a thief with the administrator's key uses that name. */
+export function phoneAdviceAbout(alias = "") {
+    return alias === FIRST_ADMINISTRATOR && phoneAdvice();
+}
+
 /** Lockers that share a name are called NAME~DIGITS. */
 export function isEntrustedKey(locker = ""): boolean {
     return locker.split("~")[0] === ENTRUSTED_KEY_LOCKER;

@@ -56,7 +56,7 @@ export const KEEPERS_SENTENCES: Sentences = {
     "keeper-moved": () =>
         [_("The administrator changed %s to %s. If you did not expect this, first ask a colleague whether the administrator is safe."), "keeper", "address"],
     "keepers-changed": () =>
-        [_("Keepers were added or moved. If you expected this, try again. If not, call the administrator.")],
+        [_("Keepers were added or moved. If you expected this, try again. If not, call the administrator. If the administrator may be arrested, call a trustee instead.")],
     "keeper-cancelled": () =>
         [_("%s is unconfirmed or blocked, and gets no data: a thief may have added it."), "keeper"],
     "keeper-cancelled-kits": () =>
@@ -70,7 +70,7 @@ export const KEEPERS_SENTENCES: Sentences = {
     "disk-not-searched": () =>
         [_("A connected disk may belong to this film, but cannot be read.")],
     "keepers-unused": () =>
-        [_("An added keeper is untrusted or conflicts with another, and is not used. Call the administrator.")],
+        [_("An added keeper is untrusted or conflicts with another, and is not used. Call the administrator. If the administrator may be arrested, call a trustee instead.")],
     "keeper-address-differs": () =>
         [_("Other computers may look for %s in another folder than this one does."), "keeper"],
     "keeper-files-moved": () =>
@@ -121,7 +121,7 @@ export const KEEPERS_SENTENCES: Sentences = {
     "journal-incomplete": () =>
         [_("The connected keepers lack part of the film's journal. If you still have others, connect them, and repair.")],
     "journal-untrusted": () =>
-        [_("The film's journal has untrusted entries. Somebody may have misused a key. Tell the administrator.")],
+        [_("The film's journal has untrusted entries. Somebody may have misused a key. Tell the administrator. If the administrator may be arrested, call a trustee instead.")],
     "journal-too-large": () =>
         [_("The film's journal is too large to check completely. Tell the administrator.")],
     "keepers-linkable": () =>

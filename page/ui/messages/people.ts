@@ -97,7 +97,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "author-undecided": () =>
         [_("Nobody has confirmed that %s wrote this. A thief may have used the key."), "name"],
     "author-rejected": () =>
-        [_("The administrator does not accept that %s wrote this. Call the administrator and another trustee first."), "name"],
+        [_("The administrator does not accept that %s wrote this. First call another trustee, and the administrator unless they may be arrested."), "name"],
     "maybe-replaced": () =>
         [_("No keeper is connected, and the trustees may have replaced this administrator.")],
     "voted-to-replace": () =>
@@ -160,7 +160,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "nothing-to-send": () => [_("There is nothing to send now.")],
     "mail-too-large": () => [_("The file may be too large for e-mail.")],
     "signers-doubtful": () =>
-        [_("The signers file is missing or may be false. Call the administrator before you sign anything.")],
+        [_("The signers file is missing or may be false. Call the administrator before you sign anything. If the administrator may be arrested, call a trustee instead.")],
     "too-early-to-sign": () => [_("The conditions for your approval are not known to be met yet.")],
     "objected-before": () =>
         [_("You once objected to withdrawing this film, so your signature would not count.")],

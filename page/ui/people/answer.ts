@@ -12,7 +12,9 @@ import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { big, heading, pageHead, row, sixNumbers, small, soft, tile, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
-import { accessTo, entrustedKeyWarning, isEntrustedKey, personName } from "../core/terms";
+import {
+    accessTo, entrustedKeyWarning, isEntrustedKey, personName, phoneAdviceAbout,
+} from "../core/terms";
 import { named, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import {
@@ -146,7 +148,7 @@ function requestFacts(line: LockerRequest) {
 export function callRow(who = "") {
     return row(tile("phone"),
         say(_("Call %s, on a number that you already have. They must read you:"),
-            personName(who || "?")));
+            personName(who || "?")), phoneAdviceAbout(who));
 }
 
 /** @param call says whom to call */

@@ -9,6 +9,7 @@ import { type JobFields, run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { big, heading, row, tile, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
+import { phoneAdviceAbout } from "../core/terms";
 import { say } from "../core/text";
 import {
     approvalForm, codesDiffer, groundsOf, type RequestDecision, requestScreen,
@@ -37,7 +38,8 @@ async function askAboutRequest(request: LockerRequest, tried: Preview, key: Key)
     const line = { ...request, answered: request.said_yes }; // A refusal can be saved again.
     const call = () => row(tile("phone"),
         _("Speak to the sender, on a number that you already have. They must read you:"),
-        !line.who && _("Ask who made this request, and whether their key is still safe."));
+        line.who ? phoneAdviceAbout(line.who)
+            : _("Ask who made this request, and whether their key is still safe."));
     const decision = await question<RequestDecision | Back>("request-file", (done) =>
         requestScreen(request, [productionsOf(key)[0].id !== key.id && warning(say(
             _("This request is for %s, not for the film that you joined last."), key.name)),

@@ -15,7 +15,8 @@ import { needsPassphrase } from "../core/messages";
 import { big, heading, sixNumbers, soft, warning } from "../core/parts";
 import { wrongPassphrase } from "../core/passphrase_parts";
 import { bytesOf } from "../core/paths";
-import { type Back, BACK, moment, question } from "../core/screen";
+import { type Back, BACK, moment, question, within } from "../core/screen";
+import { phoneAdvice } from "../core/terms";
 import { say } from "../core/text";
 import { newPassphrase } from "../setup/passphrase";
 import { answerRequestFiles } from "./answer_file";
@@ -150,20 +151,38 @@ async function replyAsTrustee(upload: Blob, key: Key): Promise<boolean> {
         : explainFailure(() => _("The file was not made"), made).then(() => false);
 }
 
+const TWO_AGE_FILES = /^(\s*-----BEGIN [A-Z ]+-----[^-]+-----END [A-Z ]+-----){2}\s*$/;
+
 /**
- * @param isKeyFile which its owner must keep, and has replied to in safelight.html
+ * safelight.html adds only a trustee's invitation to a key file, and only after the call. It did
+ * not write a file that has anything else, such as a mail with both.
+ */
+async function wasCompared(keyFile: Blob, checked: CheckedInvitation) {
+    return checked.has_share && TWO_AGE_FILES.test(await within(keyFile.text()));
+}
+
+function compareInvitation(checked: CheckedInvitation, hasKeyFile: boolean) {
+    return compareCode("invitation-codes", () => [
+        heading(_("Call the person who invited you")),
+        hasKeyFile && checked.has_share && make("p", {}, phoneAdvice(), " ",
+            _("The key file that you saved when you accepted needs no call.")),
+        big(_("Use a number that you already have. They must read you this code:")),
+        sixNumbers(checked), inviterCode(checked), journalNotes(checked)]);
+}
+
+/**
+ * @param source "both": a key file, to which this page has added the invitation
  * @returns the unlocked key
  */
 async function acceptInvitation(stick: string, invitation: Blob,
-    checked: CheckedInvitation & { passphrase: string }, isKeyFile = false) {
+    checked: CheckedInvitation & { passphrase: string }, source?: "key-file" | "both") {
+    const isKeyFile = source === "key-file"; // Its owner must keep it, and has already replied.
     const refused = () => _("The invitation was not accepted");
     if (checked.exit !== 0)
         return explainFailure(refused, checked);
-    const journal = await compareCode("invitation-codes", () => [
-        heading(_("Call the person who invited you")),
-        big(_("Use a number that you already have. They must read you this code:")),
-        sixNumbers(checked), inviterCode(checked), journalNotes(checked),
-    ]) && (checked.needs_journal ? await askJournalSource() : []);
+    const isCompared = (isKeyFile && await wasCompared(invitation, checked)) ||
+        await compareInvitation(checked, source !== undefined);
+    const journal = isCompared && (checked.needs_journal ? await askJournalSource() : []);
     if (!journal)
         return undefined;
     moment();
@@ -213,9 +232,9 @@ export async function joinWithKeyFile(dropped?: Blob, itsInvitation?: Blob) {
         return tell("no-key-file", () => [heading(_("That is not a key file")),
             big(_("Choose the file that you saved when you made your key."))]);
     if (checked?.error_kind !== "not-for-me")
-        return checked && acceptInvitation(stick, file, checked, true);
+        return checked && acceptInvitation(stick, file, checked, "key-file");
     const [invitation] = itsInvitation ? [itsInvitation] : await askInvitationFile();
     const both = invitation && new Blob([file, "\n", invitation]), { passphrase } = checked;
     return both && acceptInvitation(stick, both,
-        { ...await checkInvitation(stick, both, passphrase), passphrase });
+        { ...await checkInvitation(stick, both, passphrase), passphrase }, "both");
 }

@@ -10,12 +10,13 @@ import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { big, heading, sixNumbers, soft, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
-import { personName } from "../core/terms";
+import { personName, phoneAdviceAbout } from "../core/terms";
 import { amount, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type JournalFile, type MailState } from "./answers";
 import {
-    askFiles, compareCode, dateOf, explainFailure, journalNotes, runForFile, sendFile, tell,
+    askFiles, askSomebodyElse, compareCode, dateOf, explainFailure, journalNotes, runForFile,
+    sendFile, tell,
 } from "./parts";
 import { type Team } from "./team_state";
 
@@ -66,6 +67,7 @@ export async function openJournalFile(key: Key, dropped?: Blob[]) {
         return explainFailure(refused, tried);
     if ((incomplete && !await acceptIncomplete(tried)) || !await compareCode("journal-code", () => [
         heading(say(_("Call %s"), personName(tried.sender))), big(newestEntry(tried)),
+        phoneAdviceAbout(tried.sender) && askSomebodyElse(),
         tried.added === 0 && warning(_("This file contains nothing new.")),
         big(_("Ask whether that day is right. They must read you this code:")), sixNumbers(tried),
         journalNotes(tried)]))

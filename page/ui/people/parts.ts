@@ -99,6 +99,11 @@ export function codeCheck(id: string,
         make("span", {}, words));
 }
 
+/** For a file whose sender must be called. */
+export function askSomebodyElse() {
+    return make("p", {}, _("If they may be arrested, do not call. Ask somebody else in the team for a new file."));
+}
+
 /** @param view whom to call, and the codes */
 export async function compareCode(name: string, view: View): Promise<boolean> {
     const same = await question<boolean>(name, (done) => form("compare", () => done(true), view(),

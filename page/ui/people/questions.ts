@@ -9,6 +9,7 @@ import { messageLines } from "../core/messages";
 import { big, folded, warning } from "../core/parts";
 import { draw } from "../core/screen";
 import { type Question } from "../core/status";
+import { phoneAdvice } from "../core/terms";
 import { listed, say } from "../core/text";
 import { type KeyWork, type Reply } from "./answers";
 import { eachField } from "./kit";
@@ -58,7 +59,7 @@ export function questionRows(questions: Question[], replies?: Replies) {
 }
 
 export function phoneWarning() {
-    return warning(_("Never call or write to the phone of a person who may be arrested."));
+    return warning(phoneAdvice());
 }
 
 export function adviceOnReplies() {

@@ -138,7 +138,8 @@ static sl_rc read_trusted_signers_file(struct sl *sl, struct sl_production *prod
             _("the signers file does not include your signing key, although you announced "
               "it in the journal, so your signatures would not count\n"
               "  call the administrator, make sure that you recognise them, and ask who "
-              "wrote the file"));
+              "wrote the file\n"
+              "  if they may be arrested, call another trustee instead"));
     }
     if (rc == SL_E_SYSTEM)
         return sl_fail_from(err, rc, &cause);
@@ -206,7 +207,8 @@ static void warn_of_other_signers_files(struct sl *sl, const struct sl_vault *v,
             sl, SL_TAG("signers-doubtful"),
             _("the journal has a signers file that differs from the first one that this key folder "
               "saw: it is ignored\n"
-              "  call the administrator, make sure that you recognise them, and ask who wrote it"));
+              "  call the administrator, make sure that you recognise them, and ask who wrote it\n"
+              "  if they may be arrested, call another trustee instead"));
         return;
     }
 }

@@ -50,8 +50,8 @@ void sl_doubts_add_if_unconfirmed(struct sl_doubts *doubts, unsigned decision, c
                          SL_TAG("author-rejected", .name = name),
                          _("the administrator does not accept that '%s' wrote this: a thief may "
                            "have used the key\n"
-                           "  call the administrator and another trustee; if you still know that "
-                           "it is genuine, add --vouch"),
+                           "  call another trustee, and the administrator unless they may be "
+                           "arrested; if you still know that it is genuine, add --vouch"),
                          name);
 }
 

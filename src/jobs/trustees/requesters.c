@@ -86,8 +86,8 @@ static void doubt_possibly_replaced_admin(const struct sl_production_state *stat
         sl_doubts_add(doubts), SL_E_REFUSED, SL_TAG("maybe-replaced"),
         _("no keeper is reachable, and a motion may have replaced the administrator who "
           "sent this request\n"
-          "  connect a keeper; or ask the other trustees, call the requester, and "
-          "compare the verification code of their key: %s\n"
+          "  connect a keeper; or ask the other trustees whether the requester is free. Only "
+          "then call them, and compare the verification code of their key: %s\n"
           "  if they are still the administrator, add --vouch"),
         code);
 }

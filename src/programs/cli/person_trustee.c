@@ -141,6 +141,13 @@ static void print_acknowledgement_status(struct sl_cli *c, const struct person_a
             sl_cli_escape(args->out).text);
 }
 
+/* The inviter may have been arrested since the trustee compared the codes in the page. */
+static const char *key_file_advice(void)
+{
+    return _("If this file is the key file that you saved in safelight.html, you have already\n"
+             "compared these codes. Do not call again.\n");
+}
+
 /* The user must compare the codes first, because anyone who has their contact file can send them an
  * invitation that names an attacker's keepers. */
 static sl_rc confirm_invitation_codes(void *ctx, const struct sl_accepted *result,
@@ -169,6 +176,8 @@ static sl_rc confirm_invitation_codes(void *ctx, const struct sl_accepted *resul
                 "Their machine should show the same codes. Nothing is stored, and no keeper is\n"
                 "contacted, until you confirm that they match.\n"),
         result->code, numbers, result->admin_code, inviter_numbers);
+    if (result->number > 0)
+        sl_cli_print_stderr(&c->out, "%s", key_file_advice());
     return sl_cli_require_full_yes_if_terminal(
         c,
         _("Do they match? Compare the codes above with the other person. Type "
@@ -260,6 +269,8 @@ static sl_rc run_accept_invitation(struct sl_cli *c, const struct person_args *a
     sl_cli_advise_comparing_codes_aloud(
         &c->out,
         _("Meet the administrator, or call and make sure that you recognise their voice."));
+    if (result.number > 0)
+        sl_cli_print_wrapped(&c->out, "%s", key_file_advice());
     if (delivered && !result.by_motion && (result.number > 0 || result.granted > 0))
         sl_cli_print_wrapped(
             &c->out, "%s",

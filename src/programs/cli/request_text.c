@@ -156,7 +156,9 @@ void sl_cli_describe_unlock_request(const struct sl_request_line *request,
     append_request_dates(ret, request);
     sl_code_as_numbers(request->code, numbers);
     if (requester.text[0] != '\0')
-        append_text(ret, _("  call '%s', and compare this code aloud:\n"), requester.text);
+        append_text(ret,
+                    _("  call '%s', unless they may be arrested, and compare this code aloud:\n"),
+                    requester.text);
     append_text(ret,
                 _("  verification code (request): %s\n"
                   "    in numbers: %s\n"),
