@@ -3,6 +3,7 @@
 // Notices that the user has chosen the disk BLUE where RED was asked for. An empty disk has only
 // its name, and all later advice about RED would concern the wrong disk.
 
+import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { actions, button } from "../core/controls";
 import { proposedKeeperName } from "../core/disks";
@@ -25,7 +26,8 @@ export async function isNamedDisk(disk: Disk, wanted: string, names: string[]) {
         heading(say(_("This disk is called “%1$s”, not “%2$s”"), own, wanted)),
         big(_("That is the name of another disk in your list. Look at the label on the disk.")),
         actions(button("back", _("Back"), () => done(false), "main"),
-            button("label-matches", say(_("Its label says “%s”: use it"), wanted),
+            button("label-matches",
+                make("span", {}, say(_("Its label says “%s”: use it"), wanted)),
                 () => done(true), "link"))]);
     if (!isWanted)
         host.setup.release(disk);
