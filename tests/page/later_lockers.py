@@ -58,6 +58,7 @@ def warns_of_the_directors_key(person: Person, film: Film, key: str) -> Iterator
         yield person.read()
     person.press("on")
     person.shown("ask")
+    person.look("ask-administrator")
     if "may be arrested" not in person.read():
         yield "the trustee is told to call the administrator, without a warning"
 

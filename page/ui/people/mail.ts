@@ -66,8 +66,8 @@ export async function openJournalFile(key: Key, dropped?: Blob[]) {
     if (tried.exit !== 0 && !incomplete)
         return explainFailure(refused, tried);
     if ((incomplete && !await acceptIncomplete(tried)) || !await compareCode("journal-code", () => [
-        heading(say(_("Call %s"), personName(tried.sender))), big(newestEntry(tried)),
-        phoneAdviceAbout(tried.sender) && askSomebodyElse(),
+        heading(say(_("Call %s"), personName(tried.sender))),
+        phoneAdviceAbout(tried.sender) && askSomebodyElse(), big(newestEntry(tried)),
         tried.added === 0 && warning(_("This file contains nothing new.")),
         big(_("Ask whether that day is right. They must read you this code:")), sixNumbers(tried),
         journalNotes(tried)]))
