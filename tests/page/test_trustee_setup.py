@@ -117,8 +117,9 @@ def one_reply_serves_everybody(ana: OnAPhone, film: Film, foreign: str) -> None:
     assert "still waits" in ana.read()
     parts = re.findall("-----BEGIN.*?END SAFELIGHT ANSWER-----\n", reply.read_text(), re.S)
     (film.top / "reversed.txt").write_text("".join(reversed(parts)))
-    for option in ("--in=reversed.txt", f"--in={reply}"):
-        assert re.search('"accepted": ?true', film.run("maker", "--json", "acks", option))
+    for name in ("reversed.txt", str(reply)):
+        option = f"--in={name}"
+        assert re.search('"accepted": ?true', film.run("maker", "--json", "acks", name))
         assert run(film, "ed", "unlock", "camera", option, code=6)["yes"] == 1
         assert run(film, "maker", "unlock", "camera", option, code=6)["no"] == 1
         film.run("ed", "unlock", "sound", option, code=5)
