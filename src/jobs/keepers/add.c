@@ -371,8 +371,10 @@ sl_rc sl_keeper_add(struct sl *sl, const struct sl_keeper_add *job, struct sl_fi
     *ret = (struct sl_filled){ 0 };
     absent->count = 0;
     SL_TRY(sl_keeper_parse_spec(job->keeper, &spec, err));
-    SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    /* The votes that appoint this person may be only in a received copy. */
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
+    SL_TRY(sl_production_require_role(sl, &prod, SL_ROLE_ADMIN, err));
     SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     /* All keepers must be known, so that the new shard number is really unused. */
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));

@@ -151,23 +151,29 @@ static sl_rc adopt_admin_role_if_appointed(struct sl *sl, struct sl_production *
     return SL_OK;
 }
 
-sl_rc sl_production_open_requiring_role(struct sl *sl, const struct sl_key_location *at,
-                                        enum sl_role role, struct sl_production *ret,
-                                        struct sl_err *err)
+sl_rc sl_production_require_role(struct sl *sl, struct sl_production *prod, enum sl_role role,
+                                 struct sl_err *err)
 {
-    SL_TRY(sl_production_open(sl, at, ret, err));
     if (role == SL_ROLE_ADMIN) {
-        SL_TRY(adopt_admin_role_if_appointed(sl, ret, err));
-        SL_TRY(sl_production_require_admin(ret->vault, err));
+        SL_TRY(adopt_admin_role_if_appointed(sl, prod, err));
+        SL_TRY(sl_production_require_admin(prod->vault, err));
     }
-    if (role == SL_ROLE_TRUSTEE && ret->vault->role != role)
+    if (role == SL_ROLE_TRUSTEE && prod->vault->role != role)
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("trustee-needed"),
                           _("only a trustee can do this"));
-    if (ret->vault->person == NULL)
+    if (prod->vault->person == NULL)
         return sl_fail_as(
             err, SL_E_REFUSED, SL_TAG("member-needed"),
             _("this command needs a person's own key, and this key folder has no personal key: it "
               "is a kit, a key folder on set, or from an older version\n"
               "  run this command with a person's own key folder: --home DIR"));
     return SL_OK;
+}
+
+sl_rc sl_production_open_requiring_role(struct sl *sl, const struct sl_key_location *at,
+                                        enum sl_role role, struct sl_production *ret,
+                                        struct sl_err *err)
+{
+    SL_TRY(sl_production_open(sl, at, ret, err));
+    return sl_production_require_role(sl, ret, role, err);
 }
