@@ -42,7 +42,7 @@ rm -rf keepers homes
 mv keepers-before keepers && mv homes-before homes
 
 printf 'We show the film.\n\nشب belongs to those who made it.\n' >letter.txt
-that "say__wants_a_voice_first" fails 5 "no signers file yet" as ed sign letter.txt
+that "say__wants_a_voice_first" fails 5 "no signers file" as ed sign letter.txt
 asks ed camera "the cut" >first-id
 id=$(asks ed sound "the mix")
 that "eli__says_something_else" as eli refuse "$id"

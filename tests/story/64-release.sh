@@ -37,7 +37,7 @@ that "a_production__of_one_alone" sh -c 'mkdir -p one two && "$0" --home homes/a
 that "make__wants_trustees" fails 5 "has no trustees" make_it alone
 that "the_story__has_a_production" founding midnight 2 ana bo cy dee elisabet
 that "five__accept" accept ana bo cy dee elisabet
-that "make__wants_a_voice" fails 5 "no signers file yet" make_it maker
+that "make__wants_a_voice" fails 5 "no signers file" make_it maker
 that "the_festival__is_given_their_voice" as maker signers --out paper
 that "invite__of_the_editor" as maker invite producer=cards/ed.card --out cards/ed.invite
 that "person_accept__of_the_editor" as ed person accept cards/ed.invite

@@ -6,6 +6,7 @@
 #include <safelight.h>
 
 #include "keeper/keeper.h"
+#include "keeper_changes/received.h"
 #include "members/trusted_entries.h"
 #include "open_production/open.h"
 #include "open_production/sync_journal.h"
@@ -77,6 +78,7 @@ sl_rc sl_read_activity(struct sl *sl, const struct sl_key_location *at, struct s
     struct sl_activity activity = { 0 };
 
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
     SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     SL_TRY(count_own_entries(prod.vault, j, &activity, err));
     SL_TRY(find_signers_file(sl, &prod, j, &activity.signers, err));

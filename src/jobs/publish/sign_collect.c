@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "format/signing_bodies.h"
+#include "keeper_changes/received.h"
 #include "members/signers_state.h"
 #include "members/trusted_entries.h"
 #include "open_production/open.h"
@@ -185,6 +186,7 @@ sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_key_location *at,
 
     *ret = (struct sl_sign_collector){ .sl = sl };
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &ret->prod, err));
+    sl_received_allow_reading_copies(sl, &ret->prod, SL_RECEIVED_IF_AWAY);
     sl_rc rc = sl_production_sync_journal(sl, &ret->prod, false, &ret->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
         return sl_fail_from(err, rc, &cause);
@@ -200,10 +202,10 @@ sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_key_location *at,
                           _("there are several signers files in the journal, and Safelight cannot "
                             "tell which is genuine: get the right one as a file, and import it: "
                             "safelight signers --in VOICE.txt"));
-    return sl_fail_as(
-        err, SL_E_REFUSED, SL_TAG("no-signers-file"),
-        _("the film-makers have no signers file yet, so nobody could verify this signature\n"
-          "  the administrator creates it once: safelight signers --out DIR"));
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("no-signers-file"),
+                      _("no signers file was found, so nobody could verify this signature\n"
+                        "  if the film has one, import it: safelight signers --in VOICE.txt\n"
+                        "  otherwise, create it once: safelight signers --out DIR"));
 }
 
 sl_rc sl_sign_obtain_signatures(struct sl_sign_collector *collector,

@@ -10,6 +10,7 @@
 #include "base/fields.h"
 #include "base/message.h"
 #include "format/signing_bodies.h"
+#include "keeper_changes/received.h"
 #include "members/signers_state.h"
 #include "open_production/open.h"
 #include "open_production/sync_journal.h"
@@ -216,6 +217,7 @@ sl_rc sl_sign_load_or_create_signers_file(struct sl_sign_collector *collector,
     if (collector->prod.vault == NULL)
         SL_TRY(
             sl_production_open_requiring_role(collector->sl, &job->at, 0, &collector->prod, err));
+    sl_received_allow_reading_copies(collector->sl, &collector->prod, SL_RECEIVED_IF_AWAY);
     sl_rc rc = sl_production_sync_journal(collector->sl, &collector->prod, false,
                                           &collector->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
