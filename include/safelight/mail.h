@@ -68,11 +68,13 @@ enum sl_mail_source {
     SL_MAIL_FROM_OUTDATED, /* likewise, and the copy is older than what this key folder has seen */
     SL_MAIL_FROM_COPY,
     SL_MAIL_FROM_KEEPERS,
+    SL_MAIL_FROM_PARCELS, /* only received copies answer */
 };
 struct sl_mail_state {
     enum sl_mail_source source; /* where commands get the journal now */
     int64_t newest;             /* time of the newest entry by somebody else; 0: unknown */
     uint64_t waiting;           /* own entries that neither the keepers nor the copy have */
+    unsigned disks_needed;      /* k + 1 if there is a received copy and no keeper, or else 0 */
     /* Who is who, as far as this key folder knows. Other calls that say so need a keeper. */
     const char *role;            /* of this key folder: "maker", "member" or "trustee" */
     char key_code[SL_CODE_TEXT]; /* verification code of this key folder's key */

@@ -13,6 +13,7 @@
 #include "format/keep_protocol.h"
 #include "home/lost_keepers.h"
 #include "home/state.h"
+#include "journal/answered.h"
 #include "journal/disk_sets.h"
 #include "journal/entry_copy.h"
 #include "production/set_state.h"
@@ -45,6 +46,25 @@ static bool has_read_received_copy(const struct forwarder *fwd)
     return sl_received_keepers_with_copy_in_use(fwd->vault) != 0;
 }
 
+/* The entry stays in the spool for the keeper itself (RECEIVED-5). */
+static sl_rc copy_spooled_to_received(struct forwarder *fwd, struct sl_keeper *k,
+                                      const struct sl_id *keeper, const struct sl_object *name,
+                                      struct sl_err *err)
+{
+    struct sl_view bytes;
+    struct sl_id group;
+    bool present = false;
+
+    SL_TRY(sl_keeper_has_object(k, name, &present, err));
+    if (present)
+        return SL_OK;
+    SL_TRY(sl_spool_read_and_verify(fwd->spool, keeper, false, name, fwd->buffer->object, &bytes,
+                                    &group, err));
+    SL_TRY(sl_keeper_put_in_received(k, name, bytes, err));
+    fwd->sent++;
+    return SL_OK;
+}
+
 /* Uploads the entry and verifies the copy, as for a new entry. Somebody else may have copied the
  * entry to this keeper in the meantime. */
 static sl_rc send_spooled_entry(struct forwarder *fwd, size_t keeper_index,
@@ -56,6 +76,9 @@ static sl_rc send_spooled_entry(struct forwarder *fwd, size_t keeper_index,
     enum sl_copy_state copy_state;
     bool present = false;
 
+    if (k->is_received && sl_received_settings_of(fwd->vault)->takes_spooled &&
+        sl_journal_is_only_from_parcels(fwd->journal))
+        return copy_spooled_to_received(fwd, k, keeper, name, err);
     sl_rc rc = sl_put_move_from_spool(fwd->spool, k, keeper, name, fwd->buffer, &copy_state, err);
     if (rc == SL_E_REFUSED && copy_state == SL_COPY_SPOOLED && !fwd->has_unfinished_rolls &&
         fwd->vault->role != SL_ROLE_ADMIN && !has_read_received_copy(fwd) &&

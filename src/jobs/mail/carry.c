@@ -11,7 +11,9 @@
 #include "base/message.h"
 #include "crypto/verification_code.h"
 #include "entry_writing/entry_writer.h"
+#include "journal/answered.h"
 #include "journal/roles.h"
+#include "keeper_changes/received.h"
 #include "open_production/mail_copy.h"
 #include "open_production/open.h"
 #include "open_production/sync_journal.h"
@@ -160,6 +162,18 @@ static sl_rc store_new_entries(struct sl *sl, struct sl_mail_carrier *carrier, s
     return sl_entry_writer_check_delivered(carrier->writer, err);
 }
 
+/* Many commands read no received copy. So the key folder learns now what the reply decides, such as
+ * its owner's appointment. */
+static sl_rc read_reply_in_received_copy(struct sl *sl, struct sl_mail_carrier *carrier,
+                                         struct sl_err *err)
+{
+    SL_AUTO_FREE(journal) *j = NULL;
+
+    if (!sl_journal_is_only_from_parcels(carrier->journal))
+        return SL_OK;
+    return sl_production_sync_journal(sl, &carrier->prod, false, &j, err);
+}
+
 sl_rc sl_mail_carry(struct sl *sl, const struct sl_key_location *at, const char *in,
                     struct sl_mail_report *ret, struct sl_err *err)
 {
@@ -169,11 +183,15 @@ sl_rc sl_mail_carry(struct sl *sl, const struct sl_key_location *at, const char 
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &carrier.prod, err));
     SL_TRY(sl_mail_file_load(sl, in, carrier.prod.vault, SL_MAIL_REPLY, &carrier.reply, err));
     carrier.prod.control_only = true;
+    sl_received_allow_reading_copies(sl, &carrier.prod, SL_RECEIVED_IF_AWAY);
     SL_TRY(sl_production_sync_journal(sl, &carrier.prod, false, &carrier.journal, err));
     SL_TRY(sl_mail_check_sender(carrier.journal, &carrier.reply, report.sender, err));
     SL_TRY(screen_reply_entries(&carrier, &report.added, err));
-    if (report.added > 0)
+    if (report.added > 0) {
         SL_TRY(store_new_entries(sl, &carrier, err));
+        sl_entry_writer_free(SL_TAKE(carrier.writer));
+        SL_TRY(read_reply_in_received_copy(sl, &carrier, err));
+    }
     sl_verification_code_compute(
         "mail", (struct sl_view){ carrier.reply.digest, sizeof carrier.reply.digest }, report.code);
     report.made = carrier.reply.header.created_at;

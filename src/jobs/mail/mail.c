@@ -11,6 +11,7 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "crypto/verification_code.h"
+#include "journal/answered.h"
 #include "journal/disk_sets.h"
 #include "journal/mail.h"
 #include "journal/remembered.h"
@@ -79,6 +80,8 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_key_location *at, const char *
     SL_TRY(sl_file_must_be_new(sl, out, err));
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
+    /* A motion that was proposed from a mailed journal is only in the spool. */
+    sl_received_settings_of(prod.vault)->takes_spooled = true;
     SL_TRY(sl_production_sync_journal(sl, &prod, false, &j, err));
     if (sl_production_is_own_key_revoked(prod.vault, j)) {
         return sl_fail_as(
@@ -233,7 +236,9 @@ static sl_rc detect_journal_source(struct sl *sl, struct sl_production *prod,
         return sl_set_error_kind(err, rc, cause.kind);
     }
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
-    ret->source = sl_journal_is_from_mail(j) ? SL_MAIL_FROM_COPY : SL_MAIL_FROM_KEEPERS;
+    ret->source = sl_journal_is_from_mail(j)           ? SL_MAIL_FROM_COPY
+                  : sl_journal_is_only_from_parcels(j) ? SL_MAIL_FROM_PARCELS
+                                                       : SL_MAIL_FROM_KEEPERS;
     ret->newest = sl_journal_newest_entry_time(j, own_key, sl_members_unix_time(sl));
     return sl_journal_io_status(j, err);
 }
@@ -271,8 +276,11 @@ sl_rc sl_mail_state(struct sl *sl, const struct sl_key_location *at, struct sl_m
 
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     SL_TRY(detect_journal_source(sl, &prod, &state, err));
-    /* If the keepers answered, loading the journal has just sent the waiting entries to them. */
-    if (state.source != SL_MAIL_FROM_KEEPERS)
+    if (state.source != SL_MAIL_FROM_KEEPERS && sl_received_is_any_copy_available(sl, &prod))
+        state.disks_needed = prod.vault->need + 1u;
+    /* If the keepers answered, loading the journal has just sent the waiting entries to them. What
+     * is stored in a received copy reaches the others in a journal file, and not in a reply. */
+    if (state.source != SL_MAIL_FROM_KEEPERS && state.source != SL_MAIL_FROM_PARCELS)
         SL_TRY(count_unsent_entries(&prod, &state.waiting, err));
     SL_TRY(describe_membership(prod.vault, &state, err));
     *ret = state;

@@ -87,14 +87,16 @@ static sl_rc load_journal_from_keepers(struct sl_production *prod, struct load_o
     return SL_OK;
 }
 
-/* The journal that came by mail is preferred, because a reply to it reaches the others. */
+/* The journal that came by mail is preferred, because a reply to it reaches the others. Later
+ * parcels make it out of date, and then take its place. */
 static sl_rc load_offline_journal(struct sl *sl, struct sl_production *prod,
                                   struct load_options options, struct sl_journal **ret,
                                   struct sl_err *err)
 {
     const sl_rc rc = sl_mail_load_saved_journal_as_fallback(sl, prod, ret, err);
 
-    if (rc != SL_E_RETRY || err == NULL || strcmp(err->kind, "no-keeper") != 0)
+    if (rc != SL_E_RETRY || err == NULL ||
+        (strcmp(err->kind, "no-keeper") != 0 && strcmp(err->kind, "mail-outdated") != 0))
         return rc;
     struct sl_err cause = { 0 };
     sl_received_allow_reading_copies(sl, prod, SL_RECEIVED_IF_AWAY);

@@ -19,12 +19,12 @@ const char *sl_cmd_mail_help(void)
              "       safelight mail carry FILE\n"
              "       safelight mail forget\n"
              "\n"
-             "Somebody who reaches the keepers runs make, and sends the journal file. The\n"
-             "trustee or member runs open, and then uses requests, approve, refuse, motion and\n"
-             "unlock as usual. Their answers wait in the key folder, and those commands exit\n"
-             "with 6. reply writes the answers to a reply file, and anybody in the production\n"
-             "stores it at the keepers with carry. Both files are encrypted and signed, and\n"
-             "show no names.\n"
+             "Somebody who has the keepers, or a copy from parcels, runs make, and sends the\n"
+             "journal file. The trustee or member runs open, and then uses requests, approve,\n"
+             "refuse, motion and unlock as usual. Their answers wait in the key folder, and\n"
+             "those commands exit with 6. reply writes the answers to a reply file, and\n"
+             "anybody in the production stores it at the keepers, or in that copy, with carry.\n"
+             "Both files are encrypted and signed, and show no names.\n"
              "\n"
              "A journal file cannot show what happened after it was made. Compare its\n"
              "verification code with the sender, and check the day of its newest entry.\n"
@@ -183,13 +183,18 @@ static sl_rc delete_mailed_journal(struct sl_cli *c, const struct mail_args *arg
 
 static sl_rc show_whether_mail_files_are_needed(struct sl_cli *c, struct sl_err *err)
 {
-    static const char *const sources[] = { "none", "outdated", "mail", "keepers" };
+    static const char *const sources[] = { "none", "outdated", "mail", "keepers", "parcels" };
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "mail");
     struct sl_mail_state s;
 
     SL_TRY(sl_mail_state(c->sl, &c->at, &s, err));
     if (s.source == SL_MAIL_FROM_KEEPERS)
         sl_cli_print(&c->out, "%s", _("a keeper is reachable, so no mail file is needed\n"));
+    else if (s.source == SL_MAIL_FROM_PARCELS)
+        sl_cli_print(
+            &c->out, "%s",
+            _("no keeper is reachable, so the copy from parcels is used\n"
+              "  to reach the others, send them a journal file: safelight mail make --out FILE\n"));
     else if (s.source == SL_MAIL_FROM_COPY)
         sl_cli_print(&c->out, _("working by mail; the newest entry by somebody else is from %s\n"),
                      sl_cli_format_local_time(s.newest).text);
@@ -205,6 +210,7 @@ static sl_rc show_whether_mail_files_are_needed(struct sl_cli *c, struct sl_err 
     sl_json_put_string(writer, "role", s.role);
     sl_json_put_i64(writer, "newest", s.newest);
     sl_json_put_u64(writer, "waiting", s.waiting);
+    sl_json_put_u64(writer, "disks_needed", s.disks_needed);
     sl_cli_json_verification_code(writer, "key_words", s.key_code);
     sl_json_put_u64(writer, "quorum", s.quorum);
     sl_json_begin_array(writer, "trustees");

@@ -15,6 +15,8 @@ struct sl_received_settings {
     char parcels[SL_KEEPER_URL_MAX + 1]; /* a folder of parcels whose entries are read, or "" */
     uint32_t excluded;                   /* bit i: only keeper i itself will do */
     bool announced;                      /* the user was told that a received copy is read */
+    bool
+        takes_spooled; /* if no keeper answers, the copies get the entries that wait in the spool */
 };
 /* The vault must have a keeper tracker, which owns the settings. */
 struct sl_received_settings *sl_received_settings_of(const struct sl_vault *v);
