@@ -29,6 +29,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "only-key": () =>
         [_("Whoever has this key and its passphrase can read the whole film. Keep it away from the set.")],
     "administrator-needed": () => [_("Only the administrator's key can do this.")],
+    "fill-disks-first": () => [_("First fill %s empty disks from the parcels"), "count"],
     "member-needed": () => [_("This key cannot do this. Use the key of the administrator or an editor.")],
     "trustee-needed": () => [_("Only a current trustee can do this.")],
     "no-trustees": () => [_("This film has no trustees.")],

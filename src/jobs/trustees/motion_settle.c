@@ -11,6 +11,7 @@
 #include "entry_writing/access_copies.h"
 #include "journal/motions.h"
 #include "journal/roles.h"
+#include "keeper_changes/received.h"
 #include "members/identity.h"
 #include "members/revoke.h"
 #include "members/work_journal.h"
@@ -70,6 +71,25 @@ static sl_rc find_replaced_admins(struct takeover *takeover, struct sl_err *err)
                            "  see: safelight motion"));
 }
 
+/* A revocation needs a real keeper. So a received copy is read only to learn whether this person
+ * is appointed, and may therefore fill one from it. */
+static sl_rc refuse_with_only_parcels(struct sl *sl, struct takeover *takeover, struct sl_err *err)
+{
+    struct sl_production *prod = &takeover->prod;
+
+    sl_received_allow_reading_copies(sl, prod, SL_RECEIVED_IF_AWAY);
+    SL_TRY(sl_production_sync_journal(sl, prod, false, &takeover->journal, err));
+    SL_TRY(find_replaced_admins(takeover, err));
+    if (takeover->revoke.keys.count == 0)
+        return SL_OK;
+    const unsigned disks = prod->vault->need + 1u;
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("fill-disks-first", .count = SL_NUMBER(disks)),
+                      _("first fill %u empty disks from the parcels: taking office needs a keeper\n"
+                        "  for each disk, run: safelight keeper add NAME=PLACE\n"
+                        "  then run this again"),
+                      disks);
+}
+
 /* The load cancels the keepers that have lost their trust. If it fails, the next command does. */
 static void read_own_revocation(struct sl *sl, struct takeover *takeover)
 {
@@ -95,7 +115,10 @@ sl_rc sl_settle_former_admins(struct sl *sl, const struct sl_settle_former_admin
     *ret = (struct sl_settled){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &takeover.prod, err));
     takeover.prod.asks_questions = true;
-    SL_TRY(sl_production_sync_journal(sl, &takeover.prod, true, &takeover.journal, err));
+    sl_rc rc = sl_production_sync_journal(sl, &takeover.prod, true, &takeover.journal, err);
+    if (rc == SL_E_RETRY && sl_received_is_any_copy_available(sl, &takeover.prod))
+        return refuse_with_only_parcels(sl, &takeover, err);
+    SL_TRY(rc);
     SL_TRY(find_replaced_admins(&takeover, err));
     if (takeover.revoke.keys.count == 0)
         return SL_OK;
@@ -104,7 +127,7 @@ sl_rc sl_settle_former_admins(struct sl *sl, const struct sl_settle_former_admin
     ret->missing = j->missing + j->dropped_entries;
     takeover.revoke.may_close = ret->silent_count == 0 && ret->missing == 0 && !j->home_partly_read;
     takeover.revoke.question = job->question;
-    const sl_rc rc = sl_revoke_keys(sl, &takeover.prod, j, &takeover.revoke, &done, err);
+    rc = sl_revoke_keys(sl, &takeover.prod, j, &takeover.revoke, &done, err);
     ret->undecided = done.undecided;
     if (rc != SL_OK || job->dry_run)
         return rc;
