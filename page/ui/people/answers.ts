@@ -38,6 +38,8 @@ export interface MailState extends Code<"key_words"> {
     source: string;
     /** The number of this key's entries that no keeper is known to have. */
     waiting: number;
+    /** The empty disks to fill from a copy from parcels. 0: there is none, or a keeper answers. */
+    disks_needed: number;
     newest: number;
     quorum: number;
     trustees: { alias: string }[];

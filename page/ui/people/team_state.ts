@@ -47,8 +47,14 @@ export interface Team {
 export type TeamTask = (team: Team) => unknown;
 export type StartTask = (task: TeamTask) => void;
 
+/** The source is then the copy from parcels, or a journal file that is at least as new. */
+export function hasOnlyParcels(team: Team) {
+    return team.state.disks_needed > 0;
+}
+
+/** A copy from parcels counts here: it lists the team, makes journal files, and stores replies. */
 export function hasKeeper(team: Team) {
-    return team.state.source === "keepers";
+    return team.state.source === "keepers" || hasOnlyParcels(team);
 }
 
 export function isAdministrator(team: Team) {
@@ -84,10 +90,12 @@ async function withHolders(team: Team, fields: JobFields): Promise<Team> {
     const status = kits.length > 0 && key.lockers.some((one) => one.replaced_by)
         ? await statusForOldKits(key, kits, fields) : undefined;
     host.team.noteOldKits(status ?? {});
-    const work = [...people, ...kits].some((one) => one.revoked) || persons.untrusted_entries
+    const mayAsk = !hasOnlyParcels(team); // The questions need a real keeper.
+    const work = mayAsk &&
+        ([...people, ...kits].some((one) => one.revoked) || persons.untrusted_entries)
         ? await run("undecided-work", fields, key) : undefined;
     // Only a former administrator's key adds people, kits and keepers that can get a No.
-    const refused = people.some((one) => one.revoked && one.role === "maker")
+    const refused = mayAsk && people.some((one) => one.revoked && one.role === "maker")
         ? await run("rejected-work", fields, key) : undefined;
     return { ...team, people, kits, oldKits: status ?? {},
         questions: work?.questions ?? [], refused: notTrusted(refused?.questions),

@@ -8,9 +8,12 @@ import { _ } from "../../common/language";
 import { withoutClaimedName } from "../core/claimed_name";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
+import { goTo } from "../core/navigation";
 import { row, tile } from "../core/parts";
+import { never } from "../core/screen";
 import { lockerContents } from "../core/terms";
 import { named, say } from "../core/text";
+import { addKeeper } from "../keepers/replace_disk";
 import { answerRequest, requestTitle } from "./answer";
 import { type LockerRequest, type Matter } from "./answers";
 import { mailAge, makeReplyFile, openJournalFile } from "./mail";
@@ -21,7 +24,7 @@ import { askForLocker, needsTrustees } from "./request";
 import { answerText, textTitle, waitingRule } from "./sign_text";
 import { takeOffice } from "./take_office";
 import {
-    hasKeeper, isAdministrator, mayTakeOffice, type StartTask, type Team, type TeamTask,
+    hasOnlyParcels, isAdministrator, mayTakeOffice, type StartTask, type Team, type TeamTask,
 } from "./team_state";
 
 export interface WaitingItem {
@@ -45,15 +48,28 @@ export function isRequestDue(one: LockerRequest) {
     return !one.answered && !one.expired && !one.revoked;
 }
 
+function leaveToAddKeeper() {
+    goTo("keepers", addKeeper);
+    return never();
+}
+
+/** Taking office needs a real keeper. */
+function officeItem(team: Team): WaitingItem {
+    return hasOnlyParcels(team)
+        ? { does: "fill-disks", sign: "disk", due: true, task: leaveToAddKeeper,
+            title: say(_("First fill %s empty disks from the parcels"), team.state.disks_needed),
+            about: _("For each disk, click “Add a keeper” under Keepers. Then take office here.") }
+        : { does: "take-office", sign: "key", due: true, task: takeOffice,
+            title: _("Take office as administrator"), about: "" };
+}
+
 export function waitingItems(team: Team): WaitingItem[] {
     const { key, state, requests, texts, motions } = team;
-    const office: WaitingItem = { does: "take-office", sign: "key", due: true, task: takeOffice,
-        title: _("Take office as administrator"), about: "" };
     const open: WaitingItem = { does: "open-questions", sign: "alert", due: true,
         title: _("Open questions"), about: openQuestionsText(team.questions.length),
         optional: !isAdministrator(team), task: () => showOpenQuestions(key) };
     return [
-        ...mayTakeOffice(team) ? [office] : [],
+        ...mayTakeOffice(team) ? [officeItem(team)] : [],
         ...team.questions.length > 0 ? [open] : [],
         ...motions.map((one): WaitingItem => ({
             does: "motion-" + one.order, sign: "people", title: motionTitle(one),
@@ -83,14 +99,16 @@ export function waitingItems(team: Team): WaitingItem[] {
 /** What must be sent back, and where the journal comes from if no keeper is connected. */
 export function mailPanels(team: Team, start: StartTask) {
     const { state } = team, byMail = state.source === "mail", replyDue = state.waiting > 0;
+    const isConnected = state.source === "keepers";
     const reply = (kind = "") =>
         button("reply", _("Make the reply file"), () => start(makeReplyFile), kind);
     return [replyDue && make("section card first stack", { id: "reply-due" },
         row(tile("mail", "act"), _("Send your reply"),
             _("No journal file shows yet that your answers have arrived.")), reply("main")),
-    !hasKeeper(team) && make("section card stack", { id: "source", "data-source": state.source },
+    !isConnected && make("section card stack", { id: "source", "data-source": state.source },
         byMail ? mailAge(state) : row(tile("disk", "warn"), _("No keeper is connected"),
             state.source === "outdated" ? _("Your journal file is out of date. Ask for a new one.")
+                : state.source === "parcels" ? _("You have a copy from parcels")
                 : (state.role !== "maker" || state.quorum > 0) &&
                     _("Connect a keeper, or ask somebody in the team for a journal file.")),
         actions(button("keepers", _("Connect a keeper"),
