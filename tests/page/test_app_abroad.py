@@ -16,6 +16,7 @@ from app_film import result, save_to  # noqa: E402
 from app_production import KEEPERS, World, files_in  # noqa: E402
 from app_screens import AppUser, run_cases  # noqa: E402
 from backup_screens import back_up  # noqa: E402
+from test_app_people import Film  # noqa: E402
 
 FILM, ROLL = "riverbed", "Harbour01"
 CARD = {b"PRIVATE/M4ROOT/CLIP/C0001.MP4": os.urandom(300_000)}
@@ -194,6 +195,107 @@ def home_works_online_and_without_disks(page, world):
     page.has("#card-table [data-copy=verified]", 3)  # the disks, and not the received copies
 
 
+def arrested_film(page, world):
+    """A film with trustees, of which only Ed's parcels are left. He has received them."""
+    film = Film(folder(world, "arrest"), page)
+    for kind, who in (("trustee", "ana"), ("trustee", "bo"), ("trustee", "cy"), ("person", "ed")):
+        film.newcomer(kind, who)
+    film.run("maker", "init", "film", *film.new_keepers(), "--need=1", "--quorum=2",
+             "--no-passphrase", "--locker=camera",
+             *(f"--trustee={who}.card" for who in ("ana", "bo", "cy")))
+    film.run("maker", "invite", "ed.card")
+    for kind, who in (("trustee", "ana"), ("trustee", "bo"), ("trustee", "cy"), ("person", "ed")):
+        film.run(who, kind, "accept", f"{who}.invite")
+    film.run("maker", "signers", "--out=signers")
+    film.run("maker", "offload", "card", "--to=camera", "--roll=A001")
+    film.run("maker", "send", "--parcels=parcels")
+    shutil.rmtree(film.top / "keepers")
+    begin_with_parcels(page, film.top / "parcels")
+    give(page, "key", film.stick("ed"))
+    give(page, "parcels-store", film.stick("received"))
+    page.at("parcels-received")
+    return film
+
+
+def approved_by_mail(film, matter):
+    """Saves the journal file that is on the screen, and returns two trustees' replies."""
+    film.steps.save("journal-made", journal := film.new_file())
+    replies = [film.new_file(), film.new_file()]
+    for who, reply in zip(("ana", "bo"), replies):
+        film.run(who, "mail", "open", journal, "--yes")
+        listed, = [one for one in film.run(who, "requests")[matter + "s"]
+                   if one.get("purpose") != "voice"]
+        film.run(who, "approve", listed[matter], "--yes", code=6)
+        film.run(who, "mail", "reply", "--out", reply)
+    return replies
+
+
+def release_from_parcels(page, film):
+    steps, night = film.steps, film.stick("night")
+    (night / "film.mp4").write_bytes(os.urandom(2000))
+    page.place("publish")
+    page.reads("Created. Save a copy")
+    page.click("release")
+    give(page, "publish-folder", night)
+    page.answer("release-details", film="Night", cut="final")
+    steps.confirm("release-confirm")
+    steps.click("signatures", "make-journal")
+    steps.give("signatures", *approved_by_mail(film, "text"))
+    for _ in range(2):
+        steps.click("carried")
+    steps.click("release-ready")
+    film.run("festival", "release", "check", night, "--voice=signers/VOICE.txt")
+
+
+def a_successor_needs_only_parcels_and_empty_disks(page, world):
+    film = arrested_film(page, world)
+    steps = film.steps
+    release_from_parcels(page, film)
+    page.place("people")
+    steps.desk("propose-administrator", "people-parcels")
+    steps.click("replace-administrator")
+    steps.contact(film.top / "ed.card", "ed")
+    steps.confirm("proposal", film.run("ed", "mail")["key_words"])
+    steps.click("proposed")
+    steps.desk("make-journal")
+    first, second = approved_by_mail(film, "order")
+    steps.desk("carry")
+    steps.give("reply-files", first)
+    steps.click("carried")
+    steps.desk()
+    page.drop([second])
+    steps.click("carried")
+    page.reads("First fill 2 empty disks", "#due")
+    assert page.count("[data-does=take-office]") == 0
+    steps.desk("fill-disks", "people-fill-disks")
+    for disk in ("x", "y"):
+        if disk == "y":
+            page.click("add-keeper")
+        page.reads("Plug in the new disk")
+        page.choose_folders(film.stick(disk))
+        steps.click("new-keeper", "#separate")
+        page.click("[type=submit]")
+        page.reads("The new copy is not verified yet.")
+        page.click("read")
+    page.place("people")
+    steps.desk("take-office")
+    steps.click("take-office", "[type=submit]")
+    steps.click("in-office", "seized")
+    page.reads("administrator · blocked", "[data-does^=holder-]")
+    steps.click("whose-key", "[data-does^=holder-]")
+    steps.click("confirm-seizure", "yes")
+    steps.click("seizure-steps", "read")
+    steps.desk("make-kit")
+    steps.answer("kit-name", name="sara")
+    steps.click("kit-place", "stick")
+    give(page, "kit-stick", film.stick("sara"))
+    steps.new_passphrase("kit-passphrase")
+    steps.click("lost-news", "asked")
+    steps.click("kit-made")
+    steps.desk()
+    assert (film.stick("sara") / "sara.kit").exists()
+
+
 def nothing_is_named_or_requested(page, world):
     stored = files_in(packed(page, world)) | files_in(world.top / "stick/safelight-state")
     assert any(b"packing/" in path for path in stored)
@@ -211,7 +313,8 @@ def main():
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top, AppUser() as page:
         return run_cases("app_abroad", [
             an_editor_abroad_gets_the_film, a_recovery_phrase_is_enough,
-            a_damaged_parcel_is_made_again, home_works_online_and_without_disks, *checks,
+            a_damaged_parcel_is_made_again, home_works_online_and_without_disks,
+            a_successor_needs_only_parcels_and_empty_disks, *checks,
         ], page, make_production(pathlib.Path(top)),
             short=[an_editor_abroad_gets_the_film, *checks])
 

@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: the folder that `receive` builds gives the film back, but never passes for a
 # keeper (RECEIVED-1, RECEIVED-2, RECEIVED-3, RECEIVED-4, RECEIVED-5).
-# Its rolls are not missed at the keepers (AWAY-7).
+# Its rolls are not missed at the keepers (AWAY-7). It is enough for a release, and for a successor.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/votes.sh"
 . "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
@@ -97,11 +98,11 @@ forwarded() {
         as ed2 person accept again.invite --yes --mail parcels
 }
 that a_forwarded_invitation__is_checked_against_parcels forwarded
-newcomer() {
+invite_new() {
     person new && as back invite new.card --grant camera && as new person accept new.invite --yes &&
         as new keeper choose a to && reads new
 }
-that somebody_new__is_invited_after_the_raid newcomer
+that somebody_new__is_invited_after_the_raid invite_new
 that add__fills_a_keeper_from_the_copy as back keeper add "$(disk d)"
 that add__fills_another as back keeper add "$(disk e)"
 rm -r to
@@ -202,5 +203,59 @@ travels() {
         ! is "$(names server/root)" "$(cat server.before)"
 }
 that the_request__still_reaches_the_server travels
+
+# --- the director is arrested, and the trustees work by mail
+keep stop
+rm -r homes cards parcels
+arrested() {
+    cast ana bo cy && as maker init film --need 1 --locker camera --no-passphrase --quorum 2 \
+        --trustee cards/ana.card --trustee cards/bo.card --trustee cards/cy.card \
+        --keeper "$(disk a)" --keeper "$(disk b)" && accept ana bo cy &&
+        as maker invite cards/ed.card && as ed person accept cards/ed.invite &&
+        as maker mail make --out early.age && as maker signers --out signers &&
+        as maker kit camera --out cam.kit --new-no-passphrase &&
+        stores maker C001 && as maker send --parcels parcels && as maker mail make --out late.age &&
+        rm -r keepers && as ed mail open early.age --yes && as ed receive parcels to
+}
+by_mail() { # ID: two trustees approve it
+    rm -f journal.age ./*.reply && as ed mail make --out journal.age || return 1
+    for voter in ana bo; do
+        as "$voter" mail open journal.age --yes && leaves 6 as "$voter" approve "$1" --yes &&
+            as "$voter" mail reply --out "$voter.reply" && as ed mail carry "$voter.reply" ||
+            return 1
+    done
+}
+that the_editor__has_parcels_and_an_older_journal_file arrested
+that mail__names_the_copy yields 0 "(j.source, j.disks_needed) == ('parcels', 2)" as ed mail
+that signers__finds_the_file_in_the_copy \
+    eval 'as ed signers --out again && cmp signers/VOICE.txt again/VOICE.txt'
+that check_in__knows_of_it_too yields 0 "j.signers == 'current'" as ed check-in --dry-run
+that settle__wants_the_votes_first leaves 5 as ed motion settle
+clone ed sharing
+as ed mail open late.age --yes >/dev/null 2>&1
+that a_current_journal_file__is_preferred \
+    yields 0 "(j.source, j.disks_needed) == ('mail', 2)" as ed mail
+that the_votes__are_carried_into_the_copy by_mail "$(motion ed maker cards/ed.card)"
+that kit__wants_a_keeper_and_not_another_role leaves 6 as ed kit camera --out new.kit \
+    --new-no-passphrase
+that settle__wants_two_disks yields 6 \
+    "j.error_message.kind == 'fill-disks-first' and j.error_message.values.count == 2" \
+    as ed motion settle
+that add__learns_the_role_from_the_copy as sharing keeper add "$(disk x)" --dry-run
+mkdir night && echo film >night/film.mp4
+that release__asks_the_trustees \
+    yields 6 "j.requested or j.asked" as ed release make night --film Night --cut final
+that the_signatures__are_carried_into_the_copy by_mail "$(id_of night/RELEASE.txt)"
+that release__collects_them as ed release make night
+that a_festival__accepts_it "$SAFELIGHT" release check night --voice signers/VOICE.txt
+for fresh in x y; do
+    that "the_successor__fills_disk_$fresh" as ed keeper add "$(disk $fresh)"
+done
+that settle__still_counts_the_old_disks_as_silent \
+    yields 0 "not j.closed" as ed motion settle --reply none
+that seized__replaces_the_locker as ed seized maker
+that the_successor__makes_a_kit as ed kit camera --out new.kit --new-no-passphrase
+that the_old_key__is_blocked yields 0 \
+    "[p.revoked for p in j.people if p.role == 'maker'].count(True) == 1" as ed person list
 
 the_end
