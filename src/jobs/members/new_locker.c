@@ -114,9 +114,10 @@ static sl_rc fail_name_taken(const char *name, struct sl_err *err)
 
 /* ---- Generating the new locker's key ---- */
 
-/* Generates the locker's key, encrypted to the trustees. The original quorum is read
+/* Encrypts the locker's key, which is new unless it is `given`, to the trustees. The original quorum is read
  * from the journal, where those who unlock the locker will also read it. */
 static sl_rc generate_locker_key_for_quorum(const struct sl_vault *v, struct sl_journal *j,
+                                            const struct sl_age_identity *given,
                                             struct sl_locker_name *fields,
                                             struct sl_buf *encrypted_key, struct sl_err *err)
 {
@@ -135,7 +136,9 @@ static sl_rc generate_locker_key_for_quorum(const struct sl_vault *v, struct sl_
     SL_TRY(sl_quorum_read((struct sl_view){ setup.quorum, setup.quorum_bytes }, v->production,
                           &at_setup, err));
     SL_TRY(sl_quorum_load_current(v, &in_force, err));
-    SL_TRY(sl_later_locker_generate_key(&in_force, &at_setup, fields->name, &key, err));
+    SL_TRY(given != NULL
+               ? sl_later_locker_encrypt_key(&in_force, &at_setup, fields->name, given, &key, err)
+               : sl_later_locker_generate_key(&in_force, &at_setup, fields->name, &key, err));
     fields->id = key.locker;
     SL_TRY(sl_age_recipient_parse(sl_view_of(key.recipient), &fields->recipient, err));
     return sl_locker_key_write(&key, encrypted_key, err);
@@ -157,7 +160,8 @@ static sl_rc generate_local_locker_key(const struct sl_vault *v, struct sl_locke
 /* The caller has set the name in `l`, and the locker that it replaces. The locker exists once its
  * record is saved in the home. */
 static sl_rc create_locker(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                           struct sl_later_locker l, int *ret, struct sl_err *err)
+                           struct sl_later_locker l, const struct sl_age_identity *given, int *ret,
+                           struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encrypted_key = sl_buf_upto(SL_EMBEDDED_BYTES_MAX);
     SL_AUTO_FREE(age_identity) *identity = NULL;
@@ -168,7 +172,7 @@ static sl_rc create_locker(struct sl *sl, struct sl_production *prod, struct sl_
                           _("the trustees have appointed a new administrator, who revoked this key "
                             "folder's key: nobody would trust its entries"));
     SL_TRY(v->quorum_bytes > 0
-               ? generate_locker_key_for_quorum(v, j, &l.announced, &encrypted_key, err)
+               ? generate_locker_key_for_quorum(v, j, given, &l.announced, &encrypted_key, err)
                : generate_local_locker_key(v, &l.announced, &identity, err));
     l.is_later = l.created_here = true;
     l.claimed_time = sl_members_unix_time(sl);
@@ -305,7 +309,7 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
     }
     memcpy(new_locker.root_name, old_locker.root_name, sizeof new_locker.root_name);
     name_replacement_locker(*j, &new_locker);
-    SL_TRY(create_locker(sl, prod, *j, new_locker, &locker, err));
+    SL_TRY(create_locker(sl, prod, *j, new_locker, NULL, &locker, err));
     return establish_locker(sl, prod, j, locker, ret, err);
 }
 
@@ -355,6 +359,13 @@ static sl_rc check_new_locker_arguments(const struct sl_locker_new *job, struct 
 sl_rc sl_new_locker(struct sl *sl, const struct sl_locker_new *job, struct sl_locker_made *ret,
                     struct sl_err *err)
 {
+    return sl_new_locker_with_key(sl, job, NULL, ret, err);
+}
+
+sl_rc sl_new_locker_with_key(struct sl *sl, const struct sl_locker_new *job,
+                             const struct sl_age_identity *given, struct sl_locker_made *ret,
+                             struct sl_err *err)
+{
     SL_AUTO_FD lock = { sl_context_os(sl), -1 };
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -377,6 +388,6 @@ sl_rc sl_new_locker(struct sl *sl, const struct sl_locker_new *job, struct sl_lo
     if (is_locker_name_taken(j, job->name))
         return fail_name_taken(job->name, err);
     (void)snprintf(new_locker.announced.name, sizeof new_locker.announced.name, "%s", job->name);
-    SL_TRY(create_locker(sl, &prod, j, new_locker, &locker, err));
+    SL_TRY(create_locker(sl, &prod, j, new_locker, given, &locker, err));
     return establish_locker(sl, &prod, &j, locker, ret, err);
 }

@@ -80,12 +80,20 @@ sl_rc sl_later_locker_generate_key(const struct sl_quorum *q, const struct sl_qu
                                    const char *name, struct sl_locker_key *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
+
+    SL_TRY(sl_age_identity_new(&identity, err));
+    return sl_later_locker_encrypt_key(q, at_setup, name, identity, ret, err);
+}
+
+sl_rc sl_later_locker_encrypt_key(const struct sl_quorum *q, const struct sl_quorum *at_setup,
+                                  const char *name, const struct sl_age_identity *identity,
+                                  struct sl_locker_key *ret, struct sl_err *err)
+{
     SL_AUTO_FREE(secret) *r = NULL;
     struct sl_locker_key locker_key = { 0 };
     struct sl_age_recipient recipient;
 
     SL_TRY(sl_alias_check(sl_view_of(name), _("locker"), err));
-    SL_TRY(sl_age_identity_new(&identity, err));
     SL_TRY(sl_scalar_generate(&r, err));
     if (!sl_point_mul_base_secret(r, &locker_key.c))
         return sl_quorum_fail_broken_rng(err);

@@ -30,3 +30,7 @@ bool sl_later_locker_matches_name(const struct sl_locker_key *key, const char *n
  * for an invalid name, and SL_E_REFUSED if `q` is not a successor of `at_setup`. */
 sl_rc sl_later_locker_generate_key(const struct sl_quorum *q, const struct sl_quorum *at_setup,
                                    const char *name, struct sl_locker_key *ret, struct sl_err *err);
+/* Does the same for an identity that exists already. */
+sl_rc sl_later_locker_encrypt_key(const struct sl_quorum *q, const struct sl_quorum *at_setup,
+                                  const char *name, const struct sl_age_identity *identity,
+                                  struct sl_locker_key *ret, struct sl_err *err);
