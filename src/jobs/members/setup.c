@@ -18,6 +18,7 @@
 #include "base/windows_paths.h"
 #include "entry_writing/append_rights.h"
 #include "format/control_bodies.h"
+#include "home/trust.h"
 #include "members/home_copies.h"
 #include "members/invitation_check.h"
 #include "members/setup.h"
@@ -403,8 +404,10 @@ static sl_rc create_production(struct setup_run *run, struct sl_init_done *resul
     SL_TRY(check_keeper_disks(run, err));
     SL_TRY(get_admin_identity(run->sl, run->job, &home, &me, err));
     SL_TRY(generate_vault(run->sl, run->job, me.person, run->vault, err));
-    if (home != NULL)
+    if (home != NULL) {
+        SL_TRY(sl_trust_create_folder(home, run->vault, err));
         SL_TRY(sl_resume_reuse_keeper_ids(home, run->vault, 0, err));
+    }
     for (size_t i = 0; i < run->vault->keeper_count; i++)
         SL_TRY(use_prepared_folder(run, i, err));
     SL_TRY(sl_setup_generate_shares(run, err));
@@ -482,7 +485,7 @@ sl_rc sl_init_production(struct sl *sl, const struct sl_init *job, struct sl_ini
                   "  with five trustees and a quorum of three, a thief would need two keys"),
                 result->trustees);
     sl_credentials_warn_if_same_for_all_roles(sl, run.vault);
-    if (job->need == 1)
+    if (job->need == 1 && !sl_trust_is_vault(run.vault))
         sl_warn(sl, SL_TAG("keepers-linkable"),
                 _("with --need 1 every keeper holds a full encrypted copy, so two keepers that "
                   "compare their data can tell that they store the same production"));

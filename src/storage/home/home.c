@@ -17,6 +17,7 @@
 #include "crypto/scrypt_cache.h"
 #include "home/internal.h"
 #include "home/passphrase.h"
+#include "home/trust.h"
 
 const struct sl_os *sl_home_os(const struct sl_home *h)
 {
@@ -88,6 +89,7 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
     (void)sl_message_escape(sl_view_of(path), h->display_path, sizeof h->display_path);
     if (strlen(path) >= SL_HOME_PATH_MAX)
         return sl_fail(err, SL_E_USAGE, _("the path of the key folder is too long"));
+    (void)snprintf(h->path, sizeof h->path, "%s", path);
     SL_TRY(sl_windows_check_not_cloud_synced(os, path, err));
     if (create)
         SL_TRY(make_missing_folders(os, path, h->display_path, err));
@@ -189,7 +191,7 @@ sl_rc sl_home_list_productions(struct sl_home *h, sl_home_production_fn *callbac
 
 struct alias_list {
     char first[SL_ALIAS_MAX + 1], list[400];
-    size_t count;
+    size_t count, trusts;
 };
 
 static sl_rc append_alias_to_list(void *ctx, const char *alias, struct sl_err *)
@@ -197,7 +199,9 @@ static sl_rc append_alias_to_list(void *ctx, const char *alias, struct sl_err *)
     struct alias_list *a = ctx;
     size_t used = strlen(a->list);
 
-    if (a->count++ == 0)
+    /* A film comes before a trust. */
+    a->trusts += sl_trust_is_name(alias);
+    if (a->count++ == 0 || sl_trust_is_name(a->first))
         (void)snprintf(a->first, sizeof a->first, "%s", alias);
     (void)snprintf(a->list + used, sizeof a->list - used, " %s", alias);
     return SL_OK;
@@ -235,7 +239,7 @@ static sl_rc find_only_production(struct sl_home *h, char alias[SL_ALIAS_MAX + 1
     SL_TRY(sl_home_list_productions(h, append_alias_to_list, &a, err));
     if (a.count == 0)
         return fail_no_production(h, err);
-    if (a.count == 1) {
+    if (a.count == 1 || a.count - a.trusts == 1) {
         memcpy(alias, a.first, sizeof a.first);
         return SL_OK;
     }
@@ -315,11 +319,15 @@ sl_rc sl_home_read_plaintext(struct sl_home *h, const char *path, struct sl_secr
 
 /* The name of the production's folder overrides the alias in the vault file, because the state and
  * the spool are in that same folder. */
-static sl_rc parse_vault_with_alias(const struct sl_secret *text, const char *alias,
-                                    struct sl_vault **ret, struct sl_err *err)
+static sl_rc parse_vault_with_alias(const struct sl_home *h, const struct sl_secret *text,
+                                    const char *alias, struct sl_vault **ret, struct sl_err *err)
 {
-    SL_TRY(sl_vault_parse(sl_secret_expose(text), ret, err));
-    (void)snprintf((*ret)->alias, sizeof(*ret)->alias, "%s", alias);
+    SL_AUTO_FREE(vault) *v = NULL;
+
+    SL_TRY(sl_vault_parse(sl_secret_expose(text), &v, err));
+    (void)snprintf(v->alias, sizeof v->alias, "%s", alias);
+    SL_TRY(sl_trust_locate(h, v, err));
+    *ret = SL_TAKE(v);
     return SL_OK;
 }
 
@@ -354,7 +362,7 @@ sl_rc sl_home_load_vault(struct sl_home *h, const char *alias,
         rc = sl_home_unlock_file(h, path, from, &typed, &text, err);
         SL_TRY(sl_note(err, rc, _("unlocking production '%s'"), name));
     }
-    SL_TRY(parse_vault_with_alias(text, name, ret, err));
+    SL_TRY(parse_vault_with_alias(h, text, name, ret, err));
     if (passphrase != NULL)
         *passphrase = SL_TAKE(typed);
     return SL_OK;
@@ -379,7 +387,7 @@ sl_rc sl_home_load_vault_no_prompt(struct sl_home *h, const char *alias,
         rc = sl_home_read_encrypted_file(h, path, passphrase, &text, err);
     }
     SL_TRY(rc);
-    return parse_vault_with_alias(text, alias, ret, err);
+    return parse_vault_with_alias(h, text, alias, ret, err);
 }
 
 sl_rc sl_home_store_new_vault(struct sl_home *h, const struct sl_vault *v,

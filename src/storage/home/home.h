@@ -112,9 +112,10 @@ struct sl_vault {
     struct sl_vault_successors successors; /* the current quorum, if it has changed */
     /* each locker's identity, encrypted to the quorum */
     struct sl_buf encrypted_keys[SL_LOCKERS_MAX];
-    struct sl_buf test_locker, test_request; /* the test that every trustee answers on accepting */
-    struct sl_buf bundle;                    /* on set only; encrypted (format/bundle.h) */
-    char folder[SL_VAULT_FOLDER_SIZE];       /* relative to the home; "": productions/ALIAS */
+    struct sl_buf test_locker, test_request;  /* the test that every trustee answers on accepting */
+    struct sl_buf bundle;                     /* on set only; encrypted (format/bundle.h) */
+    char folder[SL_VAULT_FOLDER_SIZE];        /* relative to the home; "": productions/ALIAS */
+    char trust_folder[SL_KEEPER_URL_MAX + 1]; /* where a trust's keepers are (trust.h), or "" */
 };
 
 sl_rc sl_vault_new(struct sl_vault **ret, struct sl_err *err);

@@ -20,7 +20,7 @@
 struct sl_home {
     const struct sl_os *os;
     struct sl_filestore *store;
-    char display_path[SL_HOME_PATH_MAX];
+    char path[SL_HOME_PATH_MAX], display_path[SL_HOME_PATH_MAX];
     size_t journal_memory;          /* see sl_home_set_journal_memory_limit() */
     unsigned inherited_work_factor; /* see sl_home_set_min_work_factor() */
 };

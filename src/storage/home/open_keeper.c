@@ -7,6 +7,7 @@
 #include "home/internal.h"
 #include "home/lost_keepers.h"
 #include "home/rejected_logins.h"
+#include "home/trust.h"
 #include "keeper/keeper.h"
 
 void sl_vault_keeper_config(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
@@ -23,6 +24,11 @@ void sl_vault_keeper_config(const struct sl_os *os, const struct sl_vault *v, si
                                       .cancelled = sl_vault_keeper_is_cancelled(v, keeper_index),
                                       .keepers = v->keepers,
                                       .keeper_count = v->keeper_count };
+    /* Another key folder's copy of a trust may be plugged in too, so no disk is searched. */
+    if (sl_trust_is_keeper(info)) {
+        ret->url = v->trust_folder[0] != '\0' ? v->trust_folder : info->url;
+        ret->keeper_count = 0;
+    }
 }
 
 sl_rc sl_vault_open_keeper(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "home/internal.h"
+#include "home/trust.h"
 
 #define UNCONFIRMED "unconfirmed\n"
 #define COMPROMISED "compromised\n"
@@ -54,6 +55,11 @@ sl_rc sl_setup_hold_refuse_if_set(struct sl_home *h, const struct sl_vault *v, s
 {
     enum sl_setup_hold hold = SL_SETUP_HOLD_NONE;
 
+    if (sl_trust_is_vault(v))
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("entrust-no-footage"),
+                          _("'%s' only holds a key for the trustees, and stores nothing else\n"
+                            "  choose the film with --production NAME"),
+                          v->alias);
     if (v->role == SL_ROLE_ADMIN)
         SL_TRY(sl_setup_hold_get(h, v->alias, &hold, err));
     if (hold == SL_SETUP_HOLD_NONE)

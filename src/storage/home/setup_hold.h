@@ -21,5 +21,6 @@ sl_rc sl_setup_hold_set(struct sl_home *h, const char *production, enum sl_setup
                         struct sl_err *err);
 sl_rc sl_setup_hold_get(struct sl_home *h, const char *production, enum sl_setup_hold *ret,
                         struct sl_err *err);
-/* Returns SL_E_REFUSED, with the reason code "setup-hold", if the production is on hold. */
+/* Returns SL_E_REFUSED, with the reason code "setup-hold", if the production is on hold. A trust
+ * (trust.h) is always refused, because its keepers are destroyed with the key folder. */
 sl_rc sl_setup_hold_refuse_if_set(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);
