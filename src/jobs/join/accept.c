@@ -20,6 +20,7 @@
 #include "format/control_bodies.h"
 #include "home/keys.h"
 #include "home/locker_keys.h"
+#include "home/trust.h"
 #include "join/trustee_names.h"
 #include "join/trustee_share.h"
 #include "journal/remembered.h"
@@ -110,8 +111,10 @@ static sl_rc decrypt_invitation_file(struct acceptance *a, struct sl_err *err)
 {
     SL_AUTO_CLEAR(incoming) file = { 0 };
 
-    SL_TRY(unlock_identity(a, &file, err));
-    sl_library_cache_passphrase(a->sl, a->me.passphrase);
+    if (a->me.person == NULL) {
+        SL_TRY(unlock_identity(a, &file, err));
+        sl_library_cache_passphrase(a->sl, a->me.passphrase);
+    }
     sl_rc rc = sl_file_read_encrypted(a->sl, a->job->invitation, &file, a->me.person,
                                       SL_INVITATION_MAX, &a->plain, err);
     if (rc == SL_E_REFUSED && a->job->trustee)
@@ -246,7 +249,8 @@ static sl_rc get_evidence_from_journal_file(struct acceptance *a,
 }
 
 /* Anybody who has a contact file can send an invitation, so the journal must confirm it (BACK-2).
- * An invitation to oneself needs no confirmation. */
+ * An invitation to oneself needs no confirmation. An administrator without trustees needs no keeper
+ * either, because nobody can revoke her. */
 static sl_rc check_invitation_in_journal(struct acceptance *a, const struct sl_quorum *q,
                                          struct sl_accepted *ret, struct sl_err *err)
 {
@@ -260,6 +264,8 @@ static sl_rc check_invitation_in_journal(struct acceptance *a, const struct sl_q
     else if (a->record != NULL)
         SL_TRY(sl_recovered_keepers_get_invitation_evidence(a->sl, a->record, &a->invitation,
                                                             &a->setup, a->vault, &evidence, err));
+    else if (a->self_written && sl_vault_is_admin_without_trustees(a->vault))
+        return SL_OK;
     else
         SL_TRY(sl_forward_append_advice_to_retry_error(
             sl_invitation_get_evidence_from_keepers(a->sl, &a->invitation, &a->setup, a->vault,
@@ -352,9 +358,10 @@ static sl_rc choose_production_alias(struct acceptance *a, struct sl_err *err)
         (void)snprintf(v->alias, sizeof v->alias, "%s", requested);
         return SL_OK;
     }
-    (void)snprintf(v->alias, sizeof v->alias, "film");
+    const char *base = sl_trust_is_vault(v) ? SL_TRUST_NAME : "film";
+    (void)snprintf(v->alias, sizeof v->alias, "%s", base);
     for (unsigned i = 2; sl_home_has_production(a->home, v->alias) && i < ALIAS_TRIES_MAX; i++)
-        (void)snprintf(v->alias, sizeof v->alias, "film-%u", i);
+        (void)snprintf(v->alias, sizeof v->alias, "%s-%u", base, i);
     return SL_OK;
 }
 
@@ -588,19 +595,19 @@ static sl_rc copy_identity(const struct sl_identity *from, struct sl_identity *t
                : sl_secret_copy(sl_secret_expose(from->passphrase), &to->passphrase, err);
 }
 
-static sl_rc accept_recovery_record(struct acceptance *a, const struct sl_identity *me,
-                                    struct sl_accepted *ret, struct sl_err *err)
+static sl_rc accept_with_identity(struct acceptance *a, const struct sl_identity *me,
+                                  struct sl_accepted *ret, struct sl_err *err)
 {
     SL_TRY(sl_identity_open_home(a->sl, &a->job->at, false, &a->home, err));
     SL_TRY(copy_identity(me, &a->me, err));
-    SL_TRY(sl_secret_copy(sl_secret_expose(a->record->plain), &a->plain, err));
+    if (a->record != NULL)
+        SL_TRY(sl_secret_copy(sl_secret_expose(a->record->plain), &a->plain, err));
     return accept_invitation(a, ret, err);
 }
 
-sl_rc sl_accept_recovery_record(struct sl *sl, const struct sl_accept *job,
-                                const struct sl_identity *me,
-                                const struct sl_recovery_record *record, struct sl_accepted *ret,
-                                struct sl_err *err)
+sl_rc sl_accept_with_identity(struct sl *sl, const struct sl_accept *job,
+                              const struct sl_identity *me, const struct sl_recovery_record *record,
+                              struct sl_accepted *ret, struct sl_err *err)
 {
     struct acceptance *a = calloc(1, sizeof *a);
 
@@ -609,7 +616,7 @@ sl_rc sl_accept_recovery_record(struct sl *sl, const struct sl_accept *job,
     a->sl = sl;
     a->job = job;
     a->record = record;
-    sl_rc rc = accept_recovery_record(a, me, ret, err);
+    sl_rc rc = accept_with_identity(a, me, ret, err);
     acceptance_free(a);
     return rc;
 }

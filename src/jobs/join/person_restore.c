@@ -155,8 +155,8 @@ static sl_rc rejoin_productions(struct recovery *recovery, struct sl_person_rest
 
     for (size_t i = 0; i < recovery->record_count; i++) {
         struct sl_accepted accepted;
-        SL_TRY(sl_accept_recovery_record(recovery->sl, &job, &recovery->me, &recovery->records[i],
-                                         &accepted, err));
+        SL_TRY(sl_accept_with_identity(recovery->sl, &job, &recovery->me, &recovery->records[i],
+                                       &accepted, err));
         job.at.production = NULL;
         ret->films++;
         if (recovery->job->film != NULL)
