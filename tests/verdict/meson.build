@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-unit_tests = ['abroad', 'clearing', 'verdict']
+unit_tests = ['abroad', 'clearing', 'destroy_key', 'verdict']

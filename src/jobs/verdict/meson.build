@@ -2,6 +2,7 @@
 sources = files(
   'abroad.c',
   'clearing.c',
+  'destroy_key.c',
   'keepers.c',
   'unplugged.c',
   'verdict.c',
