@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "format/parcel.h"
+#include "quorum/deposit_file.h"
 #include "quorum/request_file.h"
 #include "text/age_scan.h"
 #include "text/text.h"
@@ -76,13 +77,19 @@ sl_rc sl_identify_file(struct sl *sl, const char *path, sl_identified *callback,
 {
     SL_AUTO_CLEAR(incoming) file = { 0 };
     SL_AUTO_CLEAR(age_scan) age = { 0 };
+    SL_AUTO_CLEAR(buf) deposit = { 0 };
     SL_AUTO_FREE(secret) *invitation = NULL;
 
     sl_rc rc = sl_incoming_read(sl, path, SL_INCOMING_ANY, 0, &file, err);
-    /* A parcel is a tar file, so it was refused as an archive after its beginning was read. */
+    /* A parcel or a deposit is a tar file, so it was refused as an archive after it was read. */
     const enum sl_parcel_file_type type = sl_parcel_identify(file.bytes);
     if (type == SL_PARCEL_FILE_PARCEL || type == SL_PARCEL_FILE_NEWER) {
         callback(ctx, "parcel", NULL);
+        return SL_OK;
+    }
+    SL_TRY(sl_deposit_file_extract(file.bytes, &deposit, err));
+    if (deposit.len > 0) {
+        callback(ctx, "deposit", NULL);
         return SL_OK;
     }
     SL_TRY(rc == SL_E_BROKEN ? sl_set_error_kind(err, SL_E_USAGE, "unknown-file") : rc);

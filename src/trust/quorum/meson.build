@@ -3,6 +3,7 @@ sources = files(
   'answer.c',
   'armor.c',
   'combine.c',
+  'deposit_file.c',
   'dleq.c',
   'encoding.c',
   'later_locker.c',
