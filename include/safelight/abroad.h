@@ -74,8 +74,9 @@ struct sl_wrap {
     uint32_t read;         /* the keepers that the standing reports name, if they are known here */
     uint32_t report_again; /* the keepers of the sets that need a new report */
     bool has_trustees;
-    unsigned disks_needed;                  /* abroad, for each set */
-    char person[65];                        /* whose recovery record is not abroad */
+    bool cannot_grant;     /* this key lacks a locker, as the daily key of `entrust` does */
+    unsigned disks_needed; /* abroad, for each set */
+    char person[65];       /* whose recovery record is not abroad */
     struct sl_wrap_other_film *other_films; /* with a yes: their disks must not be destroyed */
     size_t other_film_count;
     uint32_t not_compared; /* the other disks */

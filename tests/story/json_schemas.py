@@ -31,9 +31,9 @@ def parts_of(schema, file, what):
     """Yields (schema, file) for all that applies to one value in a result with this `what`."""
     yield schema, file
     if "$ref" in schema:
-        other, name = schema["$ref"].split("#/$defs/")
+        other, _, name = schema["$ref"].partition("#/$defs/")
         other = other.removesuffix(".json") or file
-        yield from parts_of(load(other)["$defs"][name], other, what)
+        yield from parts_of(load(other)["$defs"][name] if name else load(other), other, what)
     for part in schema.get("allOf", ()):
         yield from parts_of(part, file, what)
     if "if" in schema and what in schema["if"]["properties"]["what"]["enum"]:

@@ -35,6 +35,19 @@ static bool append_received_folder_once(struct sl_received_folders *folders, str
     return true;
 }
 
+sl_rc sl_received_copy_folders(const struct sl_production *from, const struct sl_production *to,
+                               struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *file = NULL;
+    const sl_rc rc = sl_secret_file_load(from->home, from->vault, SL_SECRET_DIR_REQUESTS,
+                                         FOLDERS_FILE, &file, err);
+
+    if (rc != SL_OK)
+        return rc == SL_E_MISSING ? SL_OK : rc;
+    return sl_secret_file_store(to->home, to->vault, SL_SECRET_DIR_REQUESTS, FOLDERS_FILE,
+                                sl_secret_expose(file), err);
+}
+
 static void append_remembered_folders(struct sl *sl, const struct sl_production *prod,
                                       struct sl_received_folders *folders)
 {

@@ -26,6 +26,10 @@ sl_rc sl_received_reject_keeper_folder(struct sl *sl, struct sl_production *prod
 sl_rc sl_received_register_folder(struct sl *sl, struct sl_production *prod, const char *path,
                                   struct sl_err *err);
 
+/* Makes another key folder of the same production remember the same folders. */
+sl_rc sl_received_copy_folders(const struct sl_production *from, const struct sl_production *to,
+                               struct sl_err *err);
+
 /* From now on, this command reads every keeper from `path` alone, and contacts no real keeper. */
 sl_rc sl_received_restrict_reads_to_folder(struct sl *sl, struct sl_production *prod,
                                            const char *path, struct sl_err *err);

@@ -11,6 +11,7 @@ sources = files(
   'invitation_journal_check.c',
   'invitation_keepers.c',
   'invite.c',
+  'invitee.c',
   'kit.c',
   'kit_passphrase.c',
   'member_revoke.c',

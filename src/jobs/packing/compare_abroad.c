@@ -114,6 +114,8 @@ static void describe_keepers(const struct sl_packing *run, const struct sl_wrap_
         ret->not_compared |= sl_keeper_is_server_url(v->keepers[i].url) ? 0 : 1u << i;
     ret->not_compared &= ~(ret->compared | ret->read | v->lost);
     ret->has_trustees = v->quorum_bytes > 0;
+    for (size_t i = 0; i < v->locker_count; i++)
+        ret->cannot_grant |= !sl_vault_owns_locker_key(v, (int)i);
     ret->disks_needed = v->need + 1u;
     for (size_t i = 0; i < run->record.messages.count; i++) {
         reported_sets |= run->record.messages.at[i].slots;

@@ -25,27 +25,36 @@ static sl_rc find_invited_person(struct sl_checklist_cmd *cmd, struct sl_checkli
                       (*ret)->name);
 }
 
-static sl_rc check_verification_code(const char *typed, const struct sl_checklist_person *person,
-                                     struct sl_err *err)
+sl_rc sl_checklist_compare_code(const char *typed, const char *expected, struct sl_err *err)
 {
-    struct sl_phrase_word heard[SL_VERIFICATION_CODE_WORDS], expected[SL_VERIFICATION_CODE_WORDS];
+    struct sl_phrase_word heard[SL_VERIFICATION_CODE_WORDS], right[SL_VERIFICATION_CODE_WORDS];
     size_t count = 0;
 
-    SL_TRY(sl_phrase_parse_words(sl_view_of(person->progress.invitation_code),
-                                 SL_VERIFICATION_CODE_WORDS, expected, &count, err));
+    SL_TRY(sl_phrase_parse_words(sl_view_of(expected), SL_VERIFICATION_CODE_WORDS, right, &count,
+                                 err));
     SL_TRY(
         sl_phrase_parse_words(sl_view_of(typed), SL_VERIFICATION_CODE_WORDS, heard, &count, err));
     if (count != SL_VERIFICATION_CODE_WORDS)
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("code-differs"),
                           _("a verification code is six words or six numbers"));
     for (size_t i = 0; i < SL_VERIFICATION_CODE_WORDS; i++)
-        if (heard[i].number != expected[i].number)
-            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("code-differs", .code = "code-differs"),
-                              _("that is not the code of the invitation for '%s'\n"
-                                "  have it read again; if it still differs, run: safelight "
-                                "setup differ %s"),
-                              person->name, sl_shell_quoted(person->name).text);
+        if (heard[i].number != right[i].number)
+            return SL_E_REFUSED;
     return SL_OK;
+}
+
+static sl_rc check_verification_code(const char *typed, const struct sl_checklist_person *person,
+                                     struct sl_err *err)
+{
+    const sl_rc rc = sl_checklist_compare_code(typed, person->progress.invitation_code, err);
+
+    if (rc != SL_E_REFUSED)
+        return rc;
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("code-differs", .code = "code-differs"),
+                      _("that is not the code of the invitation for '%s'\n"
+                        "  have it read again; if it still differs, run: safelight "
+                        "setup differ %s"),
+                      person->name, sl_shell_quoted(person->name).text);
 }
 
 sl_rc sl_checklist_check_not_compromised(const struct sl_checklist *list, struct sl_err *err)
@@ -110,7 +119,7 @@ static void retire_old_production(struct sl_checklist_cmd *cmd)
     memcpy(list->previous, list->production, sizeof list->previous);
     /* In an unreadable key folder, every name seems taken. */
     for (unsigned n = 2; n < 100 && sl_home_has_production(cmd->home, list->production); n++)
-        sl_checklist_numbered_name(list->previous, n, list->production);
+        sl_invitee_numbered_name(list->previous, n, list->production);
     sl_warn(cmd->sl, SL_TAG("old-film-kept"),
             _("production '%s' is kept, because it may have footage; the new one is called '%s'\n"
               "  old kits still write to the old production: give every crew a new kit"),
@@ -137,9 +146,11 @@ sl_rc sl_checklist_restart_with_new_production(struct sl_checklist_cmd *cmd, str
     list->proxied = cmd->prod.vault->net.proxy[0] != '\0';
     sl_journal_free(SL_TAKE(cmd->journal));
     sl_production_clear(&cmd->prod);
-    if (list->hold_lifted)
+    /* A trust never has footage. */
+    list->discarding = !list->hold_lifted || sl_checklist_is_trust(list);
+    if (!list->discarding)
         retire_old_production(cmd);
-    list->discarding = !list->hold_lifted;
+    memset(list->trust.deposited_for, 0, sizeof list->trust.deposited_for);
     list->created = list->hold_lifted = list->compromised = list->unreachable = false;
     list->answer_count = 0;
     list->restarts++;

@@ -8,6 +8,7 @@
 
 #include <safelight.h>
 
+#include "base/bytes.h"
 #include "base/limits.h"
 #include "base/own.h"
 
@@ -30,6 +31,12 @@ enum sl_checklist_action {
     SL_CHECKLIST_DIFFER,
     SL_CHECKLIST_RESTART,
     SL_CHECKLIST_CLOSE,
+    /* These are subcommands of `safelight entrust`. */
+    SL_CHECKLIST_START_TRUST,
+    SL_CHECKLIST_DAILY_KEY,
+    SL_CHECKLIST_DEPOSIT,
+    SL_CHECKLIST_CHECK_DEPOSIT,
+    SL_CHECKLIST_ACTIONS,
 };
 
 /* The members are the options of safelight-setup(1). NULL: not given. */
@@ -42,6 +49,8 @@ struct sl_checklist_job {
     const char *code, *out;
     const unsigned *need, *quorum;
     bool replace;
+    bool saved;
+    const struct sl_key_folder_make *daily_key; /* its folder and its passphrase */
 };
 
 struct sl_checklist_person_row {
@@ -58,6 +67,15 @@ struct sl_checklist_keeper_row {
     char name[SL_ALIAS_MAX + 1], address[1025], labels[257];
     const char *language, *next_step;
     bool remote;
+};
+
+struct sl_checklist_trust_report {
+    char film[SL_ALIAS_MAX + 1]; /* "": this is an ordinary checklist */
+    bool has_daily_key, deposited, has_receipt, saved;
+    const char *deposit_missing[3]; /* ends with NULL */
+    /* Only SL_CHECKLIST_CHECK_DEPOSIT sets these two. Each name in `readers` ends with a NUL. */
+    bool may_destroy;
+    struct sl_buf readers;
 };
 
 struct sl_checklist_report {
@@ -85,6 +103,7 @@ struct sl_checklist_report {
     /* With the reason codes "whose-file" and "second-key": what the question is about. */
     const char *file_kind;
     char contact_name[65], name[SL_ALIAS_MAX + 1];
+    struct sl_checklist_trust_report trust;
 };
 void sl_checklist_report_free(struct sl_checklist_report *report);
 SL_OWNED(checklist_report)

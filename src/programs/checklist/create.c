@@ -15,15 +15,6 @@
 
 #define ARGUMENT_BYTES (2 * SL_ALIAS_MAX + 32u)
 
-sl_rc sl_checklist_encode_contact(const struct sl_checklist_person *person, struct sl_buf *ret,
-                                  struct sl_err *err)
-{
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CONTACT_BYTES_MAX);
-
-    SL_TRY(sl_contact_file_write(&person->contact, &bytes, err));
-    return sl_armor_text_write(SL_ARMOR_TEXT_CONTACT, sl_buf_view(&bytes), ret, err);
-}
-
 /* ---- Opening the production ---- */
 
 /* `init` saved each invitation's verification code in the home before it wrote the file, so the
@@ -115,7 +106,7 @@ static sl_rc add_trustee_argument(const struct sl_checklist_cmd *cmd, struct ini
     char *text = args->trustee_text[i];
 
     args->contacts[i] = sl_buf_upto(SL_ARMOR_TEXT_MAX);
-    SL_TRY(sl_checklist_encode_contact(person, &args->contacts[i], err));
+    SL_TRY(sl_invitee_encode_contact(&person->contact, &args->contacts[i], err));
     (void)snprintf(text, ARGUMENT_BYTES, "%s=%s", person->name,
                    sl_checklist_file_names_of(cmd, person).contact);
     args->trustees[i] = text;

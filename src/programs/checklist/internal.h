@@ -7,6 +7,7 @@
 #include "base/message.h"
 #include "checklist/list.h"
 #include "members/identity.h"
+#include "members/invitee.h"
 #include "production/production.h"
 #include "user_files/files.h"
 
@@ -25,6 +26,10 @@ struct sl_checklist_cmd {
 };
 
 typedef sl_rc sl_checklist_step(struct sl_checklist_cmd *cmd, struct sl_err *err);
+
+/* ---- run.c ---- */
+
+sl_rc sl_checklist_fail_exists(struct sl_err *err);
 
 /* ---- storage.c ---- */
 
@@ -53,8 +58,6 @@ struct sl_checklist_person *sl_checklist_find_key_owner(struct sl_checklist *lis
                                                         const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 sl_rc sl_checklist_fail_no_row(const char *name, struct sl_err *err);
 bool sl_checklist_names_alike(const char *a, const char *b);
-/* Writes "name-2", with the name shortened if necessary. */
-void sl_checklist_numbered_name(const char *name, unsigned number, char ret[SL_ALIAS_MAX + 1]);
 sl_rc sl_checklist_check_new_name(struct sl_checklist *list, const char *name, struct sl_err *err);
 sl_rc sl_checklist_parse_language(const char *given, enum sl_checklist_language *ret,
                                   struct sl_err *err);
@@ -75,9 +78,6 @@ sl_checklist_step sl_checklist_create_production;
 /* Opens the list's production if it exists, also after an interrupted
  * sl_checklist_create_production(). */
 sl_checklist_step sl_checklist_open_production;
-/* Appends a person's contact file as text. */
-sl_rc sl_checklist_encode_contact(const struct sl_checklist_person *person, struct sl_buf *ret,
-                                  struct sl_err *err);
 
 /* ---- journal.c ---- */
 
@@ -93,6 +93,8 @@ sl_rc sl_checklist_revoke_editor(struct sl_checklist_cmd *cmd, struct sl_checkli
 
 sl_checklist_step sl_checklist_confirm_code, sl_checklist_mark_compromised,
     sl_checklist_restart_with_new_production;
+/* SL_E_REFUSED: it is a verification code, but not the `expected` one. The caller words that. */
+sl_rc sl_checklist_compare_code(const char *typed, const char *expected, struct sl_err *err);
 sl_rc sl_checklist_check_not_compromised(const struct sl_checklist *list, struct sl_err *err);
 
 /* ---- take.c, take_contact.c, take_answers.c ---- */
@@ -140,10 +142,25 @@ enum sl_outgoing_file {
     SL_OUTGOING_REQUEST,
     SL_OUTGOING_ANSWERS,
     SL_OUTGOING_KIT,
+    SL_OUTGOING_DEPOSIT,
 };
 /* Returns the file that this person is to be sent, or was sent last. */
 enum sl_outgoing_file sl_checklist_file_to_send(const struct sl_checklist_cmd *cmd,
                                                 const struct sl_checklist_person *person);
+
+/* ---- trust.c ---- */
+
+sl_checklist_step sl_checklist_new_trust, sl_checklist_make_daily_key, sl_checklist_deposit_key,
+    sl_checklist_check_deposit;
+/* A trust has no keepers, lockers or crew to choose, and only one editor. */
+sl_checklist_step sl_checklist_refuse_if_trust;
+/* Returns NULL if the list has no editor. */
+const struct sl_checklist_person *sl_checklist_find_deputy(const struct sl_checklist *list);
+bool sl_checklist_is_deposited(const struct sl_checklist *list);
+sl_rc sl_checklist_write_deposit_file(struct sl_checklist_cmd *cmd, struct sl_view answers,
+                                      struct sl_err *err);
+void sl_checklist_describe_trust(const struct sl_checklist *list,
+                                 struct sl_checklist_trust_report *ret);
 
 /* ---- send.c, report.c ---- */
 

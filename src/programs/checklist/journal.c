@@ -99,19 +99,6 @@ static sl_rc fail_if_no_keeper_reachable(const struct sl_checklist_cmd *cmd,
                       person->name);
 }
 
-/* An alias belongs to its first key for ever, so the second key of the editor "ed" is called
- * "ed-2". */
-static void choose_journal_alias(const struct sl_journal *j,
-                                 const struct sl_checklist_person *person,
-                                 char ret[SL_ALIAS_MAX + 1])
-{
-    if (sl_journal_role_of(j, person->contact.sign_key, ret) == SL_ROLE_MEMBER)
-        return;
-    memcpy(ret, person->name, sizeof person->name);
-    for (unsigned n = 2; sl_journal_is_alias_taken(j, ret, SL_ROLE_MEMBER); n++)
-        sl_checklist_numbered_name(person->name, n, ret);
-}
-
 static sl_rc invite_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
                            const char *contact, struct sl_err *err)
 {
@@ -168,8 +155,8 @@ static sl_rc admit_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_pers
     char name[SL_ALIAS_MAX + 1], contact[sizeof name + sizeof file.contact];
 
     SL_TRY(fail_if_no_keeper_reachable(cmd, person, err));
-    SL_TRY(sl_checklist_encode_contact(person, &text, err));
-    choose_journal_alias(cmd->journal, person, name);
+    SL_TRY(sl_invitee_encode_contact(&person->contact, &text, err));
+    sl_invitee_choose_alias(cmd->journal, person->contact.sign_key, person->name, name);
     (void)snprintf(contact, sizeof contact, "%s=%s", name, file.contact);
     const struct sl_memory_file files[] = { { .path = file.contact, .bytes = sl_buf_view(&text) },
                                             { 0 } };

@@ -109,6 +109,7 @@ sl_rc sl_checklist_set_keeper(struct sl_checklist_cmd *cmd, struct sl_err *err)
     struct sl_keeper_info labelled = { 0 };
     char name[SL_ALIAS_MAX + 2];
 
+    SL_TRY(sl_checklist_refuse_if_trust(cmd, err));
     SL_TRY(sl_checklist_check_not_created(cmd->list, err));
     (void)snprintf(name, sizeof name, "%.*s", (int)len, job->subject);
     SL_TRY(find_or_add_keeper(cmd->list, name, &row, err));
@@ -157,6 +158,7 @@ sl_rc sl_checklist_import_keeper_invitation(struct sl_checklist_cmd *cmd, struct
     char address[SL_KEEPER_URL_MAX + 1];
     struct sl_keeper_info k = { 0 };
 
+    SL_TRY(sl_checklist_refuse_if_trust(cmd, err));
     /* No OS handle is passed, so that a value in this untrusted text cannot make us read a local
      * file. */
     if (sl_credentials_parse(NULL, invitation, address, sizeof address, &credentials, NULL) !=

@@ -65,6 +65,15 @@ static void write_keeper(struct sl_writer *writer, const struct sl_checklist_kee
                                                          : sl_view_of(""));
 }
 
+static void write_trust(struct sl_writer *writer, const struct sl_checklist_trust *trust)
+{
+    write_text(writer, trust->film);
+    write_text(writer, trust->receipt);
+    sl_writer_bytes(writer, trust->daily_key, sizeof trust->daily_key);
+    sl_writer_bytes(writer, trust->deposited_for, sizeof trust->deposited_for);
+    sl_writer_u8(writer, trust->saved);
+}
+
 sl_rc sl_checklist_encode(const struct sl_checklist *list, struct sl_buf *out, struct sl_err *err)
 {
     struct sl_writer writer = sl_writer_to(out, err);
@@ -94,6 +103,8 @@ sl_rc sl_checklist_encode(const struct sl_checklist *list, struct sl_buf *out, s
         write_text(&writer, list->answers[i].trustee);
         sl_writer_bytes(&writer, list->answers[i].bytes, sizeof list->answers[i].bytes);
     }
+    if (sl_checklist_is_trust(list))
+        write_trust(&writer, &list->trust);
     return sl_writer_finish(&writer);
 }
 
@@ -170,6 +181,15 @@ static sl_rc read_keeper(struct sl_cur *c, struct sl_checklist_keeper *k, struct
     return credentials.len > 0 ? sl_secret_copy(credentials, &k->credentials, err) : SL_OK;
 }
 
+static void read_trust(struct sl_cur *c, struct sl_checklist_trust *trust)
+{
+    read_name(c, trust->film);
+    read_text(c, trust->receipt, sizeof trust->receipt);
+    sl_cur_copy(c, trust->daily_key, sizeof trust->daily_key);
+    sl_cur_copy(c, trust->deposited_for, sizeof trust->deposited_for);
+    read_flags(c, (bool *const[]){ &trust->saved, NULL });
+}
+
 sl_rc sl_checklist_decode(struct sl_view in, struct sl_checklist **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(checklist) *list = calloc(1, sizeof *list);
@@ -200,6 +220,8 @@ sl_rc sl_checklist_decode(struct sl_view in, struct sl_checklist **ret, struct s
         read_name(&c, list->answers[i].trustee);
         sl_cur_copy(&c, list->answers[i].bytes, sizeof list->answers[i].bytes);
     }
+    if (c.left > 0)
+        read_trust(&c, &list->trust);
     SL_TRY(sl_cur_end(&c, _("checklist"), err));
     *ret = SL_TAKE(list);
     return SL_OK;

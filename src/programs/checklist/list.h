@@ -19,6 +19,8 @@
  *   up to 32 keepers  name, address and labels (texts); language (1); flags asked, exposed;
  *                     credentials (text; empty once the production has them)
  *   up to 64 answers  the trustee's name (text), and the answer, encrypted to the editor (980)
+ *   only for a trust  the film's name and the receipt (texts); the daily key (32); the deputy's key
+ *                     at the deposit (32); flag saved
  *   tag               32 bytes of HKDF-SHA-256 of the owner's identity over
  *                     "safelight/1 checklist", with the SHA-256 of all earlier fields as salt
  *
@@ -60,7 +62,9 @@ struct sl_checklist_progress { /* of one person in one production; a restart cle
     bool accepted;
     bool forwarded; /* a trustee has been sent the requests; an editor, the answers */
     bool answered;  /* for a trustee: their answer to the requests has been imported */
-    bool equipped;  /* the crew's kit exists; without trustees, the editor has the lockers */
+    /* The crew's kit exists. Without trustees, the editor has the lockers. In a trust, the deposit
+     * file went out. */
+    bool equipped;
     bool revoked;
     char invitation_code[SL_CODE_TEXT]; /* "": not invited yet */
     size_t request_bytes;
@@ -87,6 +91,15 @@ struct sl_checklist_keeper {
     struct sl_secret *credentials; /* NULL once the production has them */
 };
 
+/* A trust's checklist gives the key of `film` to the trustees. Its one editor is the deputy. */
+struct sl_checklist_trust {
+    char film[SL_ALIAS_MAX + 1];                 /* "": this is an ordinary checklist */
+    char receipt[SL_CODE_TEXT];                  /* as it was typed, if that was right */
+    uint8_t daily_key[SL_SIGN_PUBLIC_BYTES];     /* or zeros */
+    uint8_t deposited_for[SL_SIGN_PUBLIC_BYTES]; /* another deputy needs another deposit */
+    bool saved;                                  /* two trustees have the file, she says */
+};
+
 struct sl_checklist {
     char production[SL_ALIAS_MAX + 1], previous[SL_ALIAS_MAX + 1];
     enum sl_situation situation;
@@ -107,7 +120,12 @@ struct sl_checklist {
         char trustee[SL_ALIAS_MAX + 1];
         uint8_t bytes[SL_CHECKLIST_ANSWER_BYTES];
     } answers[SL_CHECKLIST_ANSWERS_MAX];
+    struct sl_checklist_trust trust;
 };
+static inline bool sl_checklist_is_trust(const struct sl_checklist *list)
+{
+    return list->trust.film[0] != '\0';
+}
 void sl_checklist_free(struct sl_checklist *list);
 SL_OWNED(checklist)
 

@@ -15,4 +15,5 @@ sources = files(
   'take.c',
   'take_answers.c',
   'take_contact.c',
+  'trust.c',
 )

@@ -217,6 +217,62 @@ static const char *const TEXTS[][SL_CHECKLIST_LANGUAGES] = {
             "branchez-la et ouvrez Safelight. Appelez-moi pour la phrase de passe : je ne "
             "l'enverrai pas par écrit.",
     },
+    [SL_MESSAGE_HAS_KEY] = {
+        [SL_CHECKLIST_EN] =
+            "If you have Safelight and a key already, use those, and click “Save my contact "
+            "file again”. We need no call for that.",
+        [SL_CHECKLIST_FA] =
+            "اگر از قبل Safelight و کلید دارید، از همان‌ها استفاده کنید و «ذخیرهٔ دوبارهٔ فایل تماس من» را بزنید. "
+            "برای این کار تماس لازم نیست.",
+        [SL_CHECKLIST_AR] =
+            "إن كان عندك Safelight ومفتاح من قبل فاستعملهما، واضغط «احفظ ملف جهة الاتصال الخاص بي مرة أخرى». لا نحتاج إلى "
+            "مكالمة لذلك.",
+        [SL_CHECKLIST_FR] =
+            "Si vous avez déjà Safelight et une clé, utilisez-les et cliquez sur « Enregistrer de nouveau mon fichier de contact ». "
+            "Aucun appel n'est nécessaire pour cela.",
+    },
+    [SL_MESSAGE_REHEARSAL] = {
+        [SL_CHECKLIST_EN] =
+            "This request is only a test. It asks for “rehearsal”, which is empty.",
+        [SL_CHECKLIST_FA] =
+            "این درخواست فقط یک آزمایش است. «rehearsal» را می‌خواهد که خالی است.",
+        [SL_CHECKLIST_AR] =
+            "هذا الطلب مجرد تجربة. فهو يطلب «rehearsal»، وهي فارغة.",
+        [SL_CHECKLIST_FR] =
+            "Cette demande n'est qu'un essai. Elle porte sur « rehearsal », qui est vide.",
+    },
+    [SL_MESSAGE_DEPOSIT_TRUSTEE] = {
+        [SL_CHECKLIST_EN] =
+            "Please save the attached file outside this mail or messenger, beside your key "
+            "file. Do not open it. Keep it for years, and tell me when you have saved it.",
+        [SL_CHECKLIST_FA] =
+            "لطفاً فایل پیوست را بیرون از این ایمیل یا پیام‌رسان، کنار فایل کلیدتان ذخیره "
+            "کنید. آن را باز نکنید. سال‌ها نگهش دارید و وقتی ذخیره کردید به من بگویید.",
+        [SL_CHECKLIST_AR] =
+            "احفظ الملف المرفق من فضلك خارج هذا البريد أو تطبيق المراسلة، بجانب ملف مفتاحك. "
+            "لا تفتحه. احتفظ به سنوات، وأخبرني حين تحفظه.",
+        [SL_CHECKLIST_FR] =
+            "Merci d'enregistrer le fichier joint hors de cette messagerie, à côté de votre "
+            "fichier de clé. Ne l'ouvrez pas. Gardez-le pendant des années, et prévenez-moi "
+            "quand il est enregistré.",
+    },
+    [SL_MESSAGE_DEPOSIT_DEPUTY] = {
+        [SL_CHECKLIST_EN] =
+            "Plug in the USB stick with your key, open Safelight, and drop the attached "
+            "file on it. When it shows six numbers, call me and read them out. Keep the "
+            "file too.",
+        [SL_CHECKLIST_FA] =
+            "فلشِ کلیدتان را وصل کنید، Safelight را باز کنید و فایل پیوست را روی آن رها "
+            "کنید. وقتی شش عدد نشان داد، به من زنگ بزنید و آن‌ها را بخوانید. فایل را هم نگه "
+            "دارید.",
+        [SL_CHECKLIST_AR] =
+            "صِل ذاكرة USB التي فيها مفتاحك، وافتح Safelight، وأفلت الملف المرفق عليه. حين "
+            "يعرض ستة أعداد، اتصل بي واقرأها عليّ. واحتفظ بالملف أيضًا.",
+        [SL_CHECKLIST_FR] =
+            "Branchez la clé USB qui contient votre clé, ouvrez Safelight et déposez-y le "
+            "fichier joint. Quand six nombres s'affichent, appelez-moi et lisez-les. Gardez "
+            "aussi le fichier.",
+    },
 };
 /* clang-format on */
 

@@ -19,6 +19,10 @@ enum sl_message {
     SL_MESSAGE_REQUEST,
     SL_MESSAGE_ANSWERS,
     SL_MESSAGE_KIT,
+    SL_MESSAGE_HAS_KEY,
+    SL_MESSAGE_REHEARSAL,
+    SL_MESSAGE_DEPOSIT_TRUSTEE,
+    SL_MESSAGE_DEPOSIT_DEPUTY,
 };
 
 const char *sl_message_text(enum sl_message which, enum sl_checklist_language language);

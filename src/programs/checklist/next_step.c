@@ -96,7 +96,7 @@ static const char *next_step_for_editor(const struct sl_checklist_cmd *cmd,
     if (person->progress.forwarded)
         return "done";
     if (person->progress.request_bytes > 0 && tally.answered >= tally.quorum)
-        return "send-answers";
+        return sl_checklist_is_trust(cmd->list) ? "done" : "send-answers";
     return sl_checklist_can_forward_request(cmd, person) ? "wait-answers" : "wait-request";
 }
 
@@ -108,6 +108,14 @@ static const char *next_step_for_kit_user(const struct sl_checklist *list,
     if (progress->equipped)
         return progress->sent ? "done" : "send-kit";
     return list->hold_lifted && tally.accepted >= tally.quorum ? "make-kit" : "wait-kit";
+}
+
+/* A new request of the deputy comes first, because the file brings him its answers. */
+static bool is_deposit_file_ready(const struct sl_checklist *list)
+{
+    const struct sl_checklist_tally tally = sl_checklist_count_trustees(list);
+
+    return sl_checklist_is_deposited(list) && tally.answered >= tally.quorum;
 }
 
 const char *sl_checklist_person_next_step(const struct sl_checklist_cmd *cmd,
@@ -131,6 +139,8 @@ const char *sl_checklist_person_next_step(const struct sl_checklist_cmd *cmd,
                                                                   : "send-invitation";
     if (!progress->confirmed)
         return "call";
+    if (is_deposit_file_ready(cmd->list))
+        return progress->equipped ? "done" : "send-deposit";
     return trustee ? next_step_for_trustee(cmd, progress) : next_step_for_editor(cmd, person);
 }
 
@@ -155,8 +165,11 @@ enum sl_outgoing_file sl_checklist_file_to_send(const struct sl_checklist_cmd *c
         return trustee ? SL_OUTGOING_TRUSTEE_PAGE : SL_OUTGOING_APP;
     if (!progress->accepted)
         return progress->invitation_code[0] != '\0' ? SL_OUTGOING_INVITATION : SL_OUTGOING_NONE;
+    if (is_deposit_file_ready(cmd->list))
+        return SL_OUTGOING_DEPOSIT;
     if (trustee)
         return summarise_editor_requests(cmd).ready ? SL_OUTGOING_REQUEST : SL_OUTGOING_NONE;
-    return progress->confirmed && cmd->list->answer_count > 0 ? SL_OUTGOING_ANSWERS
-                                                              : SL_OUTGOING_NONE;
+    return !sl_checklist_is_trust(cmd->list) && progress->confirmed && cmd->list->answer_count > 0
+               ? SL_OUTGOING_ANSWERS
+               : SL_OUTGOING_NONE;
 }

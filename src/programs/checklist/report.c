@@ -23,6 +23,7 @@ static const struct {
     [SL_OUTGOING_REQUEST] = { "request", true, "-request.txt" },
     [SL_OUTGOING_ANSWERS] = { "answers", true, "-answers.txt" },
     [SL_OUTGOING_KIT] = { "kit", true, ".kit" },
+    [SL_OUTGOING_DEPOSIT] = { "deposit", true, ".bin" },
 };
 
 /* Mail providers and the list of downloads see a file's name, so the screens use the numbered one.
@@ -120,6 +121,8 @@ static void list_missing_for_create(const struct sl_checklist *list,
      * ever. */
     if (report->trustees < report->quorum + (list->situation == SL_SITUATION_TRUSTEES ? 1 : 0))
         *next++ = "trustees";
+    if (sl_checklist_is_trust(list) && sl_checklist_find_deputy(list) == NULL)
+        *next++ = "deputy";
     if (!all_have_contact)
         *next++ = "contacts";
     *next = NULL;
@@ -189,11 +192,17 @@ sl_rc sl_checklist_fill_report(struct sl_checklist_cmd *cmd, struct sl_err *err)
          report->person_count++)
         SL_TRY(describe_person(cmd, &list->people[report->person_count],
                                &report->people[report->person_count], err));
-    for (report->keeper_count = 0; report->keeper_count < list->keeper_count;
+    /* A trust's keepers are no disks, so nobody is shown them. */
+    for (report->keeper_count = 0;
+         !sl_checklist_is_trust(list) && report->keeper_count < list->keeper_count;
          report->keeper_count++)
         describe_keeper(&list->keepers[report->keeper_count],
                         &report->keepers[report->keeper_count]);
-    SL_TRY(sl_checklist_assess_raids(cmd, err));
+    report->need = list->need;
+    if (sl_checklist_is_trust(list))
+        sl_checklist_describe_trust(list, &report->trust);
+    else
+        SL_TRY(sl_checklist_assess_raids(cmd, err));
     if (!list->created)
         list_missing_for_create(list, report);
     list_missing_for_kit(list, report);

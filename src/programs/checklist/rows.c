@@ -66,16 +66,6 @@ bool sl_checklist_names_alike(const char *a, const char *b)
     return strcmp(normal_a, normal_b) == 0;
 }
 
-void sl_checklist_numbered_name(const char *name, unsigned number, char ret[SL_ALIAS_MAX + 1])
-{
-    size_t len = strnlen(name, SL_ALIAS_MAX - sizeof "4294967295");
-
-    while (len > 0 && (name[len] & 0xc0) == 0x80) /* Do not cut inside a UTF-8 character. */
-        len--;
-    memcpy(ret, name, len);
-    (void)snprintf(ret + len, SL_ALIAS_MAX + 1 - len, "-%u", number);
-}
-
 /* ---- Validating names and options for the checklist ---- */
 
 sl_rc sl_checklist_check_new_name(struct sl_checklist *list, const char *name, struct sl_err *err)
@@ -173,6 +163,8 @@ sl_rc sl_checklist_change_settings(struct sl_checklist_cmd *cmd, struct sl_err *
     struct sl_checklist *list = cmd->list;
 
     SL_TRY(sl_checklist_check_not_created(list, err));
+    if (job->need != NULL || job->lockers != NULL)
+        SL_TRY(sl_checklist_refuse_if_trust(cmd, err));
     if (job->need != NULL)
         list->need = (uint8_t)*job->need;
     if (job->quorum != NULL)
@@ -217,6 +209,8 @@ sl_rc sl_checklist_add_person(struct sl_checklist_cmd *cmd, struct sl_err *err)
     SL_TRY(sl_checklist_check_new_name(list, job->subject, err));
     if (role == SL_CHECKLIST_TRUSTEE)
         SL_TRY(check_can_add_trustee(list, err));
+    else if (role == SL_CHECKLIST_KIT_USER || sl_checklist_find_deputy(list) != NULL)
+        SL_TRY(sl_checklist_refuse_if_trust(cmd, err));
     if (list->person_count == SL_CHECKLIST_PEOPLE_MAX)
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("limit-reached", .code = "too-many"),
                           _("a checklist has at most %u people: invite the others afterwards"),
@@ -239,6 +233,7 @@ sl_rc sl_checklist_remove_row(struct sl_checklist_cmd *cmd, struct sl_err *err)
     if (person == NULL || person->role == SL_CHECKLIST_TRUSTEE)
         SL_TRY(sl_checklist_check_not_created(list, err));
     if (person == NULL) {
+        SL_TRY(sl_checklist_refuse_if_trust(cmd, err));
         sl_secret_free(k->credentials);
         memmove(k, k + 1, (--list->keeper_count - (size_t)(k - list->keepers)) * sizeof *k);
         list->keepers[list->keeper_count].credentials = NULL;

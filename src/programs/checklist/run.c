@@ -9,7 +9,7 @@
 #include "checklist/internal.h"
 #include "home/setup_files.h"
 
-static sl_checklist_step *const STEPS[SL_CHECKLIST_CLOSE + 1] = {
+static sl_checklist_step *const STEPS[SL_CHECKLIST_ACTIONS] = {
     [SL_CHECKLIST_SET] = sl_checklist_change_settings,
     [SL_CHECKLIST_PERSON] = sl_checklist_add_person,
     [SL_CHECKLIST_KEEPER] = sl_checklist_set_keeper,
@@ -21,7 +21,18 @@ static sl_checklist_step *const STEPS[SL_CHECKLIST_CLOSE + 1] = {
     [SL_CHECKLIST_CONFIRM] = sl_checklist_confirm_code,
     [SL_CHECKLIST_DIFFER] = sl_checklist_mark_compromised,
     [SL_CHECKLIST_RESTART] = sl_checklist_restart_with_new_production,
+    [SL_CHECKLIST_DAILY_KEY] = sl_checklist_make_daily_key,
+    [SL_CHECKLIST_DEPOSIT] = sl_checklist_deposit_key,
+    [SL_CHECKLIST_CHECK_DEPOSIT] = sl_checklist_check_deposit,
 };
+
+sl_rc sl_checklist_fail_exists(struct sl_err *err)
+{
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("setup-not-ready", .code = "has-checklist"),
+                      _("this key folder already has a checklist\n"
+                        "  continue it with `safelight setup`, or end it with `safelight "
+                        "setup close`"));
+}
 
 static sl_rc create_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
@@ -30,10 +41,7 @@ static sl_rc create_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
     SL_TRY(sl_identity_load_or_create(cmd->sl, cmd->home, &cmd->at, "maker", &cmd->me, err));
     SL_TRY(sl_setup_files_lock(cmd->home, &cmd->lock, err));
     if (sl_setup_checklist_file_exists(cmd->home))
-        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("setup-not-ready", .code = "has-checklist"),
-                          _("this key folder already has a checklist\n"
-                            "  continue it with `safelight setup`, or end it with `safelight "
-                            "setup close`"));
+        return sl_checklist_fail_exists(err);
     if (sl_home_has_production(cmd->home, cmd->list->production))
         return sl_fail_as(err, SL_E_REFUSED,
                           SL_TAG("name-taken", .name = cmd->list->production, .code = "name-taken"),
@@ -43,20 +51,34 @@ static sl_rc create_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
     return SL_OK;
 }
 
+static sl_rc create_trust_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
+{
+    SL_TRY(sl_identity_open_home(cmd->sl, &cmd->at, false, &cmd->home, err));
+    if (sl_setup_checklist_file_exists(cmd->home))
+        return sl_checklist_fail_exists(err);
+    SL_TRY(sl_checklist_new_trust(cmd, err));
+    SL_TRY(sl_identity_load_or_create(cmd->sl, cmd->home, &cmd->at, NULL, &cmd->me, err));
+    return sl_setup_files_lock(cmd->home, &cmd->lock, err);
+}
+
 static sl_rc open_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     const sl_rc rc = sl_identity_open_home(cmd->sl, &cmd->at, false, &cmd->home, err);
 
     if (rc == SL_E_MISSING || (rc == SL_OK && !sl_setup_checklist_file_exists(cmd->home)))
         return sl_fail_as(err, SL_E_MISSING, SL_CODE("no-checklist"),
-                          _("the key folder '%s' has no checklist\n"
-                            "  begin one: safelight setup start NAME --situation trustees"),
+                          cmd->job->action > SL_CHECKLIST_START_TRUST
+                              ? _("the key folder '%s' has no checklist\n"
+                                  "  begin one: safelight entrust start")
+                              : _("the key folder '%s' has no checklist\n"
+                                  "  begin one: safelight setup start NAME --situation trustees"),
                           sl_printable(cmd->at.key_folder).text);
     SL_TRY(rc);
     SL_TRY(sl_identity_load_or_create(cmd->sl, cmd->home, &cmd->at, NULL, &cmd->me, err));
     SL_TRY(sl_setup_files_lock(cmd->home, &cmd->lock, err));
     SL_TRY(sl_checklist_load(cmd, err));
-    if (cmd->at.production != NULL && strcmp(cmd->at.production, cmd->list->production) != 0)
+    if (cmd->at.production != NULL && strcmp(cmd->at.production, cmd->list->production) != 0 &&
+        strcmp(cmd->at.production, cmd->list->trust.film) != 0)
         return sl_fail_as(err, SL_E_MISSING, SL_CODE("no-checklist"),
                           _("the checklist in this key folder is for '%s', not for '%s'"),
                           cmd->list->production, sl_printable(cmd->at.production).text);
@@ -73,7 +95,8 @@ static bool action_needs_journal(const struct sl_checklist_cmd *cmd)
 
     if (a != SL_CHECKLIST_MESSAGE && a != SL_CHECKLIST_SENT)
         return a == SL_CHECKLIST_SHOW || a == SL_CHECKLIST_TAKE || a == SL_CHECKLIST_CREATE ||
-               a == SL_CHECKLIST_CONFIRM || a == SL_CHECKLIST_RESTART || a == SL_CHECKLIST_CLOSE;
+               a == SL_CHECKLIST_CONFIRM || a == SL_CHECKLIST_RESTART || a == SL_CHECKLIST_CLOSE ||
+               a == SL_CHECKLIST_DEPOSIT || a == SL_CHECKLIST_CHECK_DEPOSIT;
     const struct sl_checklist_person *to = sl_checklist_find_person(cmd->list, cmd->job->subject);
     return to != NULL && (to->role == SL_CHECKLIST_KIT_USER || cmd->job->out != NULL);
 }
@@ -95,13 +118,18 @@ static sl_rc run_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     const enum sl_checklist_action action = cmd->job->action;
 
-    SL_TRY(action == SL_CHECKLIST_START ? create_checklist(cmd, err) : open_checklist(cmd, err));
+    SL_TRY(action == SL_CHECKLIST_START         ? create_checklist(cmd, err)
+           : action == SL_CHECKLIST_START_TRUST ? create_trust_checklist(cmd, err)
+                                                : open_checklist(cmd, err));
     if (action_needs_journal(cmd))
         SL_TRY(sl_checklist_update_from_journal(cmd, err));
     /* Saving also finishes the work of an interrupted command. */
     SL_TRY(sl_checklist_commit(cmd, err));
     if (STEPS[action] != NULL)
         SL_TRY(STEPS[action](cmd, err));
+    /* A trust that is left behind would count as another film in the key folder. */
+    if (action == SL_CHECKLIST_CLOSE && sl_checklist_is_trust(cmd->list))
+        SL_TRY(sl_checklist_restart_with_new_production(cmd, err));
     SL_TRY(sl_checklist_commit(cmd, err));
     SL_TRY(try_admit_editors(cmd, err));
     SL_TRY(sl_checklist_fill_report(cmd, err));
@@ -110,6 +138,8 @@ static sl_rc run_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
 
 void sl_checklist_report_free(struct sl_checklist_report *report)
 {
+    if (report != NULL)
+        sl_buf_clear(&report->trust.readers);
     free(report);
 }
 

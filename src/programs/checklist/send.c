@@ -61,6 +61,7 @@ static void compose_person_message(struct sl_checklist_cmd *cmd,
         [SL_OUTGOING_REQUEST] = SL_MESSAGE_REQUEST,
         [SL_OUTGOING_ANSWERS] = SL_MESSAGE_ANSWERS,
         [SL_OUTGOING_KIT] = SL_MESSAGE_KIT,
+        [SL_OUTGOING_DEPOSIT] = SL_MESSAGE_DEPOSIT_TRUSTEE,
     };
     const bool is_invitation = outgoing == SL_OUTGOING_INVITATION,
                is_editor = person->role == SL_CHECKLIST_EDITOR;
@@ -71,11 +72,18 @@ static void compose_person_message(struct sl_checklist_cmd *cmd,
     if (cmd->list->restarts > 0 && (is_invitation || outgoing == SL_OUTGOING_KIT))
         add_paragraph(cmd->report, person->language, SL_MESSAGE_REPLACES);
     add_paragraph(cmd->report, person->language,
-                  is_invitation && is_editor ? SL_MESSAGE_INVITE_EDITOR : main_part[outgoing]);
+                  is_invitation && is_editor                     ? SL_MESSAGE_INVITE_EDITOR
+                  : outgoing == SL_OUTGOING_DEPOSIT && is_editor ? SL_MESSAGE_DEPOSIT_DEPUTY
+                                                                 : main_part[outgoing]);
+    if (outgoing == SL_OUTGOING_APP && sl_checklist_is_trust(cmd->list))
+        add_paragraph(cmd->report, person->language, SL_MESSAGE_HAS_KEY);
     if (is_invitation && is_editor && cmd->list->situation != SL_SITUATION_ALONE)
         add_paragraph(cmd->report, person->language, SL_MESSAGE_RETURN_REQUEST);
     if (is_invitation && !is_editor && sl_checklist_can_forward_any_request(cmd))
         add_paragraph(cmd->report, person->language, SL_MESSAGE_WITH_REQUEST);
+    if ((is_invitation || outgoing == SL_OUTGOING_REQUEST) && !is_editor &&
+        sl_checklist_is_trust(cmd->list))
+        add_paragraph(cmd->report, person->language, SL_MESSAGE_REHEARSAL);
 }
 
 /* ---- Writing the file that is attached to the message ---- */
@@ -110,14 +118,17 @@ static sl_rc write_file_to_send(struct sl_checklist_cmd *cmd, const struct recip
     if (to->outgoing == SL_OUTGOING_INVITATION)
         SL_TRY(sl_setup_file_read(cmd->home, sl_checklist_file_names_of(cmd, to->person).invitation,
                                   &file, err));
-    if (to->person->role == SL_CHECKLIST_TRUSTEE)
+    const bool is_deposit = to->outgoing == SL_OUTGOING_DEPOSIT;
+    if (to->person->role == SL_CHECKLIST_TRUSTEE && !is_deposit)
         SL_TRY(append_ready_editor_requests(cmd, &file, err));
-    for (size_t i = 0; to->outgoing == SL_OUTGOING_ANSWERS && i < cmd->list->answer_count; i++)
+    for (size_t i = 0;
+         (is_deposit || to->outgoing == SL_OUTGOING_ANSWERS) && i < cmd->list->answer_count; i++)
         SL_TRY(sl_armor_text_write(
             SL_ARMOR_TEXT_ANSWER,
             (struct sl_view){ cmd->list->answers[i].bytes, SL_CHECKLIST_ANSWER_BYTES }, &file,
             err));
-    return sl_file_write_new(cmd->sl, out, sl_buf_view(&file), err);
+    return is_deposit ? sl_checklist_write_deposit_file(cmd, sl_buf_view(&file), err)
+                      : sl_file_write_new(cmd->sl, out, sl_buf_view(&file), err);
 }
 
 sl_rc sl_checklist_write_message(struct sl_checklist_cmd *cmd, struct sl_err *err)
@@ -145,6 +156,7 @@ sl_rc sl_checklist_mark_sent(struct sl_checklist_cmd *cmd, struct sl_err *err)
     struct sl_checklist_progress *progress = &to.person->progress;
     to.person->asked = true;
     progress->sent |= to.outgoing == SL_OUTGOING_INVITATION || to.outgoing == SL_OUTGOING_KIT;
+    progress->equipped |= to.outgoing == SL_OUTGOING_DEPOSIT;
     progress->forwarded |=
         to.person->role == SL_CHECKLIST_TRUSTEE
             ? sl_checklist_can_forward_any_request(cmd)

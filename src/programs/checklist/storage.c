@@ -111,7 +111,7 @@ static sl_rc delete_abandoned_production(struct sl_checklist_cmd *cmd, struct sl
     enum sl_setup_hold hold = SL_SETUP_HOLD_NONE;
 
     SL_TRY(sl_setup_hold_get(cmd->home, cmd->list->production, &hold, err));
-    if (hold != SL_SETUP_HOLD_NONE)
+    if (hold != SL_SETUP_HOLD_NONE || sl_checklist_is_trust(cmd->list))
         SL_TRY(sl_setup_discard_production(cmd->home, cmd->list->production, err));
     cmd->list->discarding = false;
     return write_checklist_if_changed(cmd, err);

@@ -61,6 +61,7 @@ static sl_rc store_request(struct sl_checklist_cmd *cmd, struct sl_view bytes, s
     memcpy(progress->request, bytes.at, bytes.len);
     progress->request_bytes = bytes.len;
     progress->accepted = true;
+    progress->equipped &= !sl_checklist_is_trust(cmd->list);
     if (progress->confirmed)
         sl_checklist_reset_trustee_answers(cmd->list);
     sl_checklist_add_import_to_report(cmd, "request", person->name, false);

@@ -22,6 +22,7 @@ static const struct sl_cli_command COMMANDS[] = {
     { "trustee", SL_CLI_PEOPLE, HANDLERS(trustee) },
     { "init", SL_CLI_EVERYDAY, HANDLERS(init) },
     { "setup", SL_CLI_PEOPLE, HANDLERS(setup) },
+    { "entrust", SL_CLI_PEOPLE, HANDLERS(entrust) },
     { "acks", SL_CLI_PEOPLE, HANDLERS(acks) },
     { "person", SL_CLI_PEOPLE, HANDLERS(person) },
     { "invite", SL_CLI_PEOPLE, HANDLERS(invite) },

@@ -27,6 +27,7 @@ sources = files(
   'cmd_confirm.c',
   'cmd_decrypt.c',
   'cmd_encrypt.c',
+  'cmd_entrust.c',
   'cmd_entry.c',
   'cmd_hand_over.c',
   'cmd_help.c',

@@ -258,6 +258,10 @@ static void print_no(struct sl_cli_out *o, const struct sl_wrap *wrap)
             wrap->has_trustees
                 ? _("  have enough trustees accept, who can then give the receiver access: "
                     "safelight acks\n")
+            : wrap->cannot_grant
+                ? _("  the administrator gives the receiver access; if she gave her key to "
+                    "trustees,\n"
+                    "  her person abroad gets it, and reports with it: safelight entrust open\n")
                 : _("  give the receiver access: safelight locker grant LOCKER CONTACT\n"));
     if (wrap->answer == SL_WRAP_NO_KEY || wrap->answer == SL_WRAP_NO_RECOVERY_RECORD)
         ask_for_parcels(o, wrap);
@@ -331,6 +335,7 @@ static void write_answer(struct sl_json_writer *writer, const struct sl_wrap *wr
     write_keepers(writer, "read", &wrap->names, wrap->read);
     write_keepers(writer, "report_again", &wrap->names, wrap->report_again);
     sl_json_put_bool(writer, "has_trustees", wrap->has_trustees);
+    sl_json_put_bool(writer, "cannot_grant", wrap->cannot_grant);
     sl_json_put_u64(writer, "disks_needed", wrap->disks_needed);
     if (wrap->answer == SL_WRAP_NO_RECOVERY_RECORD && wrap->person[0] != '\0')
         sl_cli_json_message(writer, "person", wrap->person);

@@ -31,6 +31,7 @@ static const char *describe_checklist_step(const char *step)
         { "wait-kit", _("waiting until a kit can be made") },
         { "make-kit", _("make a kit with this name (safelight kit LOCKER --out NAME.kit)") },
         { "send-kit", _("hand over the kit (setup sent)") },
+        { "send-deposit", _("send the file with your key (setup message --out, then setup sent)") },
         { "restart", _("codes differed: begin again (setup restart)") },
         { "revoked", _("this key was revoked or replaced") },
         { "wait-invitation", _("waiting for the server's invitation (setup take)") },
@@ -43,6 +44,9 @@ static const char *describe_checklist_step(const char *step)
         { "production", _("the production (setup create)") },
         { "calls", _("calls with more trustees") },
         { "acceptances", _("acceptances from more trustees") },
+        { "deputy", _("your person abroad (setup person --role editor)") },
+        { "everybody", _("a call with everybody, and every trustee's acceptance") },
+        { "answers", _("more trustees' answers to the test request (setup take)") },
     };
 
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++)
@@ -78,6 +82,24 @@ static void print_redundancy(struct sl_cli_out *o, const struct sl_checklist_rep
               "them apart."));
 }
 
+static void print_trust_steps(struct sl_cli_out *o, const struct sl_checklist_report *report)
+{
+    const struct sl_checklist_trust_report *trust = &report->trust;
+    const char *const *missing =
+        report->create_missing[0] != NULL ? report->create_missing : trust->deposit_missing;
+
+    if (!trust->has_daily_key)
+        sl_cli_print_wrapped(o, _("still needed: %s\n"),
+                             _("a key that cannot read, on another stick (entrust daily)"));
+    if (missing[0] == NULL)
+        sl_cli_print_wrapped(o, _("still needed: %s\n"),
+                             trust->deposited
+                                 ? _("the permission to destroy your key (entrust check)")
+                                 : _("giving the key (entrust deposit)"));
+    for (; *missing != NULL; missing++)
+        sl_cli_print_wrapped(o, _("still needed: %s\n"), describe_checklist_step(*missing));
+}
+
 void sl_cli_setup_print_checklist(struct sl_cli_out *o, const struct sl_checklist_report *report)
 {
     const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(report);
@@ -104,6 +126,10 @@ void sl_cli_setup_print_checklist(struct sl_cli_out *o, const struct sl_checklis
     for (unsigned i = 0; i < report->keeper_count; i++)
         sl_cli_print_wrapped(o, "keeper %s: %s\n", report->keepers[i].name,
                              describe_checklist_step(report->keepers[i].next_step));
+    if (report->trust.film[0] != '\0') {
+        print_trust_steps(o, report);
+        return;
+    }
     const char *const *missing =
         report->create_missing[0] != NULL ? report->create_missing : report->kit_missing;
     for (; *missing != NULL; missing++)
@@ -175,6 +201,19 @@ static void write_storage_json(struct sl_json_writer *writer,
     sl_cli_raid_list_json(writer, report->raids, report->raid_count, &keepers);
 }
 
+static void write_trust_json(struct sl_json_writer *writer,
+                             const struct sl_checklist_trust_report *trust)
+{
+    sl_json_begin_object(writer, "entrust");
+    sl_json_put_string(writer, "film", trust->film);
+    sl_json_put_bool(writer, "daily_key", trust->has_daily_key);
+    write_string_array(writer, "deposit_missing", trust->deposit_missing);
+    sl_json_put_bool(writer, "deposited", trust->deposited);
+    sl_json_put_bool(writer, "receipt", trust->has_receipt);
+    sl_json_put_bool(writer, "saved", trust->saved);
+    sl_json_end(writer);
+}
+
 void sl_cli_setup_checklist_json(struct sl_json_writer *writer,
                                  const struct sl_checklist_report *report)
 {
@@ -206,6 +245,8 @@ void sl_cli_setup_checklist_json(struct sl_json_writer *writer,
         write_person_json(writer, &report->people[i]);
     sl_json_end(writer);
     write_storage_json(writer, report);
+    if (report->trust.film[0] != '\0')
+        write_trust_json(writer, &report->trust);
     if (report->message[0] != '\0')
         sl_json_put_string(writer, "message", report->message);
 }
