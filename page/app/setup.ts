@@ -24,7 +24,7 @@ import { freeSocketAdvice } from "../ui/setup/sockets";
 import { unpacked } from "./embedded";
 import { handleTree } from "./folder_scan";
 import { askFolder, folderChooser } from "./folder_screens";
-import { addFolder, dropFolder, type Folder, folders, rescan } from "./folders";
+import { addFolder, dropFolder, enclosingFolders, type Folder, folders, rescan } from "./folders";
 import { addJobs } from "./job_table";
 import { askOffline, requireWritable } from "./offline";
 import { unfitStick } from "./people";
@@ -201,6 +201,12 @@ async function rescanWritten() {
         await within(rescan(disk).catch(() => undefined));
 }
 
+async function isOnSameStick(one: Disk, other: Disk) {
+    const [first, second] = await within(Promise.all([one, other].map((disk) =>
+        enclosingFolders(disk as Folder))));
+    return first.some((disk) => second.includes(disk));
+}
+
 export function checklistFolders() {
     return folders().flatMap((disk) =>
         disk.homes.filter((home) => home.checklist).map(({ path }) => ({ path, disk })));
@@ -224,6 +230,7 @@ export const setupHost: SetupHost = {
     proposeNeed: tryKeepers,
     reconnectKeepers: chooseKeepersAgain,
     refresh: rescanWritten,
+    isOnSameStick,
     release: (disk) => folders().filter((one) => one.path === disk.path && one.keepers === 0)
         .forEach(dropFolder),
     trusteePage: async () => new Blob([await unpacked("trustee-page")]),

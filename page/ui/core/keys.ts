@@ -4,6 +4,7 @@
 
 import { _ } from "../../common/language";
 import { diskOf } from "./disks";
+import { host } from "./host";
 import { nameOf, pathOf } from "./paths";
 import { type View } from "./screen";
 import { session } from "./session";
@@ -77,10 +78,20 @@ export function keyOf(found: FoundKey): KeyFile {
     };
 }
 
+/** Its trustees hold the key of another film (SL_TRUST_NAME). It has no footage and no disks. */
+export function isTrust({ kit, name }: KeyFile) {
+    return !kit && /^entrusted-key(-\d+)?$/.test(name);
+}
+
+export function filmName(key: KeyFile) {
+    return isTrust(key) ? key.name.replace("entrusted-key", _("The director's key")) : key.name;
+}
+
 /** The keys that can back up a card. A kit on a card may be anybody's. */
 export function writers() {
     const clicked = world.keys.filter((key) => key.clicked);
-    const all = world.keys.filter((key) => key.own || (key.kit && !key.disk?.card));
+    const all = world.keys.filter((key) =>
+        (key.own && !isTrust(key)) || (key.kit && !key.disk?.card));
     const current = all.filter((key) => !key.kit || !session.oldKits.has(key.name));
     // A backup under an exposed key is better than none, so the last kit stays (LOCKER-11).
     return clicked.length > 0 ? clicked : current.length > 0 ? current : all;
@@ -117,10 +128,13 @@ export function kitLocker(home: Partial<Key>): string | undefined {
     return current && familyOf(current);
 }
 
+/** An administrator who gives her key away sees her trust only as a checklist. */
 export function readers() {
-    return world.keys.filter((key) => !key.kit);
+    return world.keys.filter((key) => !key.kit &&
+        !(isTrust(key) && host.setupFolders().some(({ path }) => path === key.paths.home)));
 }
 
 export function keyWords(key: KeyFile) {
-    return key.disk ? say(_("%s, on the disk %s"), key.name, key.disk.name) : named(key.name);
+    return key.disk ? say(_("%s, on the disk %s"), filmName(key), key.disk.name)
+        : named(filmName(key));
 }

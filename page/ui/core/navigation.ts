@@ -7,7 +7,7 @@ import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { back } from "./controls";
 import { host } from "./host";
-import { type Key } from "./keys";
+import { isTrust, type Key } from "./keys";
 import { type Step } from "./offload";
 import { openKey, requireMemberKey } from "./open_key";
 import { big, heading } from "./parts";
@@ -24,6 +24,8 @@ export interface Place {
     show(key: Key): unknown;
     /** A kit can use it. The others would show names or pictures (P1). */
     withKit?: boolean;
+    /** It is about footage or disks, which a trust lacks. */
+    needsFilm?: boolean;
     /** It needs a browser that can write into folders. */
     writes?: boolean;
 }
@@ -56,7 +58,8 @@ export const navigation = sessionState(() => ({
 /** The places that the open key can use. */
 export function openPlaces() {
     const { key } = session;
-    return key ? routes.places().filter((place) => place.withKit || !key.kit) : [];
+    return key ? routes.places().filter((place) =>
+        (place.withKit || !key.kit) && !(place.needsFilm && isTrust(key))) : [];
 }
 
 /** Goes to a place, or to a journey in it. Asks for a key first, if the place needs another. */

@@ -4,7 +4,7 @@
 
 import { _ } from "../../common/language";
 import { host } from "./host";
-import { type Key, type KeyRequest, readers, writers } from "./keys";
+import { isTrust, type Key, type KeyRequest, readers, writers } from "./keys";
 import { goHome, navigation, routes } from "./navigation";
 import { big, heading } from "./parts";
 import { poll } from "./poll";
@@ -41,7 +41,8 @@ export async function openKey(wanted: Partial<KeyRequest> = {}): Promise<Key | B
         return BACK;
     useKey(key);
     await within(poll()); // The key's runs from before a lock are visible again.
-    await host.chooseKeepers();
+    if (!isTrust(key))
+        await host.chooseKeepers();
     return key;
 }
 

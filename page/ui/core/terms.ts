@@ -10,8 +10,12 @@ const FIRST_ADMINISTRATOR = "maker";
 /** SL_ENTRUSTED_KEY_LOCKER: the key of this locker is a director's own key. */
 export const ENTRUSTED_KEY_LOCKER = "film-key";
 
+/** SL_REHEARSAL_LOCKER: in a trust, the person abroad unlocks this empty locker as a test. */
+export const REHEARSAL_LOCKER = "rehearsal";
+
 export function personName(alias: string): string {
-    return alias === FIRST_ADMINISTRATOR ? _("Administrator") : alias;
+    return alias === FIRST_ADMINISTRATOR ? _("Administrator")
+        : alias.replace(/^daily-key(?=(-\d+)?$)/, _("A key that cannot read"));
 }
 
 export function phoneAdvice(): string {

@@ -202,8 +202,8 @@ function whatNextView({ names, inAdvance }: NewSet) {
         soft(_("Eject the disk before you unplug it. Otherwise files may be incomplete."))];
 }
 
-export async function addSet(key: Key, status: Status) {
-    const when = await mayAddKeeper(key, status) ? await askWhen() : BACK;
+export async function addSet(key: Key, status: Status, known?: "in-advance") {
+    const when = await mayAddKeeper(key, status) ? known ?? await askWhen() : BACK;
     const added = disksAlreadyAdded(status);
     const names = when === BACK ? BACK : await askNames(status, added);
     if (names === BACK)

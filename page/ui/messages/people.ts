@@ -33,6 +33,16 @@ export const PEOPLE_SENTENCES: Sentences = {
     "member-needed": () => [_("This key cannot do this. Use the key of the administrator or an editor.")],
     "trustee-needed": () => [_("Only a current trustee can do this.")],
     "no-trustees": () => [_("This film has no trustees.")],
+    "keep-key": () => [_("Keep your key. The checklist shows what is missing.")],
+    "entrust-has-trustees": () => [_("This film has trustees already.")],
+    "entrust-only-people": () => [_("This checklist needs only trustees, and one person abroad.")],
+    "entrust-no-footage": () => [_("This key stores no footage. Use the key of the film.")],
+    "entrust-same-stick": () =>
+        [_("It must be another stick than the one with your key, which you will destroy.")],
+    "entrust-no-file": () => [_("The director's file has not come yet.")],
+    "entrust-not-rehearsed": () => [_("Too few trustees have approved your test request.")],
+    "entrust-file-differs": () =>
+        [_("This file differs from the one that you have stored, which stays in use. Somebody may have forced the director to send it.")],
     "locker-locked": () =>
         [_("This footage is locked for your key. Ask the trustees or the administrator for access.")],
     "locker-exposed": () =>

@@ -79,6 +79,7 @@ export interface Comparison extends AbroadCount {
     read: string[];
     report_again: string[];
     has_trustees: boolean;
+    cannot_grant: boolean;
     disks_needed: number;
     person?: string;
     other_films: { keeper: string, film?: string }[];

@@ -10,8 +10,10 @@ import { numberedSteps } from "./parts";
 
 type Step = [Content, Content];
 
-/** A key that cannot read gives no access. */
-function accessStep({ has_trustees: hasTrustees }: Comparison): Step {
+function accessStep({ has_trustees: hasTrustees, cannot_grant: cannotGrant }: Comparison): Step {
+    if (cannotGrant && !hasTrustees)
+        return [_("The receiver needs a key for every card"),
+            _("The administrator gives access. If the key was given to trustees, the person abroad asks them for it, clicks “Open the entrusted film”, and makes the message with that key.")];
     if (hasTrustees)
         return [_("Have enough trustees accept their invitations"),
             _("With these disks plugged in, add their replies. The trustees can then give the receiver access.")];

@@ -8,13 +8,14 @@ import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
-import { type Key } from "../core/keys";
+import { isTrust, type Key } from "../core/keys";
 import { failedWith, hasKind, messageText, problemText } from "../core/messages";
 import { goOutside } from "../core/navigation";
 import { big, heading } from "../core/parts";
 import { BACK, go, moment, pause, show, stage, within } from "../core/screen";
 import { session } from "../core/session";
 import { named } from "../core/text";
+import { takeDepositFile } from "../entrust/abroad";
 import { type DroppedParcels, findParcels, parcelsAmong } from "../parcels/dropped";
 import { receiveDropped } from "../parcels/receive";
 import { continueSetup, hasSetup, hasUnfinishedSetup } from "../setup/setup";
@@ -80,7 +81,7 @@ async function takeMailFile(upload: Blob, key: Key) {
     const isReply = (await run("try-mail-open", { upload }, key)).error_kind === "mail-is-reply";
     if (!isReply)
         await openJournalFile(key, [upload]);
-    else if (await host.people.chooseKeepers() !== BACK)
+    else if (isTrust(key) || await host.people.chooseKeepers() !== BACK)
         await carryReplies(key, [upload]);
 }
 
@@ -89,15 +90,22 @@ async function takeMailFile(upload: Blob, key: Key) {
  * @returns the key with which People is shown next
  */
 async function takeWithKey(received: Received[], known?: Key): Promise<Key | undefined> {
-    // Requests and answers find their own production in a key folder.
-    const findsProduction = filesWith(received, "request", "answer").length === received.length;
+    // These files find their own production in a key folder.
+    const findsProduction =
+        filesWith(received, "request", "answer", "deposit").length === received.length;
     const key = known || await chooseOwnKey((one) => !findsProduction ||
-        !/^film(-\d+)?$/.test(one.name) ||
+        !(/^film(-\d+)?$/.test(one.name) || isTrust(one)) ||
         productionsOf({ ...one, passphrase: "", lockers: [] })[0].id === one.id);
     if (!key || await host.allowWriting() === BACK)
         return undefined;
     if (!known && hasUnfinishedSetup(key)) // The app has only now seen the stick.
         return leaveFor(() => continueSetup(received.map((one) => one.file)));
+    const [deposit] = filesWith(received, "deposit");
+    if (deposit) {
+        const trust = await takeDepositFile(deposit, key);
+        const others = received.filter((one) => !one.kinds.includes("deposit"));
+        return others.length > 0 ? takeWithKey(others, trust) : trust;
+    }
     moment();
     const { role } = await run("mail-state", {}, key), mail = filesWith(received, "encrypted");
     for (const file of mail)

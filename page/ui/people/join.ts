@@ -10,7 +10,7 @@ import { type Answer, type AnswerOf } from "../core/answers";
 import { back, button, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
-import { type Key } from "../core/keys";
+import { filmName, type Key } from "../core/keys";
 import { needsPassphrase } from "../core/messages";
 import { big, heading, sixNumbers, soft, warning } from "../core/parts";
 import { wrongPassphrase } from "../core/passphrase_parts";
@@ -199,7 +199,7 @@ async function acceptInvitation(stick: string, invitation: Blob,
     await question("joined", (done) => [heading(_("You have joined the film")),
         productionsOf(key).length > 1 && big(say(
             _("Your stick has several films. When you are asked, this one is called %s."),
-            key.name)),
+            filmName(key))),
         joined.error_kind === "mail-incomplete" && warning([
             _("The journal file is incomplete, and was not opened."), " ",
             _("Ask another person for a new journal file, made with up-to-date keepers.")]),

@@ -10,13 +10,13 @@ import { CLAIMED_NAME_MAX, withClaimedName } from "../core/claimed_name";
 import { actions, back, button, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
 import { type JobFields, run } from "../core/jobs";
-import { type Key, type Locker } from "../core/keys";
+import { isTrust, type Key, type Locker } from "../core/keys";
 import { goTo } from "../core/navigation";
 import { useKey } from "../core/open_key";
 import { big, heading, pill, sixNumbers, small, warning, wrong } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { type Back, BACK, moment, never, question, type View } from "../core/screen";
-import { lockerContents } from "../core/terms";
+import { ENTRUSTED_KEY_LOCKER, lockerContents, REHEARSAL_LOCKER } from "../core/terms";
 import { named, say } from "../core/text";
 import { type Asking } from "./answers";
 import { dropZone, routeFiles } from "./drop";
@@ -24,6 +24,7 @@ import {
     explainFailure, journalNotes, NOT_FOR_ME, productionsOf, runForFile, sendFile,
     tell, type WithFile,
 } from "./parts";
+import { enterPeople } from "./team";
 import { confirmUnlocking, needsUnlockWarning } from "./unlock_warning";
 
 /** Also updates the key, because the other places use its lockers. */
@@ -61,7 +62,8 @@ export async function saveRequest(asking: WithFile<Asking>, key: Key) {
         return explainFailure(() => _("The file was not made"), made);
     return sendFile("request-made", made.blob, numberedName("request"), () => [
         heading(_("Send your request")),
-        big(_("Send this file to the administrator, who passes it on to the trustees."))],
+        big(made.locker === ENTRUSTED_KEY_LOCKER ? _("Send this file to each trustee, and call them.")
+            : _("Send this file to the administrator, who passes it on to the trustees."))],
     () => [big(_("If somebody asks for the code of your request, read this:")), sixNumbers(made),
         big(_("When the answers come, drop their file on this page."))]);
 }
@@ -77,19 +79,26 @@ export function reasonForm(done: (reason: string) => void, value?: string) {
         submit(_("Ask the trustees")));
 }
 
+function rehearsalReason() {
+    return _("This is only a test. It opens no footage.");
+}
+
+function askFirstReason() {
+    return question<string>("first-request", (done) => [heading(_("Ask for the footage")),
+        big(_("The footage stays locked until the trustees approve your request.")),
+        reasonForm(done, _("To edit the film")),
+        button("later", _("Not now"), () => done(""), "link")]);
+}
+
 /** Right after joining, so that the trustees can answer when they accept their invitations. */
 export async function offerFirstRequest(key: Key) {
     const locker = (await readLockers(key)).filter(needsTrustees)
-        .find((one) => one.locker === "camera");
+        .find((one) => one.locker === (isTrust(key) ? REHEARSAL_LOCKER : "camera"));
     if (!locker)
         return;
     let asking = await askTrustees(locker, key, "");
     if (asking.error_kind === "no-reason") {
-        const reason = await question<string>("first-request", (done) => [
-            heading(_("Ask for the footage")),
-            big(_("The footage stays locked until the trustees approve your request.")),
-            reasonForm(done, _("To edit the film")),
-            button("later", _("Not now"), () => done(""), "link")]);
+        const reason = isTrust(key) ? rehearsalReason() : await askFirstReason();
         if (!reason)
             return;
         asking = await askTrustees(locker, key, reason);
@@ -132,16 +141,17 @@ export async function askForLocker(locker: Locker, key: Key) {
             return showUnlocked([locker.locker], key);
         if (!asking.request && asking.error_kind !== "no-reason")
             return explainFailure(title, asking);
-        if (asking.asked && asking.blob) // it reaches nobody unless it is saved
+        if (asking.asked && (asking.blob || isTrust(key))) // it reaches nobody unless it is saved
             return saveRequest(asking, key);
         if (asking.asked || (asking.request && !isRefused(asking)))
             return await question<boolean>("asked", (done) => [heading(title()),
                 pendingView(asking, key, () => done(true)),
                 button("continue", _("Continue"), () => done(false), "main"),
             ]) && saveRequest(asking, key);
-        const typedNow = await question<string | Back>("ask", (done) => [heading(title()),
-            isRefused(asking) && warning(_("Too many trustees have refused.")),
-            reasonForm(done), back(done)]);
+        const typedNow = isTrust(key) && locker.locker === REHEARSAL_LOCKER ? rehearsalReason()
+            : await question<string | Back>("ask", (done) => [heading(title()),
+                isRefused(asking) && warning(_("Too many trustees have refused.")),
+                reasonForm(done), back(done)]);
         if (typedNow === BACK)
             return undefined;
         reason = typedNow;
@@ -151,6 +161,8 @@ export async function askForLocker(locker: Locker, key: Key) {
 // ---- answers that came as files ----
 
 async function showUnlocked(lockers: string[], key: Key, above: View = () => []) {
+    if (isTrust(key))
+        return enterPeople(key);
     if (await question<void | Back>("unlocked", (done) => [above(),
         lockers.map((name) => heading(say(_("Unlocked: %s"), lockerContents(name)))),
         button("film", _("Go to the film"), done, "main"), back(done)]) === BACK ||

@@ -8,13 +8,14 @@ import { icon, type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { button, choice } from "../core/controls";
 import { host } from "../core/host";
-import { type Key } from "../core/keys";
+import { filmName, isTrust, type Key } from "../core/keys";
 import { goOutside, goTo, navigation } from "../core/navigation";
 import { useKey } from "../core/open_key";
 import { folded, heading, pageHead, row, tile, warning } from "../core/parts";
 import { BACK, never, question } from "../core/screen";
 import { facts, named } from "../core/text";
 import { world } from "../core/world";
+import { giveKeyToTrustees } from "../entrust/start";
 import { hasUnfinishedSetup, showChecklist } from "../setup/setup";
 import { decideRequest, requestPanel, requestWarnings, tryAnswer } from "./answer";
 import { type Preview } from "./answers";
@@ -40,7 +41,7 @@ function worksAlone({ state, people }: Team) {
 
 function peopleHead(team: Team, start: StartTask) {
     const { role } = team.state, { dropListings } = host;
-    return pageHead(_("People"), facts(named(team.key.name),
+    return pageHead(_("People"), facts(named(filmName(team.key)),
         role === "trustee" ? _("You are a trustee")
             : role === "maker" ? _("You are the administrator") : _("You are in the team")),
     dropListings && button("refresh", _("Refresh"), () => start(dropListings), "link"),
@@ -53,6 +54,8 @@ function otherTasks(team: Team, start: StartTask) {
     const link = (does: string, sign: Icon, text: string, task: TeamTask) =>
         button(does, [icon(sign), text], () => start(task), "link");
     return make("section card other-tasks", {}, heading(_("Other tasks")),
+        state.role === "maker" && state.quorum === 0 &&
+            link("entrust", "shield", _("Give my key to trustees"), () => giveKeyToTrustees(key)),
         hasKeeper(team) && [
             link("write-phrase", "paper", _("Write down my recovery phrase"), writeOwnPhrase),
             !worksAlone(team) && [
@@ -125,10 +128,10 @@ export function showPeople(key: Key) {
     return hasUnfinishedSetup(key) ? showChecklist(key) : showTeam(key);
 }
 
-/** Opens this key for all places, and leaves the current journey for People. */
+/** Opens this key for all places, and leaves the current journey for People, or a trust's Home. */
 export function enterPeople(key: Key) {
     useKey(key);
-    goTo("people");
+    goTo(isTrust(key) ? "home" : "people");
     return never();
 }
 

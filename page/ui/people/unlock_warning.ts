@@ -6,7 +6,7 @@
 import { _ } from "../../common/language";
 import { actions, button, choice } from "../core/controls";
 import { run } from "../core/jobs";
-import { type Key } from "../core/keys";
+import { isTrust, type Key } from "../core/keys";
 import { big, heading, warning } from "../core/parts";
 import { moment, question } from "../core/screen";
 import { lockerContents } from "../core/terms";
@@ -17,6 +17,8 @@ import { OVERVIEW } from "./team_state";
 
 /** A key whose role cannot be read gets the warning too. */
 export async function needsUnlockWarning(key: Key): Promise<boolean> {
+    if (isTrust(key)) // She has come back for her own key.
+        return false;
     moment();
     const { role = "maker" } = await run("mail-state", OVERVIEW, key);
     return role === "maker";

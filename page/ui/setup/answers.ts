@@ -13,7 +13,8 @@ export interface SetupPerson {
     language: string;
     next: "ask" | "wait-contact" | "wait-create" | "wait-editor" | "send-invitation" | "call" |
         "wait-acceptance" | "wait-request" | "send-request" | "wait-answer" | "wait-answers" |
-        "send-answers" | "wait-kit" | "make-kit" | "send-kit" | "restart" | "revoked" | "done";
+        "send-answers" | "wait-kit" | "make-kit" | "send-kit" | "send-deposit" | "restart" |
+        "revoked" | "done";
     contact: boolean;
     confirmed: boolean;
     accepted: boolean;
@@ -21,7 +22,7 @@ export interface SetupPerson {
     words_numbers: string;
     request_words: string;
     request_words_numbers: string;
-    send: "" | "trustee-page" | "app" | "invitation" | "request" | "answers" | "kit";
+    send: "" | "trustee-page" | "app" | "invitation" | "request" | "answers" | "kit" | "deposit";
     numbered_file_name: string;
 }
 
@@ -35,7 +36,17 @@ export interface SetupKeeper {
 }
 
 export type SetupObstacle = "keepers" | "keeper-address" | "trustees" | "contacts" | "production" |
-    "calls" | "acceptances" | "restart";
+    "calls" | "acceptances" | "restart" | "deputy" | "everybody" | "answers";
+
+/** The further state of a checklist that gives the key of `film` to trustees. */
+export interface Entrusting {
+    film: string;
+    daily_key: boolean;
+    deposit_missing: SetupObstacle[];
+    deposited: boolean;
+    receipt: boolean;
+    saved: boolean;
+}
 
 export interface Checklist {
     production: string;
@@ -59,6 +70,7 @@ export interface Checklist {
     raids?: Raid[];
     keepers: SetupKeeper[];
     people: SetupPerson[];
+    entrust?: Entrusting;
 }
 
 export interface TakenFile {
@@ -70,7 +82,10 @@ export interface TakenFile {
 type PlainStep = "show" | "start" | "set" | "person" | "disk" | "friend" | "remove" | "create" |
     "sent" | "confirm" | "differ" | "restart" | "close" | "prepared-disk";
 
-export interface ChecklistAnswers extends Record<`setup-${PlainStep}`, Checklist> {
+type EntrustStep = "start" | "daily" | "deposit";
+
+export interface ChecklistAnswers
+    extends Record<`setup-${PlainStep}` | `entrust-${EntrustStep}`, Checklist> {
     "setup-message": Checklist & { message: string };
     "setup-file": ChecklistAnswers["setup-message"];
     "setup-take": Checklist &

@@ -12,6 +12,7 @@ import { listPanel, pageHead, pill, row, small, soft, tile, warning } from "../c
 import { moment } from "../core/screen";
 import { listed, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
+import { sparesAndSigners } from "../entrust/steps";
 import { dropZone } from "../people/drop";
 import { showTeam } from "../people/team";
 import { type Checklist } from "./answers";
@@ -58,12 +59,13 @@ function checklistPanels(list: Checklist, open: string | undefined, done: Choose
         button(does, text, () => done(task), "link");
     return make("div col", {},
         rows.people.length > 0 && listPanel(_("People"), false, drawn(rows.people)),
-        listPanel(_("Keepers: where the film is stored"), false, drawn(rows.keepers),
+        !list.entrust && listPanel(_("Keepers: where the film is stored"), false, drawn(rows.keepers),
             list.stage === "collecting" && actions(link("add-disks", _("Add disks"), addSetupDisks),
                 addServer && [link("add-server", _("Add a server"), thenReload(addServer)),
                     link("add-friend", _("Ask a friend who has a computer"), askFriend)])),
-        listPanel(_("Your own steps"), false, drawn(rows.own)),
-        actions(list.stage !== "collecting" &&
+        listPanel(_("Your own steps"), false, drawn(rows.own),
+            list.entrust && sparesAndSigners(list, done)),
+        actions((list.stage !== "collecting" || list.entrust) &&
             link("team", _("Everything else about people"), () => goTo("people", showTeam)),
         link("close", _("Close the checklist"), closeSetup)));
 }
@@ -82,7 +84,7 @@ function awaitedFiles(list: Checklist, done: Choose) {
     const names = [...list.people, ...list.keepers].filter((one) => AWAITS_FILE.includes(one.next))
         .map((one) => one.name);
     return names.length > 0 && actions(soft(say(_("Waiting for a file from: %s."), listed(names))),
-        list.stage !== "collecting" &&
+        list.stage !== "collecting" && !list.entrust &&
             button("again", _("Look for replies at the keepers"), () => done(reloadSetup), "link"));
 }
 
@@ -100,8 +102,10 @@ export async function prepareChecklist(setup: Setup, onDrop: (files: Blob[]) => 
     const card = await step?.card?.(setup);
     const { list, results, warnings } = setup;
     return (done: Choose) => [
-        pageHead(_("People"), say(_("Checklist for “%s”"), list.production),
-            button("add-people", [icon("plus"), _("Add people")], () => done(addSetupPeople))),
+        pageHead(list.entrust ? _("Give my key to trustees") : _("People"),
+            say(_("Checklist for “%s”"), list.entrust?.film ?? list.production),
+            (!list.entrust || list.stage === "collecting") &&
+                button("add-people", [icon("plus"), _("Add people")], () => done(addSetupPeople))),
         make("div setup-columns", {}, make("div col", {}, keepersAway(list, done),
             nextStepBox(step, card, done), dropZone(onDrop), awaitedFiles(list, done),
             warningNotes({ warning_messages: warnings }, "one-trustee-blocks"),

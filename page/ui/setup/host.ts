@@ -38,6 +38,8 @@ export interface SetupHost {
     reconnectKeepers(setup: Setup): Promise<boolean>;
     /** Finds the keys and keepers that a job has just written. */
     refresh(): Promise<void>;
+    /** The commands cannot see that one of the app's chosen folders is inside another. */
+    isOnSameStick?(one: Disk, other: Disk): Promise<boolean>;
     /** The user takes this stick away. */
     release(disk: Disk): void;
     /** The trustees' page, if the command cannot write pages itself. */

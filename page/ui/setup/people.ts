@@ -17,8 +17,9 @@ import { openStep, type SetupTask } from "./rows";
 import { changeSetup, highestNeed, peopleWithRole, type Setup } from "./setup";
 import { restartSetup } from "./steps";
 
-export function setupRoleName(role: SetupRole) {
-    return { trustee: _("Trustee"), editor: _("Editor"), crew: _("Camera assistant") }[role];
+export function setupRoleName(role: SetupRole, list: Checklist) {
+    return { trustee: _("Trustee"), editor: list.entrust ? _("Your person abroad") : _("Editor"),
+        crew: _("Camera assistant") }[role];
 }
 
 function languageChoice(id: string, chosen: string = language) {
@@ -44,7 +45,8 @@ function emptyLines(list: Checklist): Record<SetupRole, number> {
     const have = peopleWithRole(list, "trustee").length;
     const trustee = list.stage !== "collecting" || list.situation === "alone" ? 0
         : list.situation === "abroad" ? 1 - have : Math.max(1, 5 - have);
-    return { trustee, editor: 1, crew: 1 };
+    return list.entrust ? { trustee, editor: 1 - peopleWithRole(list, "editor").length, crew: 0 }
+        : { trustee, editor: 1, crew: 1 };
 }
 
 export async function addSetupPeople(setup: Setup) {
@@ -54,11 +56,12 @@ export async function addSetupPeople(setup: Setup) {
         Array.from({ length: lines[role] }, (unused, i) => role + "-" + i);
     const group = (role: SetupRole, about: string) => lines[role] > 0 &&
         make("div card", { id: "lines-" + role },
-            make("div row", {}, make("h2 grow", {}, setupRoleName(role)),
-                !(single && role === "trustee") && button("another-" + role, _("One more"), () => {
-                    lines[role]++;
-                    draw();
-                }, "link")), small(about),
+            make("div row", {}, make("h2 grow", {}, setupRoleName(role, list)),
+                !(role === "trustee" ? single : list.entrust) &&
+                    button("another-" + role, _("One more"), () => {
+                        lines[role]++;
+                        draw();
+                    }, "link")), small(about),
             ids(role).map((id) => make("div person-line", {},
                 field(id, make("span", {}, _("Name"))), languageChoice(id + "-language"))));
     let problem: View | undefined;
@@ -72,7 +75,8 @@ export async function addSetupPeople(setup: Setup) {
     make("div two setup-review", {},
         group("trustee", single ? _("The person abroad who holds the key.")
             : _("Each holds a share of the key. Choose five, most of them abroad.")),
-        make("div col", {}, group("editor", _("Needs to see the film.")),
+        make("div col", {}, group("editor", !list.entrust ? _("Needs to see the film.")
+            : _("Takes your place when the trustees agree. Choose your editor, or a friend.")),
             group("crew", _("Backs up cards on set. If you do that yourself, leave this empty.")))),
     actions(submit(_("Continue")), back(() => done([])), wrong(problem?.()))));
     for (const person of people)
@@ -115,8 +119,9 @@ export async function removeFromSetup(setup: Setup, name: string) {
 /** Their share exists already, so the row cannot simply be removed. */
 function silentTrustee(list: Checklist, done: (task: SetupTask | Back) => void) {
     return make("div box", {}, heading(_("If this trustee never answers")),
-        big(say(_("Trustees who have accepted: %1$s. Needed: %2$s."), list.accepted, list.quorum)),
-        peopleWithRole(list, "trustee").length > list.quorum && [
+        big(say(_("Trustees who have accepted: %1$s. Needed: %2$s."), list.accepted,
+            list.entrust ? peopleWithRole(list, "trustee").length : list.quorum)),
+        !list.entrust && peopleWithRole(list, "trustee").length > list.quorum && [
             big(_("You can go on without them, but then you have one trustee less to spare.")),
             button("without", _("Go on without them"), () => done(BACK))],
         big(_("To choose somebody else, start again. Then remove this trustee.")),
@@ -128,8 +133,10 @@ export async function personOptions(setup: Setup, person: SetupPerson) {
     const hasShare = role === "trustee" && list.stage !== "collecting";
     const send = sendStep("person-" + name, person, () => say(_("Send this to %s"), name));
     const task = await question<SetupTask | Back>("setup-person", (done) => [heading(named(name)),
-        soft(setupRoleName(role)),
-        early && warning(_("If you do not wait for the editor, you will need a second call.")),
+        soft(setupRoleName(role, list)),
+        early && warning(list.entrust
+            ? _("If you do not wait for your person abroad, you will need a second call.")
+            : _("If you do not wait for the editor, you will need a second call.")),
         actions(person.send && button("send", early ? say(_("Send %s the invitation"), name)
             : _("Send the message again"), () => done(openStep(send))),
         person.words &&

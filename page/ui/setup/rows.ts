@@ -11,6 +11,7 @@ import { big, warning, wrong } from "../core/parts";
 import { go, stage, type View } from "../core/screen";
 import { named, plain, say } from "../core/text";
 import { world } from "../core/world";
+import { entrustRows } from "../entrust/steps";
 import { makeCrewKit } from "../people/kit";
 import { writePhrase } from "../people/recovery_phrase";
 import {
@@ -63,7 +64,9 @@ export function openStep(step: SetupStep): SetupTask {
     });
 }
 
-function whatIsMissing([first]: SetupObstacle[]) {
+type Obstacle = SetupObstacle | "deposit" | "earlier";
+
+function whatIsMissing([first]: Obstacle[]) {
     return {
         "keepers": _("Waiting for more keepers"),
         "keeper-address": _("Waiting for a keeper's address or credentials"),
@@ -73,6 +76,11 @@ function whatIsMissing([first]: SetupObstacle[]) {
         "calls": _("Waiting for your calls to the trustees"),
         "acceptances": _("Waiting until enough trustees have accepted"),
         "restart": _("Waiting for new keys"),
+        "deputy": _("Waiting until you name your person abroad"),
+        "everybody": _("Waiting until you have called everybody, and every trustee has accepted"),
+        "answers": _("Waiting for the trustees' answers"),
+        "deposit": _("Waiting until you have given the key"),
+        "earlier": _("Waiting for the steps above"),
     }[first] ?? "";
 }
 
@@ -97,10 +105,15 @@ function checklistPerson(person: SetupPerson, list: Checklist): SetupRow {
             about: () => big(_("A kit backs up cards, but cannot read the film.")),
             task: thenReload((setup) => makeCrewKit(setupKey(setup), name)) },
         "send-kit": send(() => _("Give %s the kit")),
+        "send-deposit": send(() => _("Send %s the file with your key")),
         "restart": _("Waiting for new keys"), "revoked": _("blocked"), "done": "",
+        ...list.entrust && {
+            "wait-editor": _("Waiting for your person abroad, so that one call is enough"),
+            "wait-request": _("Waiting for their reply"),
+            "send-request": send(() => _("Send %s the test request")) },
     };
     return { id, sign: { text: [...plain(name)][0].toUpperCase() }, title: named(name),
-        about: setupRoleName(person.role), next, state: states[next],
+        about: setupRoleName(person.role, list), next, state: states[next],
         more: [_("More"), (setup) => personOptions(setup, person)] };
 }
 
@@ -119,25 +132,32 @@ function checklistKeeper(keeper: SetupKeeper, list: Checklist): SetupRow {
             [_("Remove"), (setup) => removeFromSetup(setup, name)] };
 }
 
-function ownSteps(list: Checklist): SetupRow[] {
-    const own = (title: string, done: boolean, missing: SetupObstacle[], step: SetupStep) => ({
-        id: step.id, sign: step.icon, title,
+export function ownRow(title: string, done: boolean, missing: Obstacle[], step: SetupStep) {
+    return { id: step.id, sign: step.icon, title,
         next: done ? "done" : missing.length > 0 ? "wait" : step.id,
-        state: done ? "" : whatIsMissing(missing) || step,
-    });
+        state: done ? "" : whatIsMissing(missing) || step };
+}
+
+function ownSteps(list: Checklist): SetupRow[] {
+    if (list.entrust)
+        return [ownRow(_("Invitations"), list.stage !== "collecting", list.create_missing,
+            { id: "create", icon: "mail", title: () => _("Make the invitations"),
+                task: createProduction }),
+        ...entrustRows(list, { ...list.entrust, deposit_missing: list.stage === "collecting"
+            ? ["everybody"] : list.entrust.deposit_missing })];
     const hasKit = world.keys.some((key) => key.name === list.production + ".kit");
     return [
-        own(_("Film"), list.stage !== "collecting", list.create_missing, { id: "create",
+        ownRow(_("Film"), list.stage !== "collecting", list.create_missing, { id: "create",
             icon: "film", title: () => _("Create the film"), task: createProduction }),
-        own(_("Copy abroad"), list.copy, list.kit_missing, { id: "copy", icon: "stick",
+        ownRow(_("Copy abroad"), list.copy, list.kit_missing, { id: "copy", icon: "stick",
             title: () => _("Copy your key folder for somebody abroad"), card: copyAbroadCard }),
-        own(_("Recovery phrase"), list.phrase, list.kit_missing, { id: "phrase", icon: "paper",
+        ownRow(_("Recovery phrase"), list.phrase, list.kit_missing, { id: "phrase", icon: "paper",
             title: () => _("Write down the recovery phrase"), about: () => [
                 big(_("If you lose your key, 24 words and one keeper's disk restore it.")),
                 warning(_("Anybody who gets both can act as you. You cannot undo this."))],
             task: thenReload((setup) => writePhrase(setupKey(setup), completeDisks)) }),
         ...peopleWithRole(list, "crew").length > 0 ? [] : [
-            own(_("Kit"), hasKit, list.kit_missing, { id: "own-kit", icon: "card",
+            ownRow(_("Kit"), hasKit, list.kit_missing, { id: "own-kit", icon: "card",
                 title: () => _("Make your own kit"),
                 about: () => big(_("A kit backs up cards, but cannot read the film.")),
                 task: (setup) => go(finishSetup, setupKey(setup)) })]];
@@ -163,9 +183,10 @@ export function nextSetupStep(setup: Setup): SetupStep | undefined {
     if (list.stage === "done")
         return { id: "close", icon: "check", title: () => _("Finish the setup"),
             card: closingCard };
-    if (missing.includes("trustees"))
+    const lacking = missing.filter((one) => ["trustees", "deputy"].includes(one));
+    if (lacking.length > 0 || (list.entrust && peopleWithRole(list, "editor").length === 0))
         return { id: "people", icon: "people", title: () => _("Add people"),
-            about: () => big(_("Waiting for more trustees")), task: addSetupPeople };
+            about: () => big(whatIsMissing([...lacking, "deputy"])), task: addSetupPeople };
     const due = Object.values(checklistRows(list)).flat().flatMap(({ next, state }) =>
         typeof state === "string" ? [] : [{ next, state }]);
     // Calls come last, so that somebody who never answers hides no other step.

@@ -8,7 +8,7 @@ import { type Answer, type AnswerOf } from "../core/answers";
 import { actions, back, button, choice, field, form, submit, typed } from "../core/controls";
 import { host, type KeyFolder } from "../core/host";
 import { type JobFields, run } from "../core/jobs";
-import { type Key, type KeyFile, keyOf, readers } from "../core/keys";
+import { isTrust, type Key, type KeyFile, keyOf } from "../core/keys";
 import { type Message, needsPassphrase } from "../core/messages";
 import { goHome, goOutside, navigation } from "../core/navigation";
 import { useKey } from "../core/open_key";
@@ -54,9 +54,11 @@ export function openedSetup({ path, disk }: KeyFolder, passphrase: string,
     return { path, disk, passphrase, list, results: [], warnings: [...warningsOf(list)] };
 }
 
-/** The administrator's key, for the commands that work on the production. */
+/** The administrator's key, for the commands that work on the film. */
 export function setupKey({ path, passphrase, list }: Setup): Key {
-    const file = keyOf({ home64: btoa(path), production: list.production });
+    const file = keyOf({ home64: btoa(path), production: list.entrust?.film ?? list.production });
+    if (list.entrust && session.key?.id === file.id)
+        return session.key;
     return { ...world.keys.find((key) => key.id === file.id) ?? file, passphrase,
         lockers: list.lockers.map((locker) => ({ locker })) };
 }
@@ -66,10 +68,10 @@ export function peopleWithRole(list: Checklist, role: SetupRole) {
 }
 
 export async function runSetup<J extends keyof ChecklistAnswers>(setup: Setup, job: J,
-    fields: JobFields = {}): Promise<AnswerOf<J>> {
+    fields: JobFields = {}, lines?: string[]): Promise<AnswerOf<J>> {
     moment();
     const answer: AnswerOf<J> =
-        await run(job, { setup: setup.path, ...fields }, { passphrase: setup.passphrase });
+        await run(job, { setup: setup.path, ...fields }, { passphrase: setup.passphrase }, lines);
     if (answer.exit === 0 && answer.people)
         Object.assign(setup, { list: answer });
     setup.warnings.push(...warningsOf(answer));
@@ -102,7 +104,7 @@ export function reloadSetup(setup: Setup) {
 /** The side bar has the places only while the production exists. A restart removes it again. */
 async function updateOpenKey(setup: Setup) {
     const key = setupKey(setup);
-    if (setup.list.stage === "collecting") {
+    if (setup.list.stage === "collecting" && !setup.list.entrust) {
         session.unlocked.delete(key.id);
         session.key = session.status = undefined;
     } else if (session.key?.id !== key.id) {
@@ -184,7 +186,8 @@ export async function continueSetup(files: Blob[] = []): Promise<void> {
         return goHome();
     if ("paths" in found)
         return finishSetup(found);
-    if (readers().some((key) => key.paths.home === found.path))
+    const productions = world.keys.filter((key) => key.paths.home === found.path);
+    if (productions.length > 0 && !productions.some(isTrust))
         await host.chooseKeepers();
     const setup = await unlockSetup(found);
     return setup ? workOnSetup(setup, [...files]) : goHome();

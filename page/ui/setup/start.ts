@@ -57,6 +57,7 @@ function askSituation() {
                     _("A raid on you, or on one trustee, finds no key that unlocks the film."),
                     _("If one person is arrested, the film stays locked, and the others carry on."),
                     noRushes()),
+                soft(_("Trustees from the start are stronger than trustees whom you add later: no whole key ever exists that you could forget to destroy.")),
                 actions(continueSetupLink(), testComputerLink())), whatToBring())];
     });
 }

@@ -41,10 +41,10 @@ function numberChoice(id: string, label: string, least: number, most: number, ch
 export async function changeRules(setup: Setup) {
     const { list } = setup, shared = list.situation === "trustees";
     const most = highestNeed(list), chosen = list.need_chosen ? list.need : 0;
-    const hasChoice = Math.max(most, chosen) > 1;
+    const hasChoice = Math.max(most, chosen) > 1, isFilm = !list.entrust;
     const fields = await question<JobFields | Back>("setup-rules", (done) => form("rules",
-        () => done({ need: hasChoice ? typed("need") : 0, quorum: shared ? typed("quorum") : 0,
-            lockers: bytesOf(tickedStored().join()) }),
+        () => done({ quorum: shared ? typed("quorum") : 0, ...isFilm &&
+            { need: hasChoice ? typed("need") : 0, lockers: bytesOf(tickedStored().join()) } }),
         heading(_("How the film is protected")),
         hasChoice && [numberChoice("need", _("How many keepers are needed to restore the film?"),
             1, most, chosen),
@@ -52,7 +52,7 @@ export async function changeRules(setup: Setup) {
         shared && [numberChoice("quorum", _("How many trustees are needed to unlock the film?"),
             2, peopleWithRole(list, "trustee").length, list.quorum_chosen ? list.quorum : 0),
         small(_("With a lower number, more trustees may be absent, but fewer must be forced."))],
-        storedBoxes(list.lockers), actions(submit(_("Continue")), back(done))));
+        isFilm && storedBoxes(list.lockers), actions(submit(_("Continue")), back(done))));
     if (fields !== BACK)
         await changeSetup(setup, "setup-set", fields);
 }
@@ -70,7 +70,7 @@ export function setupRules(list: Checklist) {
             : trustees.length < list.quorum ? _("Waiting for more trustees")
                 : say(_("Trustees needed to unlock the film: any %1$s of %2$s."), list.quorum,
                     trustees.length)),
-        make("li", {}, say(_("What is stored: %s."),
+        !list.entrust && make("li", {}, say(_("What is stored: %s."),
             listed(list.lockers.map(lockerContents)))));
 }
 
@@ -92,14 +92,17 @@ export async function createProduction(setup: Setup) {
     const { list } = setup, trustees = peopleWithRole(list, "trustee");
     const names = (rows: { name: string }[]) => listed(rows.map((one) => one.name));
     const agreed = await question<true | Back>("setup-create", (done) => [
-        pageHead(say(_("Create the film “%s”?"), list.production),
-            _("Leave all disks plugged in")),
+        list.entrust ? pageHead(_("Make the invitations"))
+            : pageHead(say(_("Create the film “%s”?"), list.production),
+                _("Leave all disks plugged in")),
         make("div setup-columns", {}, make("div card first stack", {},
             trustees.length > 0 && big(say(_("Trustees: %s."), names(trustees))),
-            big(say(_("Keepers: %s."), names(list.keepers))), setupRules(list),
-            warning(_("Is anybody or any keeper missing? Go back and add them first.")),
-            actions(button("yes", _("Yes, create it"), () => done(true), "main"), back(done))),
-        make("div col", {}, trustees.length > 0 && warning(noRushes()),
+            !list.entrust && big(say(_("Keepers: %s."), names(list.keepers))), setupRules(list),
+            warning(list.entrust ? _("Every one of these trustees must answer. To change them later, you must start again.")
+                : _("Is anybody or any keeper missing? Go back and add them first.")),
+            actions(button("yes", list.entrust ? _("Continue") : _("Yes, create it"),
+                () => done(true), "main"), back(done))),
+        make("div col", {}, trustees.length > 0 && !list.entrust && warning(noRushes()),
             list.one_trustee_blocks && warning(fewTrusteesRisk(list)),
             hubNote(list.need, list.keepers.filter((one) => !one.remote).length),
             setupRaids(list)))]);
@@ -123,11 +126,18 @@ export function copyAbroadCard(): StepCard {
         (chooser ??= host.setup.stickChooser((disk) => done(copyTo(disk)), true))()];
 }
 
+function sentKeyWarning({ entrust }: Checklist) {
+    return entrust?.deposited &&
+        warning(_("Once you have sent the file, you cannot take this back."), " ",
+            _("The same trustees can still give your key to somebody."));
+}
+
 export async function restartSetup(setup: Setup) {
     if (await question<true | Back>("setup-restart", (done) => [
         heading(_("Start again with new keys?")),
         big(_("The invitations that you sent become useless. Everybody gets a new one.")),
         big(_("Your list of people and keepers stays. You will call everybody again.")),
+        sentKeyWarning(setup.list),
         setup.list.keepers.some((one) => one.remote) && warning(setup.list.stage === "compromised"
             ? _("A stranger may have your servers' credentials. Change them at each provider.")
             : _("Each friend who is a keeper must send a new keeper invitation.")),
@@ -137,8 +147,8 @@ export async function restartSetup(setup: Setup) {
 }
 
 async function closingAdvice(setup: Setup): Promise<View> {
-    if (setup.list.stage === "collecting")
-        return () => false;
+    if (setup.list.stage === "collecting" || setup.list.entrust)
+        return () => sentKeyWarning(setup.list);
     moment();
     const status = await loadStatus(setupKey(setup));
     return () => [firstTripAdvice(status),
@@ -157,7 +167,7 @@ export async function closeSetup(setup: Setup) {
     const agreed = list.stage === "done" || await confirmUnfinished(await closingAdvice(setup));
     if (agreed === BACK || !await changeSetup(setup, "setup-close"))
         return undefined;
-    if (list.stage === "collecting")
+    if (list.stage === "collecting" || list.entrust)
         return goHome();
     // A complete setup never ends without a kit, even if nobody was named to back up cards.
     moment();

@@ -6,8 +6,10 @@ import { _ } from "../../common/language";
 import { openCard, showBackup } from "../backup/backup";
 import { unpluggingView } from "../backup/unplugging";
 import { actions, button } from "../core/controls";
+import { isTrust } from "../core/keys";
 import { goOutside, type Place, type Routes } from "../core/navigation";
 import { session } from "../core/session";
+import { showTrust } from "../entrust/abroad";
 import { showFootage } from "../footage/footage";
 import { showHome } from "../home/home";
 import { showKeepers } from "../keepers/keepers";
@@ -23,11 +25,13 @@ import { showStart } from "./start";
 
 function allPlaces(): Place[] {
     return [
-        { name: "home", icon: "home", title: _("Home"), show: showHome, withKit: true },
+        { name: "home", icon: "home", title: _("Home"), withKit: true,
+            show: (key) => isTrust(key) ? showTrust(key) : showHome(key) },
         { name: "backup", icon: "card", title: _("Back up"), show: showBackup, withKit: true,
-            writes: true },
-        { name: "footage", icon: "film", title: _("Footage"), show: showFootage },
-        { name: "keepers", icon: "disk", title: _("Keepers"), show: showKeepers, withKit: true },
+            writes: true, needsFilm: true },
+        { name: "footage", icon: "film", title: _("Footage"), show: showFootage, needsFilm: true },
+        { name: "keepers", icon: "disk", title: _("Keepers"), show: showKeepers, withKit: true,
+            needsFilm: true },
         { name: "people", icon: "people", title: _("People"), show: showPeople, writes: true },
         { name: "publish", icon: "mail", title: _("Publish"), show: showPublish, writes: true },
     ];
