@@ -16,14 +16,20 @@ keeps_key() { # REASON [OPTION...]
     yields 5 "j.error_kind == '$reason' and not j.destroy and not hasattr(j, 'readers')" \
         as director entrust check "$@"
 }
-refused() { reason=$2 refused_exit=$1 && shift 2 && yields "$refused_exit" "j.error_kind == '$reason'" "$@"; }
+refused() {
+    reason=$2 refused_exit=$1 && shift 2 &&
+        yields "$refused_exit" "j.error_kind == '$reason'" "$@"
+}
 card() { # ROLL LOCKER
-    mkdir -p "originals/$1/DCIM/100" && head -c 200000 /dev/urandom >"originals/$1/DCIM/100/$1.MOV" &&
+    mkdir -p "originals/$1/DCIM/100" &&
+        head -c 200000 /dev/urandom >"originals/$1/DCIM/100/$1.MOV" &&
         as crew offload "originals/$1" --kit crew.kit --to "$2" --roll "$1"
 }
 has_rolls() { # FOLDER ROLL...
     saved=$1 && shift
-    for roll; do cmp "originals/$roll/DCIM/100/$roll.MOV" "$saved/$roll/DCIM/100/$roll.MOV" || return; done
+    for roll; do
+        cmp "originals/$roll/DCIM/100/$roll.MOV" "$saved/$roll/DCIM/100/$roll.MOV" || return
+    done
 }
 send() { as director setup message "$1" --out "mail/$2" && as director setup sent "$1"; }
 
@@ -49,16 +55,17 @@ with_another_film() {
 }
 that "start__refuses_a_spare_key" refused 5 spare-key as spare entrust start # ENTRUST-1
 that "start__refuses_a_key_folder_with_other_films" with_another_film        # ENTRUST-2
-that "start__has_a_dry_run" eval 'as director entrust start --dry-run && [ ! -e homes/director/setup ]'
+that "start__has_a_dry_run" \
+    eval 'as director entrust start --dry-run && [ ! -e homes/director/setup ]'
 that "start__begins_a_checklist_without_disks" \
     yields 0 "j.keepers == [] and j.entrust.film == 'night'" as director entrust start
 that "the_checklist__takes_no_disk" refused 2 only-people as director setup keeper "x=$work/abroad"
 
 create_trust() {
     for friend in ana bo cy; do
-        as $friend trustee new --name $friend --out mail/$friend.card --no-passphrase &&
-            as director setup person $friend --role trustee &&
-            as director setup take mail/$friend.card || return
+        as "$friend" trustee new --name "$friend" --out "mail/$friend.card" --no-passphrase &&
+            as director setup person "$friend" --role trustee &&
+            as director setup take "mail/$friend.card" || return
     done
     yields 0 "j.create_missing == ['deputy']" as director setup &&
         as ed person new --name ed --out mail/ed.card --no-passphrase &&
@@ -112,8 +119,9 @@ rehearse_again() {
     waits trust ed unlock rehearsal --again --reason test --out mail/again.request &&
         as director setup take mail/again.request || return
     for friend in bo cy; do
-        send $friend $friend.request && as $friend approve --vouch --in mail/$friend.request --out mail/$friend.again &&
-            as director setup take mail/$friend.again --for $friend || return
+        send "$friend" "$friend.request" &&
+            as "$friend" approve --vouch --in "mail/$friend.request" --out "mail/$friend.again" &&
+            as director setup take "mail/$friend.again" --for "$friend" || return
     done
     yields 0 "{one.next for one in j.people} == {'send-deposit'}" as director setup &&
         send ed deposit.bin && send ana ana.bin && cmp mail/deposit.bin mail/ana.bin
@@ -124,23 +132,27 @@ as_saved_mail() {
     base64 mail/deposit.bin && echo --b--
 }
 that "bad_files__store_nothing" bad_files_store_nothing # TRUST-5
-that "receipt__waits_for_the_rehearsal" refused 6 not-rehearsed as ed entrust receipt mail/first.bin # TRUST-4
+that "receipt__waits_for_the_rehearsal" \
+    refused 6 not-rehearsed as ed entrust receipt mail/first.bin # TRUST-4
 that "the_rehearsal__can_be_repeated" rehearse_again
 as_saved_mail >mail/saved.eml
-that "identify__names_the_file" yields 0 "j.found[0].kind == 'deposit'" as ed identify mail/saved.eml
+that "identify__names_the_file" \
+    yields 0 "j.found[0].kind == 'deposit'" as ed identify mail/saved.eml
 that "receipt__reads_a_saved_mail" yields 0 "j.words" as ed entrust receipt mail/saved.eml
 receipt=$(field words .json)
-that "receipt__is_the_same_from_what_is_stored" yields 0 "j.words == '$receipt'" as ed entrust receipt
+that "receipt__is_the_same_from_what_is_stored" \
+    yields 0 "j.words == '$receipt'" as ed entrust receipt
 that "her_own_key__shows_none" yields 0 "j.words == ''" as director entrust receipt mail/deposit.bin
 
 forced_file_is_refused() {
-    cp -r homes/director homes/forced && rm homes/forced/productions/entrusted-key/entrusted/backup &&
+    cp -r homes/director homes/forced &&
+        rm homes/forced/productions/entrusted-key/entrusted/backup &&
         as forced entrust deposit && as forced setup message ed --out mail/forced.bin &&
         refused 5 file-differs as ed entrust receipt mail/forced.bin &&
         refused 5 code-differs as forced entrust check --code "$receipt" && rm -r homes/forced &&
         yields 0 "j.words == '$receipt'" as ed entrust receipt
 }
-without_disks() { mv disks away && "$@"; so_far=$? && mv away disks && return $so_far; }
+without_disks() { mv disks away && "$@"; so_far=$? && mv away disks && return "$so_far"; }
 with_a_kit() {
     cp crew.kit homes/director/ && keeps_key stick && rm homes/director/crew.kit
 }
@@ -196,11 +208,12 @@ no_key_reads() {
         sort -u >reading-keys && [ "$(wc -l <reading-keys)" -ge 3 ] &&
         rm -r homes/director homes/spare homes/sam && ! grep -rlFf reading-keys homes mail disks &&
         for roll in camera/A001 notes/N001 interviews/I001; do
-            ! as daily restore $roll out || return
+            ! as daily restore "$roll" out || return
         done
 }
 the_crew_goes_on() {
-    mv disks/green green && card A002 camera && mv green disks/green && as crew send --kit crew.kit &&
+    mv disks/green green && card A002 camera && mv green disks/green &&
+        as crew send --kit crew.kit &&
         rm "$(find disks/blue -path '*/f/*' -type f | head -n 1)" && waits as daily repair &&
         as daily repair && mkdir mail/parcels && as daily send --parcels mail/parcels
 }
@@ -233,7 +246,8 @@ two_trustees() {
 }
 takes_her_place() {
     for disk in x y; do
-        mkdir abroad/$disk && waits as successor keeper add "$disk=$work/abroad/$disk,device=$disk" || return
+        mkdir "abroad/$disk" &&
+            waits as successor keeper add "$disk=$work/abroad/$disk,device=$disk" || return
     done
     waits as successor person revoke daily-key &&
         yields 0 "[one.revoked for one in j.people if one.alias == 'daily-key'] == [True]" \
@@ -244,10 +258,11 @@ release_by_mail() {
         waits trust ed release make abroad/dcp --film Title --cut final &&
         trust ed mail make --out mail/journal || return
     for friend in bo cy; do
-        as $friend mail open mail/journal --yes &&
-            waits as $friend approve "$(sha256sum <abroad/dcp/RELEASE.txt | cut -c-16)" \
+        as "$friend" mail open mail/journal --yes &&
+            waits as "$friend" approve "$(sha256sum <abroad/dcp/RELEASE.txt | cut -c-16)" \
                 --watched abroad/dcp --yes &&
-            as $friend mail reply --out mail/$friend.signed && trust ed mail carry mail/$friend.signed || return
+            as "$friend" mail reply --out "mail/$friend.signed" &&
+            trust ed mail carry "mail/$friend.signed" || return
     done
     trust ed release make abroad/dcp --collect &&
         as festival release check abroad/dcp --voice mail/signers/VOICE.txt
@@ -261,7 +276,8 @@ that "the_trustees__sign_a_release_by_mail" release_by_mail
 
 elect_her_new_key() {
     as free person new --name Free --out mail/free.card --no-passphrase &&
-        as ana entrust receipt mail/ana.bin && waits as ana --json motion maker mail/free.card >.motion &&
+        as ana entrust receipt mail/ana.bin &&
+        waits as ana --json motion maker mail/free.card >.motion &&
         waits as ana approve "$(field order .motion)" --yes && as ana mail make --out mail/vote &&
         as bo mail open mail/vote --yes && waits as bo approve "$(field order .motion)" --yes &&
         as bo mail reply --out mail/bo.vote && as ana mail carry mail/bo.vote &&
@@ -273,7 +289,8 @@ she_opens_her_film() {
         waits as free unlock film-key --reason "I am out" --out mail/return &&
         answer ana return && answer bo return &&
         as free unlock film-key --in mail/return.ana --in mail/return.bo &&
-        as free entrust open --out homes/again && as again keeper choose green "$work/abroad/early-disk" &&
+        as free entrust open --out homes/again &&
+        as again keeper choose green "$work/abroad/early-disk" &&
         waits as again restore --all abroad/hers && has_rolls abroad/hers A001 N001 I001
 }
 rm -r homes/ed homes/successor abroad/x abroad/y abroad/received

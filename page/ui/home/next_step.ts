@@ -67,7 +67,8 @@ function setupStep(key: Key, status?: Status): NextStep | false {
             text: _("If the only key is lost, the film is lost."), label: _("Continue"),
             act: () => goTo("home", finishSetup) };
     return hasUnfinishedSetup(key) && { name: "setup", sign: "people",
-        title: _("Your checklist is not finished"), label: _("Continue"), act: () => goTo("people") };
+        title: _("Your checklist is not finished"), label: _("Continue"),
+        act: () => goTo("people") };
 }
 
 function reachStep(status: Status): NextStep | false {

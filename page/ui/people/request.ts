@@ -62,7 +62,8 @@ export async function saveRequest(asking: WithFile<Asking>, key: Key) {
         return explainFailure(() => _("The file was not made"), made);
     return sendFile("request-made", made.blob, numberedName("request"), () => [
         heading(_("Send your request")),
-        big(made.locker === ENTRUSTED_KEY_LOCKER ? _("Send this file to each trustee, and call them.")
+        big(made.locker === ENTRUSTED_KEY_LOCKER
+            ? _("Send this file to each trustee, and call them.")
             : _("Send this file to the administrator, who passes it on to the trustees."))],
     () => [big(_("If somebody asks for the code of your request, read this:")), sixNumbers(made),
         big(_("When the answers come, drop their file on this page."))]);

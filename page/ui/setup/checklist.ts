@@ -59,7 +59,8 @@ function checklistPanels(list: Checklist, open: string | undefined, done: Choose
         button(does, text, () => done(task), "link");
     return make("div col", {},
         rows.people.length > 0 && listPanel(_("People"), false, drawn(rows.people)),
-        !list.entrust && listPanel(_("Keepers: where the film is stored"), false, drawn(rows.keepers),
+        !list.entrust && listPanel(_("Keepers: where the film is stored"), false,
+            drawn(rows.keepers),
             list.stage === "collecting" && actions(link("add-disks", _("Add disks"), addSetupDisks),
                 addServer && [link("add-server", _("Add a server"), thenReload(addServer)),
                     link("add-friend", _("Ask a friend who has a computer"), askFriend)])),

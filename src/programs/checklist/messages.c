@@ -223,7 +223,7 @@ static const char *const TEXTS[][SL_CHECKLIST_LANGUAGES] = {
             "file again”. We need no call for that.",
         [SL_CHECKLIST_FA] =
             "اگر از قبل Safelight و کلید دارید، از همان‌ها استفاده کنید و «ذخیرهٔ دوبارهٔ فایل تماس من» را بزنید. "
-            "برای این کار تماس لازم نیست.",
+            "برای این کار لازم نیست زنگ بزنید.",
         [SL_CHECKLIST_AR] =
             "إن كان عندك Safelight ومفتاح من قبل فاستعملهما، واضغط «احفظ ملف جهة الاتصال الخاص بي مرة أخرى». لا نحتاج إلى "
             "مكالمة لذلك.",
@@ -262,16 +262,16 @@ static const char *const TEXTS[][SL_CHECKLIST_LANGUAGES] = {
             "file on it. When it shows six numbers, call me and read them out. Keep the "
             "file too.",
         [SL_CHECKLIST_FA] =
-            "فلشِ کلیدتان را وصل کنید، Safelight را باز کنید و فایل پیوست را روی آن رها "
-            "کنید. وقتی شش عدد نشان داد، به من زنگ بزنید و آن‌ها را بخوانید. فایل را هم نگه "
+            "فلشِ کلیدتان را وصل کنید، Safelight را باز کنید و فایل پیوست را روی صفحهٔ آن "
+            "رها کنید. وقتی شش عدد نشان داد، به من زنگ بزنید و آن‌ها را بخوانید. فایل را هم نگه "
             "دارید.",
         [SL_CHECKLIST_AR] =
             "صِل ذاكرة USB التي فيها مفتاحك، وافتح Safelight، وأفلت الملف المرفق عليه. حين "
             "يعرض ستة أعداد، اتصل بي واقرأها عليّ. واحتفظ بالملف أيضًا.",
         [SL_CHECKLIST_FR] =
-            "Branchez la clé USB qui contient votre clé, ouvrez Safelight et déposez-y le "
-            "fichier joint. Quand six nombres s'affichent, appelez-moi et lisez-les. Gardez "
-            "aussi le fichier.",
+            "Branchez la clé USB qui contient votre clé, ouvrez Safelight et déposez le "
+            "fichier joint sur sa page. Quand six nombres s'affichent, appelez-moi et "
+            "lisez-les. Gardez aussi le fichier.",
     },
 };
 /* clang-format on */
