@@ -314,7 +314,7 @@ sl_rc sl_deputy_open_film(struct sl *sl, const struct sl_key_location *at, const
     SL_TRY(sl_home_open(sl_context_os(sl), out, true, &home, err));
     SL_TRY(sl_home_check_empty(home, err));
     new_at.key_folder = out;
-    /* The film comes first. After an interruption, the folder is then a spare key, or still empty. */
+    /* The film comes first, so that an interruption leaves a spare key, or an empty folder. */
     SL_TRY(accept_from_memory(sl, new_at, &director, sl_buf_view(&deposit.backup), ret, err));
     SL_TRY(sl_home_identity_store(home, "maker", director.person, director.passphrase,
                                   at->low_memory, err));

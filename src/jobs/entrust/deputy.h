@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The steps abroad: storing the deposit file, computing its receipt, and opening the entrusted film.
+ * The steps abroad: storing the deposit file, computing its receipt, and opening the film.
  * `at` need not name the trust if the key folder has only one with a deposit.
  */
 #pragma once

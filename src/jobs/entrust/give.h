@@ -22,7 +22,7 @@ struct sl_giving {
 sl_rc sl_giving_check_start(struct sl *sl, const struct sl_key_location *at,
                             char film[SL_ALIAS_MAX + 1], struct sl_err *err);
 
-/* Makes a member's key folder without grants in job->out. `invitation` is the path for a new file. */
+/* Makes a member's key folder without grants in job->out. `invitation` names a new file. */
 sl_rc sl_giving_make_daily_key(const struct sl_giving *g, const struct sl_key_folder_make *job,
                                const char *invitation, uint8_t ret[SL_SIGN_PUBLIC_BYTES],
                                struct sl_err *err);
@@ -42,8 +42,8 @@ struct sl_giving_findings {
     struct sl_buf readers;          /* each other person who can read a locker, with a NUL */
     char on_stick[SL_PATH_MAX + 1]; /* a kit or another key folder that would be destroyed too */
 };
-/* Completes the checklist's facts. `receipt` is the one that she has heard, or "". The caller clears
- * ret->readers. */
+/* Completes the checklist's facts. `receipt` is the one that she has heard, or "". The caller
+ * clears ret->readers. */
 sl_rc sl_giving_collect_facts(const struct sl_giving *g, const char *receipt,
                               const uint8_t daily_key[SL_SIGN_PUBLIC_BYTES],
                               struct sl_destroy_key_facts *f, struct sl_giving_findings *ret,

@@ -7,8 +7,8 @@
 #include "members/identity.h"
 #include "members/recovery_record.h"
 
-/* `me` is borrowed, and must be the person of the home in job->at. The invitation is `record`, which
- * nobody has to be called to confirm, or else the job's file. Returns SL_E_REFUSED if the
+/* `me` is borrowed, and must be the person of the home in job->at. The invitation is `record`,
+ * which needs no call to confirm it, or else the job's file. Returns SL_E_REFUSED if the
  * invitation is for somebody else. */
 sl_rc sl_accept_with_identity(struct sl *sl, const struct sl_accept *job,
                               const struct sl_identity *me, const struct sl_recovery_record *record,

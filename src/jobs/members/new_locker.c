@@ -114,8 +114,8 @@ static sl_rc fail_name_taken(const char *name, struct sl_err *err)
 
 /* ---- Generating the new locker's key ---- */
 
-/* Encrypts the locker's key, which is new unless it is `given`, to the trustees. The original quorum is read
- * from the journal, where those who unlock the locker will also read it. */
+/* Encrypts the locker's key, which is new unless it is `given`, to the trustees. The original
+ * quorum is read from the journal, where those who unlock the locker will also read it. */
 static sl_rc generate_locker_key_for_quorum(const struct sl_vault *v, struct sl_journal *j,
                                             const struct sl_age_identity *given,
                                             struct sl_locker_name *fields,

@@ -25,7 +25,7 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
 sl_rc sl_new_locker_find_reusable_replacement(struct sl_journal *j, const struct sl_id *old,
                                               int *ret, struct sl_err *err);
 
-/* Works like sl_new_locker(). With trustees, `given` becomes the locker's key, unless it is NULL. */
+/* Like sl_new_locker(). With trustees, `given` becomes the locker's key, unless it is NULL. */
 sl_rc sl_new_locker_with_key(struct sl *sl, const struct sl_locker_new *job,
                              const struct sl_age_identity *given, struct sl_locker_made *ret,
                              struct sl_err *err);

@@ -222,13 +222,14 @@ static const char *const TEXTS[][SL_CHECKLIST_LANGUAGES] = {
             "If you have Safelight and a key already, use those, and click “Save my contact "
             "file again”. We need no call for that.",
         [SL_CHECKLIST_FA] =
-            "اگر از قبل Safelight و کلید دارید، از همان‌ها استفاده کنید و «ذخیرهٔ دوبارهٔ فایل تماس من» را بزنید. "
-            "برای این کار لازم نیست زنگ بزنید.",
+            "اگر از قبل Safelight و کلید دارید، از همان‌ها استفاده کنید و "
+            "«ذخیرهٔ دوبارهٔ فایل تماس من» را بزنید. برای این کار لازم نیست زنگ بزنید.",
         [SL_CHECKLIST_AR] =
-            "إن كان عندك Safelight ومفتاح من قبل فاستعملهما، واضغط «احفظ ملف جهة الاتصال الخاص بي مرة أخرى». لا نحتاج إلى "
-            "مكالمة لذلك.",
+            "إن كان عندك Safelight ومفتاح من قبل فاستعملهما، واضغط "
+            "«احفظ ملف جهة الاتصال الخاص بي مرة أخرى». لا نحتاج إلى مكالمة لذلك.",
         [SL_CHECKLIST_FR] =
-            "Si vous avez déjà Safelight et une clé, utilisez-les et cliquez sur « Enregistrer de nouveau mon fichier de contact ». "
+            "Si vous avez déjà Safelight et une clé, utilisez-les et cliquez sur "
+            "« Enregistrer de nouveau mon fichier de contact ». "
             "Aucun appel n'est nécessaire pour cela.",
     },
     [SL_MESSAGE_REHEARSAL] = {
