@@ -71,7 +71,7 @@ create_trust() {
         as ed person new --name ed --out mail/ed.card --no-passphrase &&
         as director setup person ed --role editor && as director setup take mail/ed.card &&
         as director setup create && send ed ed.invite && as director setup confirm ed &&
-        as ed person accept mail/ed.invite --yes &&
+        as ed person accept mail/ed.invite --yes --proxy socks5h://127.0.0.1:9 &&
         waits as ed unlock rehearsal --reason test --out mail/test.request &&
         as director setup take mail/test.request
 }
@@ -271,6 +271,10 @@ that "the_wrap__knows_no_key_abroad_yet" wrap_names_the_next_step
 rm -r disks homes/daily homes/crew
 that "one_trustee__cannot_open_the_film" one_trustee
 that "two_trustees__can" two_trustees
+for who in ed successor; do
+    that "${who}__keeps_the_network_proxy" \
+        grep -qx 'proxy socks5h://127.0.0.1:9' "homes/$who/productions/film/vault.txt"
+done
 that "the_deputy__takes_her_place" takes_her_place
 that "the_trustees__sign_a_release_by_mail" release_by_mail
 

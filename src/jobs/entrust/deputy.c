@@ -101,15 +101,20 @@ static sl_rc has_film(const struct sl_production *trust, const uint8_t id[SL_PRO
     return SL_OK;
 }
 
+/* Somebody who has used a network proxy must not connect directly with the new key. */
 static sl_rc accept_from_memory(struct sl *sl, struct sl_key_location at,
                                 const struct sl_identity *me, struct sl_view invitation,
-                                struct sl_accepted *ret, struct sl_err *err)
+                                const char *proxy, struct sl_accepted *ret, struct sl_err *err)
 {
-    const struct sl_memory_file files[] = { { .path = "invitation", .bytes = invitation }, { 0 } };
+    const struct sl_memory_file files[] = { { .path = "invitation", .bytes = invitation },
+                                            { .path = "proxy", .bytes = sl_view_of(proxy) },
+                                            { 0 } };
     SL_AUTO_CLEAR(memory_files) registered = sl_memory_files_register(sl, files);
 
     at.production = NULL;
-    const struct sl_accept job = { .at = at, .invitation = files[0].path };
+    const struct sl_accept job = { .at = at,
+                                   .invitation = files[0].path,
+                                   .proxy = proxy[0] != '\0' ? "@proxy" : NULL };
     return sl_accept_with_identity(registered.sl, &job, me, NULL, ret, err);
 }
 
@@ -194,7 +199,8 @@ static sl_rc join_film_and_rehearse(struct sl *sl, struct sl_key_location at,
 
     SL_TRY(has_film(trust, head->film, &is_member, err));
     if (!is_member)
-        SL_TRY(sl_only_io_error(accept_from_memory(sl, at, &me, head->invitation, &accepted, err)));
+        SL_TRY(sl_only_io_error(accept_from_memory(sl, at, &me, head->invitation,
+                                                   trust->vault->net.proxy, &accepted, err)));
     at.production = trust->vault->alias;
     const struct sl_unlock job = {
         .at = at, .locker = SL_REHEARSAL_LOCKER, .in = &files[0].path, .in_count = 1
@@ -270,31 +276,26 @@ sl_rc sl_deputy_make_receipt(struct sl *sl, const struct sl_key_location *at, co
 
 /* ---- Opening the entrusted film ---- */
 
-/* The parcels that the deputy has received may be the film's only copy. */
-static sl_rc pass_on_parcels(struct sl *sl, struct sl_key_location at,
-                             struct sl_key_location new_at, const struct sl_production *trust,
-                             const struct sl_deposit *deposit, struct sl_err *err)
+/* Leaves `ret` empty for a director who has returned with a new key. */
+static sl_rc open_own_film(struct sl *sl, struct sl_key_location at,
+                           const struct sl_production *trust, const struct sl_deposit *deposit,
+                           struct sl_production *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(production) own = { 0 };
-    SL_AUTO_CLEAR(production) opened = { 0 };
     struct search film = { .home = trust->home,
                            .passphrase = trust->passphrase,
                            .id = deposit->film };
 
     SL_TRY(sl_home_list_productions(trust->home, note_if_wanted, &film, err));
-    if (film.count == 0)
-        return SL_OK;
     at.production = film.alias;
-    new_at.production = NULL;
-    SL_TRY(sl_production_open(sl, &at, &own, err));
-    SL_TRY(sl_production_open(sl, &new_at, &opened, err));
-    return sl_received_copy_folders(&own, &opened, err);
+    return film.count > 0 ? sl_production_open(sl, &at, ret, err) : SL_OK;
 }
 
 sl_rc sl_deputy_open_film(struct sl *sl, const struct sl_key_location *at, const char *out,
                           struct sl_accepted *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) trust = { 0 };
+    SL_AUTO_CLEAR(production) own = { 0 };
+    SL_AUTO_CLEAR(production) opened = { 0 };
     SL_AUTO_CLEAR(deposit) deposit = { 0 };
     SL_AUTO_FREE(home) *home = NULL;
     struct sl_key_location new_at = *at;
@@ -310,13 +311,23 @@ sl_rc sl_deputy_open_film(struct sl *sl, const struct sl_key_location *at, const
                           sl_shell_quoted(trust.vault->alias).text, SL_ENTRUSTED_KEY_LOCKER);
     const struct sl_identity director = { .passphrase = trust.passphrase,
                                           .person = trust.vault->locker_identities[locker] };
+    SL_TRY(open_own_film(sl, *at, &trust, &deposit, &own, err));
+    const char *proxy = own.vault != NULL && own.vault->net.proxy[0] != '\0'
+                            ? own.vault->net.proxy
+                            : trust.vault->net.proxy;
     SL_TRY(sl_private_path_check(sl, out, err));
     SL_TRY(sl_home_open(sl_context_os(sl), out, true, &home, err));
     SL_TRY(sl_home_check_empty(home, err));
     new_at.key_folder = out;
     /* The film comes first, so that an interruption leaves a spare key, or an empty folder. */
-    SL_TRY(accept_from_memory(sl, new_at, &director, sl_buf_view(&deposit.backup), ret, err));
+    SL_TRY(
+        accept_from_memory(sl, new_at, &director, sl_buf_view(&deposit.backup), proxy, ret, err));
     SL_TRY(sl_home_identity_store(home, "maker", director.person, director.passphrase,
                                   at->low_memory, err));
-    return pass_on_parcels(sl, *at, new_at, &trust, &deposit, err);
+    if (own.vault == NULL)
+        return SL_OK;
+    /* The parcels that the deputy has received may be the film's only copy. */
+    new_at.production = NULL;
+    SL_TRY(sl_production_open(sl, &new_at, &opened, err));
+    return sl_received_copy_folders(&own, &opened, err);
 }
