@@ -230,6 +230,7 @@ def only_the_right_receipt_permits_destroying_it(film):
     user.answer("checklist", code=" ".join(numbers).translate(
         str.maketrans("0123456789", "۰۱۲۳۴۵۶۷۸۹")))
     film.is_next("saved", "entrust-saved")
+    user.reads("only to ed")
     (kit := film.stick("director") / "old.kit").write_text("kit")
     steps.confirm("checklist")
     film.is_kept("stick")
@@ -238,6 +239,7 @@ def only_the_right_receipt_permits_destroying_it(film):
     user.click("again")
     steps.at("entrust-destroy")
     user.reads("The USB stick director")
+    user.reads("First hand out the signers file")
     print(f"# her clicks: {film.her_clicks}, and {film.reopening} to return on each day")
 
 

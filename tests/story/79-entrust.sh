@@ -124,6 +124,12 @@ rehearse_again() {
             as director setup take "mail/$friend.again" --for "$friend" || return
     done
     yields 0 "{one.next for one in j.people} == {'send-deposit'}" as director setup &&
+        send ed early.bin && as director --json setup >.json &&
+        sent_as=$(grep -o 'deposit-[0-9]*' .json | head -n 1) &&
+        as ana approve --vouch --in mail/bo.request --out mail/ana.again &&
+        as director setup take mail/ana.again --for ana &&
+        yields 0 "[one.next for one in j.people if one.name == 'ed'] == ['send-deposit']" \
+            as director setup && ! grep -qF "$sent_as" .json &&
         send ed deposit.bin && send ana ana.bin && cmp mail/deposit.bin mail/ana.bin
 }
 as_saved_mail() {

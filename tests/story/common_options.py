@@ -32,6 +32,11 @@ COMMANDS = {
     "check": ("", ALL),
     "check-in": ("", ALL),
     "confirm": (ID, ALL),
+    # The checklist and the deposit name their own productions.
+    **{f"entrust {step}": ("", PERSON) for step in ("deposit", "check", "receipt")},
+    "entrust daily": ("--out new", PERSON),
+    "entrust open": ("--out new", PERSON),
+    "entrust start": ("--dry-run", PERSON),
     "entry list": ("", ALL),
     "entry show": (f"{ID} --out new", ALL),
     "entry verify": ("text.txt", NOTHING),

@@ -9,13 +9,14 @@ import { type AnswerOf } from "../core/answers";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
-import { isTrust, type Key } from "../core/keys";
+import { filmName, isTrust, type Key } from "../core/keys";
 import { failedWith } from "../core/messages";
 import { goHome, goTo } from "../core/navigation";
 import { useKey } from "../core/open_key";
 import { big, folded, heading, pageHead, sixNumbers, soft, warning } from "../core/parts";
 import { BACK, moment, never, question } from "../core/screen";
 import { ENTRUSTED_KEY_LOCKER, REHEARSAL_LOCKER } from "../core/terms";
+import { say } from "../core/text";
 import { dropZone, routeFiles } from "../people/drop";
 import { explainFailure, failureBox, keyOnStick, productionsOf, tell } from "../people/parts";
 import { askForLocker, readLockers } from "../people/request";
@@ -104,6 +105,24 @@ function trustCard(key: Key, receipt: AnswerOf<"entrust-receipt">, start: (task:
     receipt.words && folded(_("The six numbers of the file"), sixNumbers(receipt))];
 }
 
+/** A director who started again has left a trust that will never get a file. */
+async function findTrustWithFile(key: Key) {
+    for (const other of productionsOf(key).filter((one) => isTrust(one) && one.id !== key.id))
+        if (!failedWith(await run("entrust-receipt", {}, other), "no-deposit"))
+            return other;
+    return undefined;
+}
+
+function otherTrustCard(other: Key) {
+    const open = () => {
+        useKey(other);
+        goHome();
+    };
+    return make("section card row wrap", {},
+        make("b grow", {}, say(_("This USB stick has her file under the name %s."), filmName(other))),
+        button("other-trust", _("Show"), open, "main"));
+}
+
 /** Home, for the key of a trust. */
 export async function showTrust(key: Key): Promise<unknown> {
     if (await host.allowWriting() === BACK || await roleOf(key) === "trustee")
@@ -111,8 +130,9 @@ export async function showTrust(key: Key): Promise<unknown> {
     for (;;) {
         await readLockers(key);
         const receipt = await run("entrust-receipt", {}, key);
+        const other = failedWith(receipt, "no-deposit") && await findTrustWithFile(key);
         const task = await question<Task>("entrust-home", (start) => [
-            pageHead(_("The director's key")),
+            pageHead(_("The director's key")), other && otherTrustCard(other),
             make("section card first stack", { id: "trust" }, trustCard(key, receipt, start)),
             dropZone((files) => routeFiles(files, key))]);
         await task();

@@ -129,7 +129,8 @@ async function check(setup: Setup, job: "entrust-check" | "entrust-heard" | "ent
     const answer = await run(job, { setup: setup.path, ...fields },
         { passphrase: setup.passphrase });
     if (answer.exit === 0 && answer.destroy)
-        return showWhatToDestroy(answer, setup.disk);
+        return await showWhatToDestroy(answer, setup.disk) !== BACK &&
+            saveSigners(setup).then(() => check(setup, "entrust-check"));
     if (failedWith(answer, "not-saved")) // That is the checklist's next step.
         return undefined;
     const remedy = await explainKeptKey(answer, () => remediesFor(answer.error_kind));
@@ -147,14 +148,18 @@ function receiptCard(): StepCard {
         big(_("Make sure that you know the voice. They open the file that you sent."), " ",
             _("They read you six numbers.")),
         field("code", _("Type the six numbers, with spaces between them"),
-            { required: true, maxlength: 200 }), submit(_("Continue")));
+            { required: true, maxlength: 200 }), submit(_("Continue")),
+        soft(_("If they see no numbers, too few trustees have approved the test request. Drop any late answers here.")));
 }
 
-function savedCard(): StepCard {
+/** A request does not show a trustee whom she chose, and no mail should name that person. */
+function savedCard({ list }: Setup): StepCard {
+    const deputy = peopleWithRole(list, "editor")[0]?.name ?? "";
     return (done) => form("saved",
         () => done(thenReload((setup) => check(setup, "entrust-saved"))),
         big(_("If your person abroad loses the file, only their copies can bring your key back.")),
         codeCheck("saved-tick", _("Two trustees have told me that they saved the file outside their mail or messenger.")),
+        codeCheck("deputy-tick", say(_("I have told every trustee to give my key only to %s, and how to call that person."), deputy)),
         submit(_("Continue")));
 }
 

@@ -52,8 +52,11 @@ function readersPanel(readers: string[]) {
 }
 
 export function showWhatToDestroy({ readers = [] }: KeyVerdict, stick?: Disk) {
-    return question<Back>("entrust-destroy", (done) => [
+    return question<"signers" | Back>("entrust-destroy", (done) => [
         pageHead(_("Now destroy your key"), _("The trustees can give it back.")),
+        make("div card row wrap", {},
+            make("b grow", {}, _("First hand out the signers file, while people can still call you.")),
+            button("signers", _("The film's signers file"), () => done("signers"))),
         make("div setup-columns", {}, make("div col", {}, listPanel(_("Destroy these"), false,
             row(tile("stick", "act"), stick ? say(_("The USB stick %s, with this key"), stick.name)
                 : _("This laptop's disk, with this key"), _("Break it. Deleting is not enough.")),

@@ -63,7 +63,8 @@ function resultView(one: Run, answer: AnswerOf<"receive-keepers">, done: () => v
             [_("Send the message"), _("It contains no names.")],
             [_("Save the whole film, and play it"),
                 _("Only that shows that your key can decrypt it.")],
-            [_("Call the sender"), _("The sender keeps every disk until then.")]))];
+            [_("Call the sender, unless they may be arrested"),
+                _("The sender keeps every disk until then.")]))];
 }
 
 export async function reportDisks(key: Key) {

@@ -65,7 +65,8 @@ function receivedView(one: Run, answer: ReceiveAnswer, done: (next: AfterReceivi
             warning(_("Do not delete any parcel yet. Some cannot be verified until others come.")),
         !isComplete && problemOf(answer), warningNotes(answer), cutProgress(answer),
         make("div two parcel-report", {}, reportPanel(answer), numberedSteps(
-            [_("Call the sender"), _("Send the message, or read out each code and any missing parcels.")],
+            [_("Call the sender, unless they may be arrested"),
+                _("Send the message, or read out each code and any missing parcels.")],
             [_("Copy the stored film to a second disk"),
                 folderWords(one, host.parcels.storeFolder)],
             [_("Save each roll once"), _("Only that shows that your key can decrypt it.")]))];

@@ -107,6 +107,9 @@ export async function askFriend(setup: Setup) {
 export async function removeFromSetup(setup: Setup, name: string) {
     if (await question<true | Back>("setup-remove", (done) => [
         heading(say(_("Remove %s from the list?"), name)),
+        setup.list.entrust?.deposited && warning(say(
+            _("%s keeps the file, and can still ask for your key. Tell every trustee to refuse. Then block that person's key under People."),
+            name)),
         actions(button("yes", _("Remove"), () => done(true), "main"), back(done))]) === BACK)
         return;
     const keepers = setup.list.keepers.length;

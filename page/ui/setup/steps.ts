@@ -126,8 +126,9 @@ export function copyAbroadCard(): StepCard {
         (chooser ??= host.setup.stickChooser((disk) => done(copyTo(disk)), true))()];
 }
 
-function sentKeyWarning({ entrust }: Checklist) {
-    return entrust?.deposited &&
+/** `deposited` is false again once her person abroad is removed, so it cannot decide this. */
+function sentKeyWarning({ entrust, stage }: Checklist) {
+    return entrust && stage !== "collecting" &&
         warning(_("Once you have sent the file, you cannot take this back."), " ",
             _("The same trustees can still give your key to somebody."));
 }

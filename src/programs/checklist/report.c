@@ -27,12 +27,17 @@ static const struct {
 };
 
 /* Mail providers and the list of downloads see a file's name, so the screens use the numbered one.
- * The number is not the row's, which changes when another row is removed. */
-static void name_outgoing_file(const struct sl_checklist_person *person,
+ * The number is not the row's, which changes when another row is removed. A file that replaces
+ * another has a new one, because a browser would leave the old file under the old name. */
+static void name_outgoing_file(const struct sl_checklist *list,
+                               const struct sl_checklist_person *person,
                                enum sl_outgoing_file outgoing, struct sl_checklist_person_row *row)
 {
     const uint8_t *id = person->file_id.bytes;
-    const unsigned number = 100000u + (unsigned)(id[0] << 16 | id[1] << 8 | id[2]) % 900000u;
+    const unsigned version = list->restarts * 1000u +
+                             (outgoing == SL_OUTGOING_DEPOSIT ? (unsigned)list->answer_count : 0);
+    const unsigned number =
+        100000u + ((unsigned)(id[0] << 16 | id[1] << 8 | id[2]) + version) % 900000u;
     const bool is_personal = OUTGOING_FILES[outgoing].is_personal;
     const char *file = OUTGOING_FILES[outgoing].file;
 
@@ -81,7 +86,7 @@ static sl_rc describe_person(const struct sl_checklist_cmd *cmd,
                                           .answered = person->progress.answered };
     memcpy(row->name, person->name, sizeof person->name);
     memcpy(row->invitation_code, person->progress.invitation_code, sizeof row->invitation_code);
-    name_outgoing_file(person, outgoing, row);
+    name_outgoing_file(cmd->list, person, outgoing, row);
     if (!person->has_contact)
         return SL_OK;
     SL_TRY(sl_contact_file_write(&person->contact, &contact, err));

@@ -167,6 +167,10 @@ static sl_rc store_trustee_answer(struct sl_checklist_cmd *cmd, struct sl_view t
     memcpy(list->answers[list->answer_count].trustee, from->name, sizeof from->name);
     memcpy(list->answers[list->answer_count++].bytes, text.at, text.len);
     from->progress.forwarded = from->progress.answered = true;
+    /* She cannot read the answers, so this may be the approval that her deputy still lacks. */
+    for (size_t i = 0; sl_checklist_is_trust(list) && i < list->person_count; i++)
+        if (list->people[i].role == SL_CHECKLIST_EDITOR && list->trust.receipt[0] == '\0')
+            list->people[i].progress.equipped = false;
     sl_checklist_add_import_to_report(cmd, "answer", from->name, false);
     return SL_OK;
 }

@@ -135,7 +135,7 @@ sl_rc sl_checklist_deposit_key(struct sl_checklist_cmd *cmd, struct sl_err *err)
 
     SL_TRY(begin_giving(cmd, &g, err));
     SL_TRY(sl_giving_deposit(&g, facts_of_list(list), err));
-    if (sl_checklist_is_deposited(list))
+    if (g.deputy == NULL || sl_checklist_is_deposited(list))
         return SL_OK;
     memcpy(list->trust.deposited_for, g.deputy->sign_key, sizeof list->trust.deposited_for);
     list->trust.receipt[0] = '\0';
