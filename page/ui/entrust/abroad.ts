@@ -119,7 +119,8 @@ function otherTrustCard(other: Key) {
         goHome();
     };
     return make("section card row wrap", {},
-        make("b grow", {}, say(_("This USB stick has her file under the name %s."), filmName(other))),
+        make("b grow", {},
+            say(_("This USB stick has her file under the name %s."), filmName(other))),
         button("other-trust", _("Show"), open, "main"));
 }
 
