@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every MUST of docs/format/ stands in a point with a number (**SHARD-4**). Each of these, and each
-condition of safe-to-format.md, clearing.md and entrust.md in docs/reference/, is cited by a test;
+condition of safe-to-format.md, clearing.md, erasing.md and entrust.md, is cited by a test;
 every number that code or tests cite is on a page. The rules of a private file are in a header of
 src/, whose comments count as a page.
 
@@ -33,7 +33,7 @@ def page_text(path) -> str:
 def main():
     top, bad, stated = c_text.root(), [], {}
     pages = sorted((top / "docs/format").glob("*.md")) + [
-        page for name in ("safe-to-format", "clearing", "entrust")
+        page for name in ("safe-to-format", "clearing", "erasing", "entrust")
         for page in top.glob(f"docs/reference/{name}.md")]
     for page in pages + c_text.sources(top, "src", suffixes=(".h",)):
         text = page_text(page)

@@ -64,7 +64,8 @@ static int fake_open(void *self, int dir, const char *path, int flags, mode_t mo
 static int fake_mkdir(void *self, int dir, const char *path, mode_t mode)
 {
     world.folders_made++;
-    (void)snprintf(world.work, sizeof world.work, "%s", path);
+    if (strcmp(path, "0000") != 0) /* The capacity test makes that one in the work folder. */
+        (void)snprintf(world.work, sizeof world.work, "%s", path);
     return sl_os_real()->mkdirat(self, dir, path, mode);
 }
 
@@ -97,9 +98,9 @@ static int fake_fsync(void *self, int fd)
 {
     (void)self, (void)fd;
     if (world.fault == WRAPS_AROUND)
-        share_memory("000002", "000000", 0);
+        share_memory("0000/002", "0000/000", 0);
     if (world.fault == LOSES_ONE_SECTOR)
-        share_memory("000004", "000003", (2 << 20) - 512);
+        share_memory("0000/004", "0000/003", (2 << 20) - 512);
     if (++world.flushes == world.stop_at)
         sl_stop(world.sl);
     if (world.flushes != world.pull_at && world.fault != FLUSH_FAILS)

@@ -61,6 +61,7 @@ cat >.runs <<END
 0 maker confirm
 0 maker confirm --reject-unknown
 5 maker entrust start
+5 nobody erase new3
 0 ed hand-over camera/A001 --to cards/ed.card --out clip.age
 0 nobody init next --need 1 --locker a --no-passphrase --keeper a=$work/new1 --keeper b=$work/new2
 0 maker keeper add k4=$work/new1,device=4

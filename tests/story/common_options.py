@@ -40,6 +40,7 @@ COMMANDS = {
     "entry list": ("", ALL),
     "entry show": (f"{ID} --out new", ALL),
     "entry verify": ("text.txt", NOTHING),
+    "erase": ("k3 --dry-run", NOTHING),
     "hand-over": ("camera/A --to ana.card --out new", ALL),
     "encrypt": ("-p -o new text.txt", {PASSPHRASE}),
     "decrypt": ("-o new sealed.age", {PASSPHRASE}),

@@ -34,6 +34,7 @@ static const struct sl_cli_command COMMANDS[] = {
     { "app", SL_CLI_ON_SET, HANDLERS(app) },
     { "cards", SL_CLI_ON_SET, HANDLERS(cards) },
     { "offload", SL_CLI_EVERYDAY, HANDLERS(offload) },
+    { "erase", SL_CLI_ON_SET, HANDLERS(erase) },
     { "send", SL_CLI_ON_SET, HANDLERS(send) },
     { "ls", SL_CLI_EVERYDAY, HANDLERS(ls) },
     { "restore", SL_CLI_EVERYDAY, HANDLERS(restore) },

@@ -29,6 +29,7 @@ sources = files(
   'cmd_encrypt.c',
   'cmd_entrust.c',
   'cmd_entry.c',
+  'cmd_erase.c',
   'cmd_hand_over.c',
   'cmd_help.c',
   'cmd_home.c',

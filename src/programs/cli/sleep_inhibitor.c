@@ -23,9 +23,10 @@ static const char *const ARGUMENTS[INHIBITORS][9] = {
 /* `web`, `mount`, `keep` and `split --batch` run long too, but mostly wait for requests. */
 static bool can_run_long(const char *command)
 {
-    static const char *const NAMES[] = { "offload", "send",    "restore",   "receive", "check",
-                                         "repair",  "keeper",  "hand-over", "report",  "scrub",
-                                         "mhl",     "release", "rehearse",  "encrypt", "decrypt" };
+    static const char *const NAMES[] = { "offload",  "send",    "restore", "receive",
+                                         "check",    "repair",  "keeper",  "hand-over",
+                                         "report",   "scrub",   "mhl",     "release",
+                                         "rehearse", "encrypt", "decrypt", "erase" };
 
     for (size_t i = 0; i < sizeof NAMES / sizeof *NAMES; i++)
         if (strcmp(command, NAMES[i]) == 0)

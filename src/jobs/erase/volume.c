@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Inspects the volume that is to be filled. Filling a counterfeit destroys all that it holds.
+ */
+#include "erase/volume.h"
+
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/message.h"
+#include "base/mounts.h"
+#include "card/camera_index.h"
+#include "card/card.h"
+#include "context/context.h"
+#include "context/library_state.h"
+#include "erase/fill.h"
+
+static struct sl_fd open_folder(const struct sl_os *os, const char *path)
+{
+    return (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0) };
+}
+
+/* ---- Its files ---- */
+
+static bool is_work_name(const char *name)
+{
+    const size_t prefix = strlen(SL_ERASE_FOLDER_PREFIX);
+
+    return strlen(name) == SL_ERASE_FOLDER_TEXT - 1 &&
+           strncmp(name, SL_ERASE_FOLDER_PREFIX, prefix) == 0 &&
+           strspn(name + prefix, "0123456789abcdef") == strlen(name + prefix);
+}
+
+static bool is_own_file(const struct sl_erase_volume *volume, const char *path)
+{
+    const size_t len = strlen(volume->work_name);
+
+    if (len == 0 || strncmp(path, volume->work_name, len) != 0 || path[len] != '/')
+        return false;
+    path += len + 1;
+    return sl_fill_is_own_path(path) || strcmp(path, SL_ERASE_MARKER) == 0 ||
+           fnmatch(SL_ERASE_MARKER ".*crswap", path, FNM_PATHNAME) == 0;
+}
+
+static sl_rc require_no_users_item(struct sl_erase_volume *volume, const struct sl_card_item *item,
+                                   struct sl_err *err)
+{
+    const bool is_file = item->type == SL_CARD_FILE;
+
+    if (item->type == SL_CARD_FOLDER && volume->work_name[0] == '\0' && is_work_name(item->path))
+        memcpy(volume->work_name, item->path, sizeof volume->work_name);
+    if (is_file && is_own_file(volume, item->path))
+        volume->filled_bytes += item->stamp.size;
+    else if (item->type != SL_CARD_FOLDER && !item->is_os_file &&
+             !(item->type == SL_CARD_DENIED && strcmp(item->path, "lost+found") == 0) &&
+             !(is_file && sl_camera_is_index_file(sl_card_item_path(item), item->stamp.size)))
+        return sl_fail_as(err, SL_E_REFUSED,
+                          SL_TAG("erase-not-empty", .code = "not-empty", .file = item->path),
+                          _("'%s' is not empty: it has '%s'\n"
+                            "  Safelight deletes nothing; if you no longer need what is there, "
+                            "format it first"),
+                          sl_printable(volume->root).text, sl_printable(item->path).text);
+    return SL_OK;
+}
+
+sl_rc sl_erase_volume_require_empty(struct sl_erase_volume *volume, const char *root,
+                                    struct sl_err *err)
+{
+    SL_AUTO_FREE(card) *card = NULL;
+    SL_AUTO_FREE(card_walk) *walk = NULL;
+    struct sl_card_totals totals;
+    struct sl_card_item item;
+    bool more = false;
+
+    volume->filled_bytes = 0;
+    SL_TRY(sl_card_open(sl_context_os(volume->sl), root, &card, err));
+    SL_TRY(sl_card_walk_new(card, &walk, err));
+    sl_card_walk_skip_denied(walk);
+    SL_TRY(sl_card_walk_next(walk, &item, &more, err));
+    while (more) {
+        SL_TRY(require_no_users_item(volume, &item, err));
+        SL_TRY(sl_check_cancelled(volume->sl, err));
+        SL_TRY(sl_card_walk_next(walk, &item, &more, err));
+    }
+    sl_card_walk_get_summary(walk, NULL, &totals);
+    if (sl_card_find_unread_data(card, &totals).kind == SL_UNREAD_NONE)
+        return SL_OK;
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("erase-hidden-data", .code = "not-empty"),
+        _("'%s' has data that belongs to no visible file, such as an unfinished clip\n"
+          "  if you no longer need what is there, format it first"),
+        sl_printable(volume->root).text);
+}
+
+/* ---- Its mount ---- */
+
+struct top_search {
+    const struct sl_os *os;
+    struct stat folder;
+    bool found;
+};
+
+static sl_rc note_if_top(void *ctx, const char *root, struct sl_err *)
+{
+    struct top_search *search = ctx;
+    SL_AUTO_FD dir = open_folder(search->os, root);
+    struct stat st;
+
+    search->found |= dir.fd >= 0 && dir.os->fstat(dir.os->self, dir.fd, &st) == 0 &&
+                     st.st_dev == search->folder.st_dev && st.st_ino == search->folder.st_ino;
+    return SL_OK;
+}
+
+static bool has_other_partition(const struct sl_os *os, int fd)
+{
+    struct sl_os_volume volumes[SL_OS_VOLUMES_MAX];
+    const ssize_t count = os->volumes(os->self, fd, volumes, SL_OS_VOLUMES_MAX);
+
+    for (ssize_t i = 0; count > 1 && i < count; i++)
+        if (!volumes[i].holds_file && !volumes[i].reserved)
+            return true;
+    return false;
+}
+
+sl_rc sl_erase_fail_locked(const struct sl_erase_volume *volume, struct sl_err *err)
+{
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("erase-locked", .code = "write-protected"),
+                      _("'%s' can only be read\n"
+                        "  check the lock switch on the card and on its adapter"),
+                      sl_printable(volume->root).text);
+}
+
+static sl_rc require_whole_drive(struct sl_erase_volume *volume, struct sl_err *err)
+{
+    const struct sl_os *os = sl_context_os(volume->sl);
+    SL_AUTO_FD dir = open_folder(os, volume->root);
+    SL_AUTO_CLEAR(mounts) mounts = { 0 };
+    struct top_search top = { .os = os };
+    struct sl_mounts_summary mount;
+
+    if (dir.fd < 0 || os->fstat(os->self, dir.fd, &top.folder) != 0 ||
+        os->space(os->self, dir.fd, &volume->space) != 0)
+        return sl_fail_errno(err, _("cannot open '%s'"), sl_printable(volume->root).text);
+    SL_TRY(sl_mounts_read(os, &mounts, err));
+    SL_TRY(sl_mounts_each_removable(&mounts, note_if_top, &top, err));
+    sl_mounts_summarise_device(&mounts, top.folder.st_dev, &mount);
+    /* A second mount may be that of the computer's own disk. */
+    if (!top.found || mount.count > 1 || volume->space.in_memory || volume->space.subfolder_mount)
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("erase-not-top", .code = "not-whole"),
+                          _("'%s' is not the top folder of a card or disk\n"
+                            "  `safelight cards` lists those that are plugged in"),
+                          sl_printable(volume->root).text);
+    if (has_other_partition(os, dir.fd))
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("erase-partitions", .code = "not-whole"),
+                          _("the disk of '%s' has another partition\n"
+                            "  if you no longer need what is there, format it with one partition"),
+                          sl_printable(volume->root).text);
+    return SL_OK;
+}
+
+sl_rc sl_erase_volume_inspect(struct sl_erase_volume *volume, bool only_test, struct sl_err *err)
+{
+    const struct sl_os_space *space = &volume->space;
+
+    SL_TRY(require_whole_drive(volume, err));
+    SL_TRY(sl_erase_volume_require_empty(volume, volume->root, err));
+    if (space->read_only)
+        return sl_erase_fail_locked(volume, err);
+    /* Linux's own file systems reserve space that no file can take. */
+    if (!only_test && space->cluster_bytes == 0 && !space->fuse && !space->ntfs &&
+        !space->windows && !space->in_browser)
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("erase-file-system", .code = "file-system"),
+                          _("the file system of '%s' would keep some of the old data\n"
+                            "  format it as exFAT first, or only test it with --test"),
+                          sl_printable(volume->root).text);
+    return SL_OK;
+}
+
+/* ---- Finding it again ---- */
+
+bool sl_erase_volume_has_marker(const struct sl_erase_volume *volume, const char *root)
+{
+    const struct sl_os *os = sl_context_os(volume->sl);
+    char path[SL_PATH_MAX + SL_ERASE_FOLDER_TEXT + sizeof SL_ERASE_MARKER + 2];
+    struct stat st;
+
+    (void)snprintf(path, sizeof path, "%s/%s/" SL_ERASE_MARKER, root, volume->work_name);
+    return os->fstatat(os->self, SL_OS_CWD, path, &st) == 0;
+}
+
+struct marker_search {
+    const struct sl_erase_volume *volume;
+    bool as_list;
+    char *found;
+};
+
+static sl_rc note_if_marked(void *ctx, const char *root, struct sl_err *)
+{
+    const struct marker_search *search = ctx;
+    const struct sl_os *os = sl_context_os(search->volume->sl);
+    struct sl_os_space space = { 0 };
+
+    if (!sl_erase_volume_has_marker(search->volume, root))
+        return SL_OK;
+    SL_AUTO_FD dir = open_folder(os, root);
+    if (dir.fd >= 0 && os->space(os->self, dir.fd, &space) == 0 &&
+        (!space.in_browser || space.read_only == search->as_list))
+        (void)snprintf(search->found, SL_PATH_MAX + 1, "%s", root);
+    return SL_OK;
+}
+
+sl_rc sl_erase_volume_find(const struct sl_erase_volume *volume, bool as_list,
+                           char ret[SL_PATH_MAX + 1], struct sl_err *err)
+{
+    SL_AUTO_CLEAR(mounts) mounts = { 0 };
+    struct marker_search search = { volume, as_list, ret };
+
+    ret[0] = '\0';
+    SL_TRY(sl_mounts_read(sl_context_os(volume->sl), &mounts, err));
+    return sl_mounts_each_removable(&mounts, note_if_marked, &search, err);
+}
