@@ -5,6 +5,7 @@
 import { type Content, make } from "../common/dom";
 import { _ } from "../common/language";
 import { field, form, typed } from "../ui/core/controls";
+import { parseSize, sizeText } from "../ui/core/disk_size";
 import { goTo } from "../ui/core/navigation";
 import { folded, small, wrong } from "../ui/core/parts";
 import { BACK, draw, go, type View, within } from "../ui/core/screen";
@@ -16,25 +17,7 @@ import { measureDisk, type PresentKeeper, presentKeepers } from "./disk_watch";
 import { allowWriting } from "./offline";
 import { writeInWorker } from "./runner";
 
-/** French labels say "Go" and "To". */
-const SIZE = /^(\d{1,5}(?:\.\d{1,2})?)\s*([MGT])[BO]?$/i;
-const UNITS = ["M", "G", "T"], DISK_BYTES_MAX = 100e12;
-
 const answering = sessionState(() => ({ problem: (() => "") as View }));
-
-/** "4,000 GB" is refused, because its comma has two meanings. */
-function parseSize(text: string) {
-    const latin = text.trim().replace(/[,\u066b]/, ".")
-        .replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) => String(digit.charCodeAt(0) % 16));
-    const [, number, unit = ""] = SIZE.exec(latin) ?? [];
-    const bytes = Math.round(Number(number) * 1e6 * 1000 ** UNITS.indexOf(unit.toUpperCase()));
-    return bytes > 0 && bytes <= DISK_BYTES_MAX ? bytes : undefined;
-}
-
-function sizeText(bytes: number) {
-    const unit = bytes % 1e12 === 0 ? 2 : bytes % 1e7 === 0 && bytes >= 1e9 ? 1 : 0;
-    return `${bytes / 1e6 / 1000 ** unit} ${UNITS[unit]}B`;
-}
 
 function fieldId(keeper: PresentKeeper) {
     return "size-" + keeper.handle.name;

@@ -219,7 +219,8 @@ function startRun(asked: RouteRequest, input: string) {
     const one: AppRun = {
         run: ++jobs.begun, errand: asked.errand, is: job.is, shared: job.is.includes("SHARED"), key,
         owner: memoryOwners().get(key) ?? key, movedAt: performance.now(),
-        outlastsLock: job.is.includes("CARD") || Boolean(asked.download),
+        outlastsLock: job.is.includes("CARD") || job.is.includes("PUBLIC") ||
+            Boolean(asked.download),
         session: jobs.session, name: fieldText(asked.roll || asked.what || asked.item || ""),
         disk64: asked.disk || asked.place || "", ended: false, stopped: false, state: "running",
         ended_s: 0, progress: "", warnings: [], warnings_omitted: 0, steps: [],

@@ -21,6 +21,7 @@ import { findUnlisted } from "./backup_card";
 import { testComputer } from "./computer_test/journey";
 import { watchKeeperDisks } from "./disk_watch";
 import { unpacked } from "./embedded";
+import { eraseHost } from "./erase";
 import { askKeepers, takeDrop } from "./folder_screens";
 import { addFolder, canWriteFolders } from "./folders";
 import { clipLimits, footageHost } from "./footage";
@@ -68,6 +69,7 @@ const appHost: Host = {
     readKitStatus,
     setupFolders: checklistFolders,
     backup: backupHost,
+    erase: eraseHost,
     footage: footageHost,
     keepers: keepersHost,
     parcels: parcelsHost,

@@ -22,6 +22,7 @@ import { takeDroppedFiles } from "../ui/people/drop";
 import { showLockScreen } from "../ui/shell/lock";
 import { onActivity, startShell } from "../ui/shell/shell";
 import { backupHost } from "./backup";
+import { eraseHost } from "./erase";
 import { footageHost } from "./footage";
 import { keepersHost } from "./keepers";
 import { chooseConnectedKey } from "./keys";
@@ -47,6 +48,7 @@ const windowHost: Host = {
     readKitStatus: loadStatus,
     setupFolders: checklistFolders,
     backup: backupHost,
+    erase: eraseHost,
     footage: footageHost,
     keepers: keepersHost,
     parcels: parcelsHost,

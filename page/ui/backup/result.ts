@@ -144,7 +144,6 @@ function resultDetails(tonight: Tonight, key?: Key) {
         make("div card stack", {}, safe.map(reportLine),
             isGuidedSafe &&
                 soft(_("This page relies on your answers. If one was not true, keep the card.")),
-            safe.length > 0 && soft(_("A formatted card can still be read if it is taken.")),
             rotation && roomText(rotation) && soft(roomText(rotation)),
             stored.length > 0 &&
                 soft(say(_("Keep these full disks away from here: %s."), listed(stored))),

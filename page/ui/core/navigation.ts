@@ -35,6 +35,7 @@ export interface Routes {
     places(): Place[];
     /** The screen without a key: Start, or a backup behind the lock. */
     outside(): unknown;
+    showLockScreen(): unknown;
     /** Links for somebody who has no key on a stick. */
     otherWaysToOpen: View;
     addDiskSet(key: Key): unknown;

@@ -21,6 +21,7 @@ import { type Status } from "../core/status";
 import { alias, listed, say } from "../core/text";
 import { warnedOf } from "../core/warnings";
 import { type Disk, type Run, world } from "../core/world";
+import { diskTestOffer } from "../erase/erase";
 import { eachField, makeCrewKit } from "../people/kit";
 import { codeCheck, explainFailure, tell } from "../people/parts";
 import { builtInWarnings, diskWarnings } from "../shoot/disk_trouble";
@@ -110,7 +111,7 @@ async function addDisk(key: Key, status: Status, set: NewSet, name: string) {
             heading(say(_("Plug in the new disk %s, and choose it"), name)),
             big(_("Leave your key and one up-to-date old disk plugged in.")),
             ready.length > 0 && soft(say(_("If you need a socket, eject and unplug: %s."),
-                listed(ready)))], status.entries * ENTRY_BYTES);
+                listed(ready))), diskTestOffer()], status.entries * ENTRY_BYTES);
         if (disk === BACK)
             return undefined;
         if (!await isNamedDisk(disk, name, set.names) || !await acceptsWarnings(disk))

@@ -18,6 +18,7 @@ import { type Keeper, type Status } from "../core/status";
 import { alias, amount, named, noAlias, say } from "../core/text";
 import { warnedOf } from "../core/warnings";
 import { type Disk, world } from "../core/world";
+import { diskTestOffer } from "../erase/erase";
 import { codeCheck, explainFailure } from "../people/parts";
 import { builtInWarnings, diskWarnings } from "../shoot/disk_trouble";
 import { addSet } from "./new_set";
@@ -89,7 +90,8 @@ async function fillNewDisk(key: Key, status: Status, dead?: Keeper) {
         !dead && soft(_("This adds a copy, but no room. For more room, click “The disks are full”.")),
         dead?.away && soft(dead.lost
             ? _("If you need a socket, eject and unplug a new disk that is already filled.")
-            : _("A disk that is only unplugged does not need to be replaced."))],
+            : _("A disk that is only unplugged does not need to be replaced.")),
+        diskTestOffer()],
     bytes);
     const name = disk === BACK ? BACK : await confirmNewKeeper(status, disk, dead);
     if (disk === BACK || name === BACK)

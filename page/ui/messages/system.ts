@@ -9,6 +9,24 @@ import { world } from "../core/world";
 export const SYSTEM_SENTENCES: Sentences = {
     "disk-full": () => [_("The disk is full. Use a disk with more free space.")],
     "disk-gone": () => [_("The disk is not connected. Plug it in.")],
+    "erase-not-empty": () =>
+        [_("It is not empty: it has %s. Safelight deletes nothing. If you no longer need what is there, format it first."), "file"],
+    "erase-hidden-data": () =>
+        [_("It has hidden data, such as an unfinished clip. If you no longer need what is there, format it first.")],
+    "erase-not-top": () => [_("Choose the top folder of a card or disk.")],
+    "erase-partitions": () =>
+        [_("The disk has another partition. If you need nothing on any of them, format it with one partition.")],
+    "erase-file-system": () =>
+        [_("Its current format would keep some of the old data. Format it as exFAT first.")],
+    "erase-locked": () => [_("It can only be read. Check the lock switch on the card and on its adapter.")],
+    "erase-busy": () => [_("It is being erased already.")],
+    "erase-not-full": () => [_("It could not be filled. Format it, close other programs, and try again.")],
+    "erase-too-small": () =>
+        [_("Much less fits on it than its label says. If you typed the size correctly, format it with one partition, and try again.")],
+    "erase-stopped": () => [_("You have stopped the work. Choose the card or disk again to continue.")],
+    "erase-pulled": () => [_("It was pulled out too early. Plug it in, and choose it again to continue.")],
+    "erase-counterfeit": () =>
+        [_("It does not return what was written. If you pulled it out without ejecting it, try again. Otherwise do not use it, and destroy it if it held footage.")],
     "not-found": () => [_("A file or folder was not found. Check that its disk is plugged in.")],
     "read-only": () => [world.choosesDisks
         ? _("The disk is read-only: do not format it, but check its lock switch, or on a Mac replace it with an exFAT disk.")

@@ -16,6 +16,7 @@ import { bytesOf, pathOf } from "../core/paths";
 import { type Back, BACK, draw, question, type View } from "../core/screen";
 import { alias, noAlias, plain } from "../core/text";
 import { type Disk, world } from "../core/world";
+import { diskTestOffer } from "../erase/erase";
 import { codeCheck } from "../people/parts";
 import { builtInWarnings, diskWarnings } from "../shoot/disk_trouble";
 import { setupNameProblem } from "./people";
@@ -191,7 +192,7 @@ export function askDisks(plan: DiskPlan, more?: View) {
             builtInWarnings(disks, [...disksFor(plan, "key"), ...disksFor(plan, "copy")]),
             world.disks.length > 0 && make("div card list", { id: "planned" }, world.disks.map(
                 (disk) => plannedDiskRow(plan, disk, keepers.find((one) => one.disk === disk)))),
-            (!ready || disks.length < 3) && socketAdvice(plan),
+            (!ready || disks.length < 3) && socketAdvice(plan), diskTestOffer(),
             diskWarnings(world.disks.filter((disk) => !disks.includes(disk)))),
         make("div card stack", {}, problem ? wrong(problem()) : !plan.setup ? useLegend(plan)
             : big(_("The film is stored in encrypted pieces on several disks, called keepers.")),

@@ -18,6 +18,7 @@ import { draw, go, show, stage, type View, within } from "../core/screen";
 import { discardSession, session } from "../core/session";
 import { unlock } from "../core/unlock";
 import { world } from "../core/world";
+import { eraseRun, eraseView } from "../erase/running";
 import { startView } from "./start";
 
 /** A locked page locks again every ten minutes, so this cannot belong to the session. */
@@ -71,8 +72,8 @@ function hiddenWorkNote() {
 }
 
 function lockedView() {
-    const backup = lockedBackupView();
-    if (backup)
+    const erasing = eraseRun(), backup = [erasing && eraseView(erasing, draw), lockedBackupView()];
+    if (backup.some(Boolean))
         return [make("div row", { id: "lock-row" }, icon("lock"),
             make("b grow", {}, _("Safelight is locked")),
             button("switch-key", _("Use another key"),

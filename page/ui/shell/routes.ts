@@ -47,5 +47,6 @@ function otherWaysToOpen() {
 
 export const shellRoutes: Routes = {
     places: allPlaces, otherWaysToOpen, addDiskSet, updateDisk, showCard: openCard, unpluggingView,
+    showLockScreen,
     outside: () => isBackingUpBehindLock() ? showLockScreen() : showStart(),
 };

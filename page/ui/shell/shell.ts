@@ -21,6 +21,7 @@ import { onStatus } from "../core/shared_status";
 import { languageName } from "../core/text";
 import { newsBanner } from "../core/warnings";
 import { world } from "../core/world";
+import { eraseReminder } from "../erase/erase";
 import { showLostOrTaken } from "../people/lost";
 import { changePassphraseButton } from "../setup/change_passphrase";
 import { pauseUpdateDuringBackup } from "../shoot/update";
@@ -91,7 +92,7 @@ function drawFrame() {
     patchChildren(part("side"), make("aside", {}, atStart ? hero() : sideBar()));
     if (stage.name === "locked")
         return host.banner();
-    return !world.ended && [host.banner(), backupBanner(), journalBanner(),
+    return !world.ended && [host.banner(), backupBanner(), eraseReminder(), journalBanner(),
         !atStart && newsBanner()];
 }
 

@@ -8,12 +8,13 @@ import { icon, type Icon } from "../../common/icons";
 import { _, language, languages } from "../../common/language";
 import { actions, button, choice } from "../core/controls";
 import { host } from "../core/host";
-import { goOutside, useChrome } from "../core/navigation";
+import { goHome, goOutside, useChrome } from "../core/navigation";
 import { openFilm } from "../core/open_key";
 import { pageHead, small } from "../core/parts";
 import { show } from "../core/screen";
 import { languageName } from "../core/text";
 import { world } from "../core/world";
+import { eraseVolume } from "../erase/erase";
 import { helpSomebody } from "../people/help";
 import { showLostOrTaken } from "../people/lost";
 import { startRaidPath } from "../raid/path";
@@ -72,6 +73,8 @@ export function startView() {
         choice("raided", "shield", _("Our equipment is gone"),
             _("Get the film back, step by step."), startRaidPath),
         actions(
+            button("erase", _("Erase a card or disk"), writing(() => eraseVolume().then(goHome)),
+                "link"),
             host.testComputer && button("test-computer", _("Test this computer"),
                 writing(host.testComputer), "link"),
             world.hasPractice && button("practice", _("No disks yet? Try it with sample footage"),

@@ -38,10 +38,11 @@ struct web_job {
         WEB_MOUNT = 16,  /* runs until its session or window ends */
         /* writes a file, such as an HTML page or a kit, that the window fetches with a ticket */
         WEB_PAGE = 32,
-        WEB_PIPED = 64,   /* its upload follows the passphrase on standard input */
-        WEB_GUIDED = 128, /* asks questions, so its standard input stays open */
-        WEB_STREAM = 256, /* answers requests until its session or window ends */
-        WEB_WIPES = 512,  /* wipes its reading keys when it starts, as all with WEB_CARD do */
+        WEB_PIPED = 64,    /* its upload follows the passphrase on standard input */
+        WEB_GUIDED = 128,  /* asks questions, so its standard input stays open */
+        WEB_STREAM = 256,  /* answers requests until its session or window ends */
+        WEB_WIPES = 512,   /* wipes its reading keys when it starts, as all with WEB_CARD do */
+        WEB_PUBLIC = 1024, /* has no key and shows no secret: it stays visible behind the lock */
     } flags;
     const char *args[10];
 };

@@ -19,7 +19,7 @@ void web_run_lock(struct web_server *server, struct web_run *run)
     }
     web_run_detach_window(run);
     run->behind_lock |= !run->ended;
-    if (run->behind_lock && (run->job->flags & WEB_CARD) != 0)
+    if (run->behind_lock && (run->job->flags & (WEB_CARD | WEB_PUBLIC)) != 0)
         run->session = server->session;
 }
 
