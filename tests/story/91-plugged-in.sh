@@ -14,7 +14,8 @@ fi
 . "$SL_SOURCE/tests/story/result.sh"
 cheap_scrypt
 
-for top in /media /run/media /mnt; do # what is plugged into this machine is hidden
+# What is plugged into this machine is hidden, also the loop devices of other tests.
+for top in /media /run/media /mnt /sys/class/block; do
     [ ! -d $top ] || mount -t tmpfs none $top || exit 1
 done
 plug() { mkdir -p "/media/ana/$1" "$work/$1" && mount --bind "$work/$1" "/media/ana/$1"; }
