@@ -12,3 +12,5 @@ test('windows laptop', find_program('test_laptop.py'), suite: 'wine', protocol: 
   timeout: 2400, env: {'MALLOC_PERTURB_': '0'})
 test('windows laptop_exfat', find_program('test_laptop.py'), args: '--exfat',
   suite: ['wine', 'root'], protocol: 'tap', timeout: 2400, env: {'MALLOC_PERTURB_': '0'})
+test('windows erase', find_program('test_erase.py'), suite: ['wine', 'root'], protocol: 'tap',
+  timeout: 2400, env: {'MALLOC_PERTURB_': '0'})

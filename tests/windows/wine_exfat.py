@@ -20,11 +20,11 @@ class WineOnExfat(Wine):
         self.mounts.close()
         super().__exit__()
 
-    def drive(self, letter):
+    def drive(self, letter, image_bytes=2 << 30):
         folder, image = super().drive(letter), self.folder / f"{letter}.img"
         if not image.exists():
             image.touch()
-            os.truncate(image, 2 << 30)
+            os.truncate(image, image_bytes)
             subprocess.run(["mkfs.exfat", image], check=True, stdout=subprocess.DEVNULL)
             device = subprocess.check_output(["losetup", "-f", "--show", image], text=True).strip()
             self.mounts.callback(subprocess.check_call, ["losetup", "-d", device])

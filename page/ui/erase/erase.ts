@@ -16,7 +16,9 @@ import { type Back, BACK, draw, moment, question, show, stage, within } from "..
 import { amount, say } from "../core/text";
 import { type Disk } from "../core/world";
 import { codeCheck } from "../people/parts";
-import { aboutSeconds, demandedCardWarning, eraseRun, eraseView, notErasedBanner } from "./running";
+import {
+    aboutSeconds, demandedCardWarning, eraseRun, eraseView, notErasedBanner, titleOf,
+} from "./running";
 
 /** Usual speeds of a card and of a disk, for writing and again for reading. */
 const BYTES_S = { "erase": 50e6, "test-capacity": 100e6 };
@@ -112,7 +114,7 @@ export function diskTestOffer() {
 /** Above the other screens, because the run may be waiting for the user. */
 export function eraseReminder() {
     const one = eraseRun();
-    return one && !/^(erase|locked|moment)/.test(stage.name) && make("div card row", { id: "erasing" },
-        make("b grow", {}, one.errand === "erase" ? _("Erase a card or disk") : _("Test a new disk")),
-        button("open-erase", _("Show"), goToErase));
+    return one && !/^(erase|locked|moment)/.test(stage.name) &&
+        make("div card row", { id: "erasing" }, make("b grow", {}, titleOf(one)),
+            button("open-erase", _("Show"), goToErase));
 }

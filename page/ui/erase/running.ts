@@ -21,6 +21,10 @@ export function eraseRun() {
     return world.runs.filter((one) => ["erase", "test-capacity"].includes(one.errand)).pop();
 }
 
+export function titleOf(one: Run) {
+    return one.errand === "erase" ? _("Erase a card or disk") : _("Test a new disk");
+}
+
 export function aboutSeconds(seconds: number) {
     const [unit, size] = seconds > 7200 ? ["hour", 3600] : ["minute", 60];
     return say(_("About %s."), new Intl.NumberFormat(locale(),
@@ -75,8 +79,8 @@ export function notErasedBanner(isTest: boolean, answer: Answer) {
 function resultView(answer: AnswerOf<"erase">) {
     const size = say(_("Written and verified: %s."), amount(answer.bytes));
     const condition = _("You confirmed that you chose its top folder, and that it has only one drive.");
-    return [banner({ colour: "green", title: answer.erased ? _("Erased") : _("The disk passed the test"),
-        lines: [size, condition] }, { id: "erase-result" }),
+    const title = answer.erased ? _("Erased") : _("The disk passed the test");
+    return [banner({ colour: "green", title, lines: [size, condition] }, { id: "erase-result" }),
     answer.erased && [big(_("Eject it. If it is a card, format it in the camera before you use it.")),
         soft(_("A laboratory may still find traces in flash memory, and an examiner can see that it was erased.")),
         demandedCardWarning()]];
@@ -91,7 +95,7 @@ async function dismiss(one: Run) {
 /** @param done is called when the user has read the result */
 export function eraseView(one: Run, done: () => unknown): Content {
     const isTest = one.errand !== "erase", answer = resultOf<"erase">(one), at = progressOf(one);
-    const title = heading(isTest ? _("Test a new disk") : _("Erase a card or disk"));
+    const title = heading(titleOf(one));
     if (answer)
         return [title, answer.exit === 0 && answer.tested ? resultView(answer)
             : notErasedBanner(isTest, answer),
