@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Times erasing in the app beside a bare page that writes and reads the same bytes.
 
-usage: /usr/bin/python3 -B bench/erase.py     as root, with SAFELIGHT and SL_SOURCE, after page/build
+usage: /usr/bin/python3 -B bench/erase.py     as root, with SAFELIGHT and SL_SOURCE
 """
 import os
 import pathlib

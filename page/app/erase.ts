@@ -6,7 +6,6 @@
 import { _ } from "../common/language";
 import { soft } from "../ui/core/parts";
 import { BACK } from "../ui/core/screen";
-import { sessionState } from "../ui/core/session";
 import { type EraseHost } from "../ui/erase/host";
 import { pathOnCard } from "./card_files";
 import { askFolder, folderChooser } from "./folder_screens";
@@ -14,7 +13,7 @@ import { dropFolder, type Folder, folders } from "./folders";
 import { addJobs } from "./job_table";
 import { allowWriting } from "./offline";
 
-const MARKER = /^UNFINISHED-[0-9a-f]{16}\x2fMARKER$/; // src/jobs/erase/volume.h
+const MARKER = /(^|\x2f)UNFINISHED-[0-9a-f]{16}\x2fMARKER$/; // src/jobs/erase/volume.h
 
 addJobs({ "try-erase": { is: ["READS"] }, "try-test-capacity": { is: ["READS"] } });
 
@@ -26,18 +25,24 @@ function note(disk: Folder) {
 }
 
 function lacksMarker({ files = [] }: Folder) {
-    return !files.some((file) => MARKER.test(pathOnCard(file))) &&
-        _("That is another folder. Choose the same card or disk as before.");
+    const [marker] = files.map(pathOnCard).filter((path) => MARKER.test(path));
+    return marker === undefined
+        ? _("That is another folder. Choose the same card or disk as before.")
+        : marker.split("/").length > 2 &&
+            _("You first chose a folder on it. Stop, and begin again with the card or disk itself.");
 }
 
-const choosers = sessionState(() => ({
-    list: folderChooser({ hiddenNames: true, refuse: lacksMarker }, note),
-    handle: folderChooser({ prefersWriting: true }, note),
-}));
+/** Each remembers its last complaint, so each run gets new ones. */
+function newChoosers() {
+    return { list: folderChooser({ hiddenNames: true, refuse: lacksMarker }, note),
+        handle: folderChooser({ prefersWriting: true }, note) };
+}
+let choosers: ReturnType<typeof newChoosers> | undefined;
 
 export const eraseHost: EraseHost = {
     async chooseVolume(view) {
         chosen.before = [...folders()];
+        choosers = newChoosers();
         const disk = await askFolder("erase-choose", view, { prefersWriting: true });
         if (disk === BACK)
             return BACK;
@@ -47,9 +52,9 @@ export const eraseHost: EraseHost = {
         this.release?.();
         return BACK;
     },
-    chooserFor: (task) => task === "list" ? choosers().list()
+    chooserFor: (task) => task === "list" ? choosers?.list()
         : [soft(_("If it is plugged in and nothing happens, choose it again.")),
-            choosers().handle(undefined, "")],
+            choosers?.handle(undefined, "")],
     release() {
         chosen.here.splice(0).filter((disk) => !chosen.before.includes(disk)).forEach(dropFolder);
     },

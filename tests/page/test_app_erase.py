@@ -20,7 +20,7 @@ from window import (Window, axe_finds_nothing_on_any_screen,
 
 FORMATS = {"exfat": (["mkfs.exfat"], ["mount.exfat-fuse"]),
            # It runs Linux's own driver in a small guest. fusefat loses clusters.
-           "fat32": (["mkfs.vfat", "-F", "32", "-s", "2"],
+           "fat32": (["mkfs.vfat", "-F", "32", "-s", "1"],
                      ["guestmount", "--dir-cache-timeout=0", "-m/dev/sda", "--format=raw", "-a"])}
 NAME = "WITNESS"
 MIB = 1 << 20
@@ -36,7 +36,7 @@ class Card:
 
     def __init__(self, laptop, kind="exfat", mib=150, name="CARD"):
         self.laptop, (self.mkfs, self.driver) = laptop, FORMATS[kind]
-        self.image, self.name = laptop.top / f"{name}.img", name
+        self.image, self.name, self.mib = laptop.top / f"{name}.img", name, mib
         self.path = pathlib.Path("/media/mina", name)
         if not all(map(shutil.which, (self.mkfs[0], self.driver[0], "photorec", "ffmpeg"))):
             raise Skip(f"it needs {self.driver[0]}, PhotoRec and ffmpeg")
@@ -130,19 +130,19 @@ def at_step(user, task):
     user.has(f"#erase-step[data-task={task}]")
 
 
-def confirm(user):
+def confirm(user, mib=150):
     user.at("erase-confirm")
     user.reads("lost for good")
     user.run("document.querySelector('#screen [type=checkbox]').click()")
-    user.answer("erase-confirm", **{"size": "150 MB"} if user.count("#size") else {})
+    user.answer("erase-confirm", **{"size": f"{mib} MB"} if user.count("#size") else {})
 
 
-def begin(user, folder):
-    if not user.count("#at-erase-choose"):
+def begin(user, folder, mib=150):
+    if user.screen() == "start":
         user.click("erase")
     user.at("erase-choose")
     user.pick_folder(folder)
-    confirm(user)
+    confirm(user, mib)
 
 
 def replug(user, card, task, while_out=lambda: None):
@@ -154,7 +154,7 @@ def replug(user, card, task, while_out=lambda: None):
 
 
 def begin_filling(user, card):
-    begin(user, card.path)
+    begin(user, card.path, card.mib)
     replug(user, card, "first-pull")
     at_step(user, "list")
     user.list_folder(card.path)
@@ -165,8 +165,8 @@ def result(user):
     return user.text("#erase-result h2")
 
 
-def photorec_finds_nothing(laptop, kind):
-    card = Card(laptop, kind).shoot_and_format()
+def photorec_finds_nothing(laptop, kind, mib):
+    card = Card(laptop, kind, mib).shoot_and_format()
     assert card.recovered() == (4, True)
     card.plug()
     (card.path / "PRIVATE/M4ROOT/CLIP").mkdir(parents=True)
@@ -178,9 +178,10 @@ def photorec_finds_nothing(laptop, kind):
         assert result(user) == "Erased", user.text()
         user.reads("laboratory")
         user.look("erased")
-        user.click("continue")
-        user.at("start")
-        assert user.run("world.disks.length") == 0
+        user.click("#side button")  # The next card must not get this result.
+        user.click("erase")
+        user.at("erase-choose")
+        assert user.run("world.disks.length + world.runs.length") == 0
     assert card.names() == before
     card.pull()
     assert card.recovered() == (0, False)
@@ -188,11 +189,11 @@ def photorec_finds_nothing(laptop, kind):
 
 def photorec_finds_nothing_on_exfat(laptop):
     """ERASE-4, ERASE-5, ERASE-6"""
-    photorec_finds_nothing(laptop, "exfat")
+    photorec_finds_nothing(laptop, "exfat", 150)
 
 
 def photorec_finds_nothing_on_fat32(laptop):
-    photorec_finds_nothing(laptop, "fat32")
+    photorec_finds_nothing(laptop, "fat32", 36)
 
 
 def overwrite(file, at, data):
@@ -243,6 +244,14 @@ def only_an_empty_card_is_filled(laptop):
         user.reads("it has notes.txt")
         user.click("back")
         (card.path / "notes.txt").rename(card.path / (hidden := "نامه\u200cها.txt"))
+        for name, chosen, words in (("With Reza", "", "it has With Reza"),
+                                    ("DCIM", "DCIM", "Choose the top folder")):
+            (card.path / name).mkdir()
+            user.at("erase-choose")
+            user.pick_folder(card.path / chosen)
+            user.reads(words)
+            user.click("back")
+            (card.path / name).rmdir()
         begin_filling(user, card)
         assert result(user) == "Not erased" and "it has" in user.text()
         assert card.names() == [hidden]
@@ -302,6 +311,27 @@ def the_window_tests_a_new_disk_during_the_setup(laptop):
     window.at("disks")
 
 
+def a_counterfeit_is_no_longer_chosen_in_the_setup(laptop):
+    card = Card(laptop).plug()
+
+    def lose_data():
+        with card.elsewhere() as top:
+            COUNTERFEITS["wraps around"](sorted(top.glob("UNFINISHED-*/0000/*")))
+
+    with opened_app() as user:
+        user.click("new-film")
+        until(lambda: user.count("[data-does=test-disk]") or user.click("alone"))
+        user.pick_folder(card.path)
+        if user.attribute("[data-does=row-CARD]", "data-use") != "film":
+            user.click("film-CARD")
+        user.click("test-disk")
+        begin_filling(user, card)
+        replug(user, card, "pull", lose_data)
+        assert result(user) == "Counterfeit or worn out" and "CARD" in user.text("h1")
+        user.click("continue")
+        user.reads("not selected", "[data-does=row-CARD]")
+
+
 def the_terminal_erases_and_refuses(laptop):
     """ERASE-3"""
     card = Card(laptop).shoot_and_format().plug()
@@ -341,6 +371,7 @@ if __name__ == "__main__":
         photorec_finds_nothing_on_exfat, photorec_finds_nothing_on_fat32,
         each_counterfeit_is_named, only_an_empty_card_is_filled,
         it_survives_a_pull_a_closed_tab_and_the_lock,
+        a_counterfeit_is_no_longer_chosen_in_the_setup,
         the_window_tests_a_new_disk_during_the_setup, the_terminal_erases_and_refuses,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
     ], short=[photorec_finds_nothing_on_exfat, the_terminal_erases_and_refuses]))

@@ -16,6 +16,7 @@ import { draw, go, show, stage } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { sharedStatus } from "../core/shared_status";
 import { type Run, world } from "../core/world";
+import { eraseButton } from "../erase/erase";
 import { restoreKey } from "../people/recovery_phrase";
 import { confirmationRows, confirmLocker } from "../people/replacement";
 import { finishSetup } from "../setup/finish";
@@ -141,8 +142,8 @@ function backupView(key: Key) {
         return card;
     const alerts = one ? undefined : beforeTheFirstCard(key);
     return [make("div stack", { id: "top" },
-        one ? card : [pageHead(_("Back up"), "", sheetLink()), alerts?.banner, cardsInUseNote(),
-            newLockers(key)]),
+        one ? card : [pageHead(_("Back up"), "", eraseButton(_("Erase a card or disk"), "link"),
+            sheetLink()), alerts?.banner, cardsInUseNote(), newLockers(key)]),
     make("div stack", { id: "cards" },
         usable ? host.backup.newCards(key, !one) : !one && kitNeeded(key)),
     make("div stack", { id: "rest" },

@@ -5,17 +5,16 @@
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { button } from "../core/controls";
-import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { maskedIfLocked } from "../core/messages";
-import { goOutside, goTo, routes } from "../core/navigation";
+import { goTo } from "../core/navigation";
 import { type Verdict } from "../core/offload";
 import { progressBar, warning } from "../core/parts";
 import { type Rotation } from "../core/rotation";
 import { draw } from "../core/screen";
 import { sessionState } from "../core/session";
 import { say } from "../core/text";
-import { eraseVolume, whyErase } from "../erase/erase";
+import { eraseButton, whyErase } from "../erase/erase";
 import { packUpload } from "../parcels/send";
 import {
     colourOf, isCurrent, isFolder, isGuided, isMakingProxies, isSameCard, notesOf, offloads, rollOf,
@@ -68,14 +67,6 @@ function confirmationTask(cards: Finished[]): Task {
         tool: button("confirm", _("Confirmed: the disks are different"), toggle) };
 }
 
-/** It returns to this list, also behind the lock. */
-function eraseTask(key?: Key): Task {
-    const erase = () => key ? goTo("backup", () => eraseVolume().then(() => goTo("backup")))
-        : goOutside(() => eraseVolume().then(routes.showLockScreen));
-    return { ...step("erase", _("Erase each formatted card, if there is time"), whyErase()),
-        tool: !host.hands && button("erase", _("Erase"), erase) };
-}
-
 function safeCardTasks(tonight: Tonight, key?: Key) {
     const { safe, red, running } = tonight, declared = declaredCards(tonight);
     const free = safe.filter((card) =>
@@ -87,7 +78,9 @@ function safeCardTasks(tonight: Tonight, key?: Key) {
         free.length > 0 && step("format", say(isEvery ? _("Format %s in the camera")
             : _("Format only %s in the camera"), namesOf(free)),
         _("First check the tape, and tick the card report.")),
-        free.length > 0 && eraseTask(key)];
+        free.length > 0 && {
+            ...step("erase", _("Erase each formatted card, if there is time"), whyErase()),
+            tool: eraseButton(_("Erase")) }];
 }
 
 /** Comes before the trip, because parcels are made from the disks. */

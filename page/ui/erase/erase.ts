@@ -8,16 +8,22 @@ import { type Answer, type AnswerOf } from "../core/answers";
 import { actions, back, button, field, form, submit, typed } from "../core/controls";
 import { parseSize } from "../core/disk_size";
 import { host } from "../core/host";
-import { begin, run } from "../core/jobs";
-import { goHome, goOutside } from "../core/navigation";
-import { big, heading, small, soft, warning, wrong } from "../core/parts";
+import { begin, resultOf, run } from "../core/jobs";
+import { failedWith } from "../core/messages";
+import { goHome, goOutside, goTo, routes } from "../core/navigation";
+import { big, heading, pill, small, soft, warning, wrong } from "../core/parts";
+import { pathOf } from "../core/paths";
 import { poll } from "../core/poll";
-import { type Back, BACK, draw, moment, question, show, stage, within } from "../core/screen";
+import {
+    type Back, BACK, draw, moment, onLeave, question, show, stage, within,
+} from "../core/screen";
+import { session } from "../core/session";
 import { amount, say } from "../core/text";
 import { type Disk } from "../core/world";
 import { codeCheck } from "../people/parts";
 import {
-    aboutSeconds, demandedCardWarning, eraseRun, eraseView, notErasedBanner, titleOf,
+    aboutSeconds, demandedCardWarning, dismiss, eraseRun, eraseView, hasPassed, needsUser,
+    notErasedBanner, titleOf,
 } from "./running";
 
 /** Usual speeds of a card and of a disk, for writing and again for reading. */
@@ -55,14 +61,17 @@ function confirm(job: Job, disk: Disk, plan: AnswerOf<"try-erase">) {
             } }),
     make("div", { id: "erase-time" }, isWrong && !known
         ? wrong(_("Type a number and its unit, such as 4 TB or 500 GB.")) : soft(estimate(known))),
-    codeCheck("whole", _("I chose its top folder, and only one drive appears when I plug it in.")),
+    codeCheck("whole", _("I formatted it, I chose its top folder, and only one drive appears when I plug it in.")),
     actions(submit(job === "erase" ? _("Erase") : _("Test")), back(done))));
 }
 
 function followRun() {
-    return question("erase", (done) => {
-        const one = eraseRun();
-        return one ? eraseView(one, done) : done();
+    let counterfeit: string | undefined;
+    return question<string | undefined>("erase", (done) => {
+        const one = eraseRun(), answer = one && resultOf(one);
+        if (answer && failedWith(answer, "erase-counterfeit"))
+            counterfeit = pathOf(one, "disk");
+        return one ? eraseView(one, () => done(counterfeit)) : done(counterfeit);
     });
 }
 
@@ -82,28 +91,39 @@ async function start(job: Job, disk: Disk) {
     return Boolean(begun.run);
 }
 
-/** Only one runs at a time, so this shows a run that is there. */
+/**
+ * Only one runs at a time. An earlier success must never be read for the card that is there now.
+ * @returns the path of a disk that proved counterfeit
+ */
 export async function eraseVolume(job: Job = "erase") {
+    const earlier = eraseRun();
+    if (earlier?.ended)
+        await (hasPassed(earlier) ? within(dismiss(earlier)) : followRun());
+    onLeave(() => eraseRun() || host.erase.release?.());
     while (!eraseRun()) {
         const disk = await host.erase.chooseVolume(() => choosingView(job));
         if (disk === BACK)
-            return;
+            return undefined;
         if (await start(job, disk))
             break;
         host.erase.release?.();
     }
-    await followRun();
+    return followRun();
 }
 
-export function goToErase() {
-    goOutside(() => eraseVolume().then(goHome));
+/** For Back up, to which it returns, also behind the lock. */
+export function eraseButton(text: string, kind = "") {
+    const erase = () => session.key ? goTo("backup", () => eraseVolume().then(() => goTo("backup")))
+        : goOutside(() => eraseVolume().then(routes.showLockScreen));
+    return !host.hands && host.canWrite && button("erase", text, erase, kind);
 }
 
 /** For a screen that takes new disks. It returns to that screen. */
-export function diskTestOffer() {
+export function diskTestOffer(onCounterfeit?: (path: string) => unknown) {
     const test = async () => {
-        const { name, view } = stage;
-        await eraseVolume("test-capacity");
+        const { name, view } = stage, counterfeit = await eraseVolume("test-capacity");
+        if (counterfeit)
+            onCounterfeit?.(counterfeit);
         show(name, view);
     };
     return make("div", {},
@@ -113,8 +133,10 @@ export function diskTestOffer() {
 
 /** Above the other screens, because the run may be waiting for the user. */
 export function eraseReminder() {
-    const one = eraseRun();
+    const one = eraseRun(), open = () => goOutside(() => followRun().then(goHome));
     return one && !/^(erase|locked|moment)/.test(stage.name) &&
         make("div card row", { id: "erasing" }, make("b grow", {}, titleOf(one)),
-            button("open-erase", _("Show"), goToErase));
+            needsUser(one) ? pill(_("It is waiting for you"), "clock", "act")
+                : pill(_("Leave it plugged in."), "clock"),
+            button("open-erase", _("Show"), open));
 }

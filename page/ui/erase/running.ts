@@ -12,9 +12,10 @@ import { host } from "../core/host";
 import { progressOf, resultOf } from "../core/jobs";
 import { failedWith, problemOf } from "../core/messages";
 import { big, heading, progressRow, soft, warning } from "../core/parts";
+import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { stopButton } from "../core/progress";
-import { amount, say } from "../core/text";
+import { amount, clockTime, facts, named, say } from "../core/text";
 import { type Run, world } from "../core/world";
 
 export function eraseRun() {
@@ -22,7 +23,17 @@ export function eraseRun() {
 }
 
 export function titleOf(one: Run) {
-    return one.errand === "erase" ? _("Erase a card or disk") : _("Test a new disk");
+    return facts(one.errand === "erase" ? _("Erase a card or disk") : _("Test a new disk"),
+        named(nameOf(pathOf(one, "disk"))));
+}
+
+export function hasPassed(one: Run) {
+    const answer = resultOf<"erase">(one);
+    return answer?.exit === 0 && answer.tested;
+}
+
+export function needsUser(one: Run) {
+    return one.ended || /pull|plug|list/.test(progressOf(one).task ?? "");
 }
 
 export function aboutSeconds(seconds: number) {
@@ -40,7 +51,8 @@ function progressView({ task, done_bytes: done = 0, all_bytes: all = 0, bytes_s:
     const isWriting = task === "write";
     const left = Math.max(all - done, 0) + (isWriting ? all : 0);
     return [progressRow(isWriting ? _("Writing") : _("Verifying"), done, all,
-        [amount(done), " ", all > done && Boolean(speed) && aboutSeconds(left / (speed ?? 1))]),
+        facts(say(_("%s of %s"), amount(done), amount(Math.max(all, done))),
+            left > 0 && Boolean(speed) && aboutSeconds(left / (speed ?? 1)))),
     big(_("Leave it plugged in."))];
 }
 
@@ -76,9 +88,10 @@ export function notErasedBanner(isTest: boolean, answer: Answer) {
     make("div box", {}, problemOf(answer))];
 }
 
-function resultView(answer: AnswerOf<"erase">) {
-    const size = say(_("Written and verified: %s."), amount(answer.bytes));
-    const condition = _("You confirmed that you chose its top folder, and that it has only one drive.");
+function resultView(one: Run, answer: AnswerOf<"erase">) {
+    const size = facts(named(clockTime(one.ended_s * 1000)),
+        say(_("Written and verified: %s."), amount(answer.bytes)));
+    const condition = _("You confirmed that you formatted it, chose its top folder, and saw only one drive.");
     const title = answer.erased ? _("Erased") : _("The disk passed the test");
     return [banner({ colour: "green", title, lines: [size, condition] }, { id: "erase-result" }),
     answer.erased && [big(_("Eject it. If it is a card, format it in the camera before you use it.")),
@@ -86,7 +99,7 @@ function resultView(answer: AnswerOf<"erase">) {
         demandedCardWarning()]];
 }
 
-async function dismiss(one: Run) {
+export async function dismiss(one: Run) {
     await host.post("/forget", { run: one.run });
     host.erase.release?.();
     await poll();
@@ -97,8 +110,7 @@ export function eraseView(one: Run, done: () => unknown): Content {
     const isTest = one.errand !== "erase", answer = resultOf<"erase">(one), at = progressOf(one);
     const title = heading(titleOf(one));
     if (answer)
-        return [title, answer.exit === 0 && answer.tested ? resultView(answer)
-            : notErasedBanner(isTest, answer),
+        return [title, hasPassed(one) ? resultView(one, answer) : notErasedBanner(isTest, answer),
         actions(button("continue", _("Continue"), () => dismiss(one).then(done), "main"))];
     return [title, make("div stack", { id: "erase-step", "data-task": at.task }, stepView(at)),
         actions(stopButton(one))];

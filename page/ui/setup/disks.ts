@@ -192,7 +192,8 @@ export function askDisks(plan: DiskPlan, more?: View) {
             builtInWarnings(disks, [...disksFor(plan, "key"), ...disksFor(plan, "copy")]),
             world.disks.length > 0 && make("div card list", { id: "planned" }, world.disks.map(
                 (disk) => plannedDiskRow(plan, disk, keepers.find((one) => one.disk === disk)))),
-            (!ready || disks.length < 3) && socketAdvice(plan), diskTestOffer(),
+            (!ready || disks.length < 3) && socketAdvice(plan),
+            diskTestOffer((path) => plan.entries.set(path, { use: "none" })),
             diskWarnings(world.disks.filter((disk) => !disks.includes(disk)))),
         make("div card stack", {}, problem ? wrong(problem()) : !plan.setup ? useLegend(plan)
             : big(_("The film is stored in encrypted pieces on several disks, called keepers.")),

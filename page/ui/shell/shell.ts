@@ -8,6 +8,7 @@ import { make, patchChildren } from "../../common/dom";
 import { icon } from "../../common/icons";
 import { _, digits, language, languages, translate } from "../../common/language";
 import { backupBanner } from "../backup/backup";
+import { chimeAfterWork } from "../backup/chime";
 import { followBackups } from "../backup/replies";
 import { button, typed } from "../core/controls";
 import { host, type Host, setHost } from "../core/host";
@@ -22,6 +23,7 @@ import { languageName } from "../core/text";
 import { newsBanner } from "../core/warnings";
 import { world } from "../core/world";
 import { eraseReminder } from "../erase/erase";
+import { eraseRun, needsUser } from "../erase/running";
 import { showLostOrTaken } from "../people/lost";
 import { changePassphraseButton } from "../setup/change_passphrase";
 import { pauseUpdateDuringBackup } from "../shoot/update";
@@ -103,6 +105,9 @@ export function startShell(implementation: Host) {
     onPoll.updated = () => {
         pauseUpdateDuringBackup();
         followBackups();
+        const erasing = eraseRun();
+        if (erasing)
+            chimeAfterWork(erasing.run, needsUser(erasing) ? "waiting" : "working");
     };
     onStatus.fresh = (status) => status.can_read && host.team.noteOldKits(status);
     translate();

@@ -8,6 +8,7 @@
 #include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/message.h"
 #include "base/mounts.h"
@@ -16,6 +17,8 @@
 #include "context/context.h"
 #include "context/library_state.h"
 #include "erase/fill.h"
+
+#define THUMBNAILS_BYTES_MIN (64u << 10)
 
 static struct sl_fd open_folder(const struct sl_os *os, const char *path)
 {
@@ -44,18 +47,53 @@ static bool is_own_file(const struct sl_erase_volume *volume, const char *path)
            fnmatch(SL_ERASE_MARKER ".*crswap", path, FNM_PATHNAME) == 0;
 }
 
+/* A folder's name can betray a person too. Cameras use plain letters and digits, and only capitals
+ * at the top. */
+static bool may_be_cameras_folder(const char *path)
+{
+    bool is_top = true;
+
+    for (const char *at = path; *at != '\0'; at++) {
+        is_top &= *at != '/';
+        if (strchr("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./", *at) == NULL &&
+            (is_top || *at < 'a' || *at > 'z'))
+            return false;
+    }
+    return true;
+}
+
+/* Thumbs.db and THUMB.TDT are this large only if they show pictures. */
+static bool has_thumbnails(const struct sl_card_item *item)
+{
+    const char *slash = strrchr(item->path, '/');
+
+    return item->stamp.size > THUMBNAILS_BYTES_MIN &&
+           strncasecmp(slash != NULL ? slash + 1 : item->path, "thumb", strlen("thumb")) == 0;
+}
+
+static bool may_stay(const struct sl_erase_volume *volume, const struct sl_card_item *item)
+{
+    const size_t work_len = strlen(volume->work_name);
+
+    if (strcmp(item->path, "lost+found") == 0 && item->type != SL_CARD_FILE)
+        return true;
+    if (item->type == SL_CARD_FOLDER)
+        return item->is_os_file || may_be_cameras_folder(item->path) ||
+               (work_len > 0 && strncmp(item->path, volume->work_name, work_len) == 0);
+    return !has_thumbnails(item) &&
+           (item->is_os_file ||
+            (item->type == SL_CARD_FILE &&
+             sl_camera_is_index_file(sl_card_item_path(item), item->stamp.size)));
+}
+
 static sl_rc require_no_users_item(struct sl_erase_volume *volume, const struct sl_card_item *item,
                                    struct sl_err *err)
 {
-    const bool is_file = item->type == SL_CARD_FILE;
-
     if (item->type == SL_CARD_FOLDER && volume->work_name[0] == '\0' && is_work_name(item->path))
         memcpy(volume->work_name, item->path, sizeof volume->work_name);
-    if (is_file && is_own_file(volume, item->path))
+    if (item->type == SL_CARD_FILE && is_own_file(volume, item->path))
         volume->filled_bytes += item->stamp.size;
-    else if (item->type != SL_CARD_FOLDER && !item->is_os_file &&
-             !(item->type == SL_CARD_DENIED && strcmp(item->path, "lost+found") == 0) &&
-             !(is_file && sl_camera_is_index_file(sl_card_item_path(item), item->stamp.size)))
+    else if (!may_stay(volume, item))
         return sl_fail_as(err, SL_E_REFUSED,
                           SL_TAG("erase-not-empty", .code = "not-empty", .file = item->path),
                           _("'%s' is not empty: it has '%s'\n"
@@ -132,6 +170,17 @@ sl_rc sl_erase_fail_locked(const struct sl_erase_volume *volume, struct sl_err *
                       sl_printable(volume->root).text);
 }
 
+/* A page sees nothing above the chosen folder, so only its name can show that it is on a card. */
+static bool is_named_like_cameras_folder(const struct sl_erase_volume *volume)
+{
+    SL_AUTO_FREE(card) *card = NULL;
+    const char *slash = strrchr(volume->root, '/');
+
+    return volume->space.in_browser && slash != NULL &&
+           sl_card_open(sl_context_os(volume->sl), volume->root, &card, NULL) == SL_OK &&
+           sl_card_is_camera_folder_name(card, slash + 1);
+}
+
 static sl_rc require_whole_drive(struct sl_erase_volume *volume, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(volume->sl);
@@ -147,7 +196,8 @@ static sl_rc require_whole_drive(struct sl_erase_volume *volume, struct sl_err *
     SL_TRY(sl_mounts_each_removable(&mounts, note_if_top, &top, err));
     sl_mounts_summarise_device(&mounts, top.folder.st_dev, &mount);
     /* A second mount may be that of the computer's own disk. */
-    if (!top.found || mount.count > 1 || volume->space.in_memory || volume->space.subfolder_mount)
+    if (!top.found || mount.count > 1 || volume->space.in_memory || volume->space.subfolder_mount ||
+        is_named_like_cameras_folder(volume))
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("erase-not-top", .code = "not-whole"),
                           _("'%s' is not the top folder of a card or disk\n"
                             "  `safelight cards` lists those that are plugged in"),

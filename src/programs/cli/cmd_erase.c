@@ -62,11 +62,12 @@ static sl_rc confirm(void *ctx, const struct sl_erase_plan *plan, struct sl_err 
                        _("nothing was written, because nobody can be asked\n"
                          "  add --yes if footage that was on it may be lost for good"));
     print_plan(command, plan);
-    sl_cli_print_wrapped_stderr(&command->c->out, "%s",
-                                _("If it was formatted by mistake, its footage is then lost for "
-                                  "good. Do not erase a card that somebody has demanded.\n"));
+    sl_cli_print_wrapped_stderr(
+        &command->c->out, "%s",
+        _("If it was formatted by mistake and you continue, its footage is lost for "
+          "good. Do not erase a card that somebody has demanded.\n"));
     return sl_cli_require_short_yes(
-        command->c, _("Is this the only drive that appears for it, and may it be erased?"), err);
+        command->c, _("type yes if you formatted it, and only one drive appears for it"), err);
 }
 
 /* A screen follows the steps as tasks of the progress. */
