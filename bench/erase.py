@@ -12,7 +12,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/page
 import test_app_erase as erasing  # noqa: E402
 from laptop import Laptop, run_cases  # noqa: E402
 
-MIB, ROUNDS = 2100, 3
+MIB, ROUNDS = 2100, 2
 BARE_PAGE = """(async (top, files) => {
     const folder = await top.getDirectoryHandle("bare", {create: true}), chunk = 2 << 20;
     for (let i = 0; i < files; i++) {
