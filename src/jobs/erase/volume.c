@@ -103,8 +103,8 @@ static sl_rc require_no_users_item(struct sl_erase_volume *volume, const struct 
     return SL_OK;
 }
 
-sl_rc sl_erase_volume_require_empty(struct sl_erase_volume *volume, const char *root,
-                                    struct sl_err *err)
+static sl_rc require_empty(struct sl_erase_volume *volume, const char *root, bool *has_hidden_data,
+                           struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(card_walk) *walk = NULL;
@@ -123,13 +123,15 @@ sl_rc sl_erase_volume_require_empty(struct sl_erase_volume *volume, const char *
         SL_TRY(sl_card_walk_next(walk, &item, &more, err));
     }
     sl_card_walk_get_summary(walk, NULL, &totals);
-    if (sl_card_find_unread_data(card, &totals).kind == SL_UNREAD_NONE)
-        return SL_OK;
-    return sl_fail_as(
-        err, SL_E_REFUSED, SL_TAG("erase-hidden-data", .code = "not-empty"),
-        _("'%s' has data that belongs to no visible file, such as an unfinished clip\n"
-          "  if you no longer need what is there, format it first"),
-        sl_printable(volume->root).text);
+    if (has_hidden_data != NULL)
+        *has_hidden_data = sl_card_find_unread_data(card, &totals).kind != SL_UNREAD_NONE;
+    return SL_OK;
+}
+
+sl_rc sl_erase_volume_require_empty(struct sl_erase_volume *volume, const char *root,
+                                    struct sl_err *err)
+{
+    return require_empty(volume, root, NULL, err);
 }
 
 /* ---- Its mount ---- */
@@ -213,9 +215,16 @@ static sl_rc require_whole_drive(struct sl_erase_volume *volume, struct sl_err *
 sl_rc sl_erase_volume_inspect(struct sl_erase_volume *volume, bool only_test, struct sl_err *err)
 {
     const struct sl_os_space *space = &volume->space;
+    bool has_hidden_data = false;
 
     SL_TRY(require_whole_drive(volume, err));
-    SL_TRY(sl_erase_volume_require_empty(volume, volume->root, err));
+    SL_TRY(require_empty(volume, volume->root, &has_hidden_data, err));
+    if (has_hidden_data)
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("erase-hidden-data", .code = "not-empty"),
+            _("'%s' has data that belongs to no visible file, such as an unfinished clip\n"
+              "  if you no longer need what is there, format it first"),
+            sl_printable(volume->root).text);
     if (space->read_only)
         return sl_erase_fail_locked(volume, err);
     /* Linux's own file systems reserve space that no file can take. */
