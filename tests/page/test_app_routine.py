@@ -146,7 +146,8 @@ def a_good_evening(page, top):
     back_up(page, days, days.camera_card("A002"), days.sound_card())
     assert set(page.run("results")) - {"green wait"} == {"green trip"}
     print(f"# clicks: {page.clicks}, words in the result: {page.run(WORDS)}")
-    assert page.clicks <= 16 and page.run(WORDS) <= 90
+    assert page.clicks <= 16 and page.run(WORDS) <= 75
+    page.has("[data-task=format] + [data-task=erase] [data-does=erase]")
     assert page.filled() == {"green"} and page.text(".verdict h2") == "Safe to format: A002, S001"
     assert lost_in_a_raid(page, days) == ["A002", "S001"]
     page.reads("Take red away. Bring blue back.", "#tasks > :last-child")

@@ -14,7 +14,7 @@ import { type Rotation } from "../core/rotation";
 import { draw } from "../core/screen";
 import { sessionState } from "../core/session";
 import { say } from "../core/text";
-import { eraseButton, whyErase } from "../erase/erase";
+import { eraseButton } from "../erase/erase";
 import { packUpload } from "../parcels/send";
 import {
     colourOf, isCurrent, isFolder, isGuided, isMakingProxies, isSameCard, notesOf, offloads, rollOf,
@@ -77,9 +77,10 @@ function safeCardTasks(tonight: Tonight, key?: Key) {
         ...safe.map(({ one, answer }) => resumeProxiesTask(one, answer, key)),
         free.length > 0 && step("format", say(isEvery ? _("Format %s in the camera")
             : _("Format only %s in the camera"), namesOf(free)),
-        _("First check the tape, and tick the card report.")),
+        _("First check the tape. Tick the card report.")),
         free.length > 0 && {
-            ...step("erase", _("Erase each formatted card, if there is time"), whyErase()),
+            ...step("erase", _("Optional: erase formatted cards"),
+                _("Formatting only hides footage.")),
             tool: eraseButton(_("Erase")) }];
 }
 
@@ -131,7 +132,7 @@ function tasksOfAllKits({ film }: Tonight, rotation: Rotation, key?: Key) {
 
 function diskAndUploadTasks(tonight: Tonight, key?: Key) {
     const { film, shown: { one, answer } } = tonight, rotation = rotationAfter(one, key);
-    const eject = isGuided(one) && !isUpdating() && _("Eject each disk before you unplug it.");
+    const eject = isGuided(one) && !isUpdating() && _("Eject each disk before unplugging.");
     if (!rotation || !(key || film))
         return [key || film ? colourOf(one) !== "red" && moveTask(answer)
             : step("unlock", _("Unlock Safelight to see which disk to take away tonight")),

@@ -30,13 +30,10 @@ import {
 const BYTES_S = { "erase": 50e6, "test-capacity": 100e6 };
 type Job = keyof typeof BYTES_S;
 
-export function whyErase() {
-    return _("After formatting, free programs can still recover the footage.");
-}
-
 function choosingView(job: Job) {
     return job === "erase"
-        ? [heading(_("Erase a card or disk")), big(whyErase()),
+        ? [heading(_("Erase a card or disk")),
+            big(_("After formatting, free programs can still recover the footage.")),
             big(_("Format it first. Then plug it in, and choose it."))]
         : [heading(_("Test a new disk")), big(_("Plug in an empty disk, and choose it."))];
 }
