@@ -25,6 +25,8 @@ struct sl_restore {
      * more than one roll, each roll goes into a folder with its name. */
     const char *const *paths;
     size_t path_count;
+    /* In place of `paths`: a file that lists them, each followed by a zero byte. */
+    const char *paths_file;
     /* Text files (edit lists, XML, projects): restore only the clips that they name. `paths` is
      * then optional. */
     const char *const *used_in;

@@ -48,6 +48,15 @@ typedef bool sl_tree_each(void *ctx, uint64_t number, const struct sl_tree_item 
 sl_rc sl_tree_list_folder(struct sl_tree *tree, uint64_t folder, uint64_t from, sl_tree_each *each,
                           void *ctx, struct sl_err *err);
 
+struct sl_tree_clip {
+    char key[1024]; /* the same for a clip's parts and its proxy clips; "" if it is no video */
+    uint32_t part;  /* of a clip that the camera has split, from 1; or 0 */
+    bool is_proxy;
+};
+/* Say what a file is to its clip, from its name and the name of its folder. */
+sl_rc sl_tree_describe_clip(const char *folder, const char *name, struct sl_tree_clip *ret,
+                            struct sl_err *err);
+
 /* Read-ahead state for one reader of a file: sequential reads are prefetched. It must start zeroed,
  * and outlive every call that it is passed to. */
 struct sl_tree_read_ahead {

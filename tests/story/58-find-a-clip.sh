@@ -24,4 +24,10 @@ that "  by_its_path" heard "$clip"
 that "restore__knows_a_roll_in_other_letters" leaves 3 abroad restore camera/a002 out
 that "  and_asks" heard "did you mean 'A002'?"
 that "restore__takes_that_path" abroad restore "$clip" out
+printf '%s\0' "$clip" camera/A001/DCIM/100CANON/MVI_0001.MP4 "$clip" >list
+that "restore__takes_a_list_of_paths" abroad restore --files0-from list listed
+that "  and_brings_each" is "$(cat listed/A00?/DCIM/*/*)" "clip of 1clip of 2"
+echo "$clip" >lines
+exits 2 "restore__refuses_a_list_of_lines" abroad restore --files0-from lines unlisted
+exits 2 "restore__takes_no_path_beside_a_list" abroad restore --files0-from list "$clip" unlisted
 the_end

@@ -3,9 +3,11 @@
  * The entry points for random access to any part of any clip, for `safelight mount` and other
  * programs that browse or play footage without restoring it.
  */
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/message.h"
+#include "clip_names/clip_name.h"
 #include "home/scratch.h"
 #include "keeper_changes/received.h"
 #include "members/revoked_rolls.h"
@@ -109,6 +111,21 @@ sl_rc sl_tree_list_folder(struct sl_tree *handle, uint64_t folder, uint64_t from
                           sl_tree_each *callback, void *ctx, struct sl_err *err)
 {
     return sl_reader_list_folder(handle->reader, folder, from, callback, ctx, err);
+}
+
+sl_rc sl_tree_describe_clip(const char *folder, const char *name, struct sl_tree_clip *ret,
+                            struct sl_err *err)
+{
+    char path[SL_PATH_MAX + 1];
+    struct sl_clip_file file;
+
+    (void)snprintf(path, sizeof path, "%s/%s", folder, name);
+    SL_TRY(sl_clip_name_describe(path, &file, err));
+    ret->is_proxy = file.traits.role == SL_CLIP_PROXY;
+    ret->part = file.traits.part;
+    (void)snprintf(ret->key, sizeof ret->key, "%s",
+                   ret->is_proxy || file.traits.role == SL_CLIP_VIDEO ? file.key : "");
+    return SL_OK;
 }
 
 /* A media player sees only "Input/output error", so this warning gives the user the reason. */

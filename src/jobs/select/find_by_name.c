@@ -122,6 +122,10 @@ struct name_search {
     const struct sl_roll *roll;     /* points to `current_roll` */
     struct sl_roll current_roll;
     struct term_state *states;
+    /* All terms. The first `exact_count` mean only their own path, and are sorted by it, because a
+     * list may name thousands of files. */
+    const struct sl_find_term **order;
+    size_t exact_count;
     bool seeks_clips, second_pass;
     /* for each roll: whether the second pass must search it for further files of a matching clip */
     bool *revisit;
@@ -303,6 +307,20 @@ static sl_rc match_term_against_file(struct name_search *search, size_t term_ind
     return report_match(search, &found, err);
 }
 
+static size_t first_exact_term_from(const struct name_search *search, const char *path)
+{
+    size_t low = 0;
+
+    for (size_t high = search->exact_count; low < high;) {
+        const size_t middle = low + (high - low) / 2;
+        if (strcmp(search->order[middle]->text, path) < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
 static sl_rc match_line_against_terms(void *ctx, const struct sl_manifest_line *l,
                                       struct sl_err *err)
 {
@@ -315,9 +333,13 @@ static sl_rc match_line_against_terms(void *ctx, const struct sl_manifest_line *
     path[l->path_bytes] = '\0';
     if (search->seeks_clips)
         SL_TRY(sl_clip_name_describe(path, &search->file, err));
-    for (size_t i = 0; i < search->count; i++)
-        if (term_applies_to_roll(&search->terms[i], search->roll))
-            SL_TRY(match_term_against_file(search, i, l, path, err));
+    for (size_t i = first_exact_term_from(search, path); i < search->count; i++) {
+        const struct sl_find_term *term = search->order[i];
+        if (i < search->exact_count && strcmp(term->text, path) != 0)
+            i = search->exact_count - 1;
+        else if (term_applies_to_roll(term, search->roll))
+            SL_TRY(match_term_against_file(search, (size_t)(term - search->terms), l, path, err));
+    }
     return SL_OK;
 }
 
@@ -390,6 +412,25 @@ static sl_rc init_clip_search_for_term(const struct sl_find_term *term, struct t
     return SL_OK;
 }
 
+static int compare_term_texts(const void *a, const void *b)
+{
+    return strcmp((*(const struct sl_find_term *const *)a)->text,
+                  (*(const struct sl_find_term *const *)b)->text);
+}
+
+static void order_terms(struct name_search *search)
+{
+    size_t others = search->count;
+
+    for (size_t i = search->count; i-- > 0;) {
+        const struct sl_find_term *term = &search->terms[i];
+        const bool is_exact =
+            term->is_path && search->states[i].clip == NULL && !sl_find_has_wildcards(term->text);
+        search->order[is_exact ? search->exact_count++ : --others] = term;
+    }
+    qsort((void *)search->order, search->exact_count, sizeof *search->order, compare_term_texts);
+}
+
 static sl_rc search_rolls(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
                           struct name_search *search, struct sl_err *err)
 {
@@ -397,6 +438,7 @@ static sl_rc search_rolls(struct sl *sl, const struct sl_production *prod, struc
         SL_TRY(init_clip_search_for_term(&search->terms[i], &search->states[i], err));
         search->seeks_clips |= search->states[i].clip != NULL;
     }
+    order_terms(search);
     SL_TRY(match_terms_in_each_roll(sl, prod, j, search, err));
     if (!search->seeks_clips)
         return SL_OK;
@@ -422,12 +464,15 @@ sl_rc sl_find_files_by_name(struct sl *sl, const struct sl_production *prod, str
     search.variants = calloc(count, sizeof *search.variants);
     search.states = calloc(count, sizeof *search.states);
     search.revisit = calloc(sl_journal_total_roll_count(j) + 1, sizeof *search.revisit);
-    sl_rc rc = search.variants != NULL && search.states != NULL && search.revisit != NULL
+    search.order = (const struct sl_find_term **)calloc(count, sizeof *search.order);
+    sl_rc rc = search.variants != NULL && search.states != NULL && search.revisit != NULL &&
+                       search.order != NULL
                    ? search_rolls(sl, prod, j, &search, err)
                    : sl_fail_memory(err);
     for (size_t i = 0; search.states != NULL && i < count; i++)
         free(search.states[i].clip);
     free(search.states);
+    free((void *)search.order);
     free(search.revisit);
     free(search.variants);
     return rc;

@@ -3,6 +3,7 @@ sources = files(
   'ancestors.c',
   'files.c',
   'incoming.c',
+  'path_list.c',
   'private_path.c',
   'stream.c',
 )

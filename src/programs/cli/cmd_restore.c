@@ -38,6 +38,8 @@ const char *sl_cmd_restore_help(void)
              "                    missing originals, for which 'safelight receive' then asks\n"
              "      --proxies     only proxy clips and sound: each clip goes into a folder\n"
              "                    called Proxy, next to where its original belongs\n"
+             "      --files0-from FILE\n"
+             "                    read WHAT from a file, in which a zero byte ends each path\n"
              "      --all         every roll; each one that is left out is named\n"
              "      --new         with --all: skip the rolls that it has restored before.\n"
              "                    From parcels, originals still to come are no failure\n"
@@ -110,6 +112,7 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
         { "new", .flag = &every.only_new },
         { "except", .list = &every.except, .count = &every.except_count },
         { "dry-run", .flag = &job.dry_run, .is_dry_run = true },
+        { "files0-from", .text = &job.paths_file, .is_path = true },
         { "ask", .flag = &job.ask },
         { "revoked", .flag = &job.revoked },
         { "proxies", .flag = &job.proxies },
@@ -125,6 +128,8 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
                        _("--new and --except need --all, which excludes --used-in and --proxies"));
     if (job.ask && (job.used_in_count == 0 || job.proxies))
         return sl_fail(err, SL_E_USAGE, _("--ask needs --used-in, and excludes --proxies"));
+    if (all && job.paths_file != NULL)
+        return sl_fail(err, SL_E_USAGE, _("--files0-from excludes --all and WHAT"));
     job.dry_run |= job.ask;
     if (all) {
         every.at = c->at;
@@ -134,7 +139,9 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
         return sl_cli_restore_all(c, &every, err);
     }
     SL_TRY(sl_cli_get_one_or_more_args(c, "WHAT DEST", &operands, &count, err));
-    if (count < 2 && job.used_in_count == 0 && !job.proxies)
+    if (count > 1 && job.paths_file != NULL)
+        return sl_fail(err, SL_E_USAGE, _("--files0-from excludes --all and WHAT"));
+    if (count < 2 && job.used_in_count == 0 && !job.proxies && job.paths_file == NULL)
         return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), "WHAT DEST");
     job.at = c->at;
     job.paths = operands;

@@ -20,6 +20,9 @@
 
 struct folder_page {
     struct sl_json_writer *writer;
+    struct sl_tree_item folder;
+    sl_rc rc;
+    struct sl_err *err;
     unsigned count;
     uint64_t next;
 };
@@ -27,13 +30,23 @@ struct folder_page {
 static bool write_entry(void *ctx, uint64_t position, const struct sl_tree_item *entry)
 {
     struct folder_page *page = ctx;
+    struct sl_tree_clip clip = { 0 };
 
+    if (!entry->folder)
+        page->rc = sl_tree_describe_clip(page->folder.name, entry->name, &clip, page->err);
+    if (page->rc != SL_OK)
+        return false;
     sl_json_begin_object(page->writer, NULL);
     sl_json_put_u64(page->writer, "id", entry->id);
     sl_json_put_string(page->writer, "type", entry->folder ? "folder" : "file");
     sl_cli_json_name(page->writer, "name", "name64", entry->name);
     sl_json_put_u64(page->writer, "bytes", entry->bytes);
     sl_json_put_i64(page->writer, "mtime_s", entry->mtime_s);
+    if (clip.key[0] != '\0') {
+        sl_cli_json_name(page->writer, "clip", "clip64", clip.key);
+        sl_json_put_u64(page->writer, "part", clip.part);
+        sl_json_put_bool(page->writer, "proxy", clip.is_proxy);
+    }
     sl_json_end(page->writer);
     page->next = position + 1;
     return ++page->count < NAMES_MAX;
@@ -42,14 +55,15 @@ static bool write_entry(void *ctx, uint64_t position, const struct sl_tree_item 
 static sl_rc list_folder(struct sl_tree *reader, uint64_t folder, uint64_t from,
                          struct sl_json_writer *writer, struct sl_err *err)
 {
-    struct folder_page page = { .writer = writer };
+    struct folder_page page = { .writer = writer, .err = err };
 
+    SL_TRY(sl_tree_get_item(reader, folder, &page.folder, err));
     sl_json_begin_array(writer, "entries");
     sl_rc rc = sl_tree_list_folder(reader, folder, from, write_entry, &page, err);
     sl_json_end(writer);
     if (page.count == NAMES_MAX)
         sl_json_put_u64(writer, "next", page.next);
-    return rc;
+    return rc != SL_OK ? rc : page.rc;
 }
 
 static sl_rc read_range(struct sl_tree *reader, uint64_t file, uint64_t from, size_t count,
