@@ -19,7 +19,8 @@ if 'cli' in module_dep
                          'unlock': 'long', 'webkit': 'long', 'proxies': 'long',
                          'evening': 'long', 'routine': 'long', 'mishaps': 'long',
                          'late_closes': 'long', 'whole': 'long', 'wrap': 'long',
-                         'old_kit': 'long', 'entrust': 'long', 'erase': 'root'}
+                         'old_kit': 'long', 'entrust': 'long', 'erase': 'root',
+                         'archive': 'long'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: [suite, 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

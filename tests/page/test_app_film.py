@@ -107,7 +107,7 @@ def wrong_folders_and_passphrases_are_refused(user: AppUser, film: Film) -> None
 def a_clip_is_found_and_played(user: AppUser, film: Film) -> None:
     """Also by Persian digits. A proxy clip plays for what is unplayable or too large."""
     open_film(user, film)
-    for text, count in (("[nothing", 0), ("c000", 3), ("b002", 9), ("۰۰۴۳", 1)):
+    for text, count in (("[nothing", 0), ("c000", 2), ("b002", 9), ("۰۰۴۳", 1)):
         assert search(user, text) == count, text
     user.click(tile(film.clip))
     user.has("#private-window")

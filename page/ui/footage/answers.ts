@@ -25,12 +25,14 @@ export interface ListedRoll {
     bytes: number;
 }
 
-/** An item of a folder, from `split --batch`. Read `name` with pathOf(). */
+/** An item of a folder, from `split --batch`. Read `name` and `clip` with pathOf(). */
 export interface FolderEntry {
     id: number;
     type: "folder" | "file";
     bytes: number;
     mtime_s: number;
+    part?: number;
+    proxy?: boolean;
 }
 
 export interface AskedKeeper {
@@ -103,6 +105,7 @@ export interface FootageAnswers {
     "browse": { entries?: FolderEntry[], next?: number, data?: string };
     "mount": Answer;
     "restore": Restored;
+    "restore-files": Restored;
     "try-film": SavedFilm;
     "restore-film": SavedFilm;
     "try-proxies": Restored;

@@ -26,41 +26,46 @@ import { noteNamesakes } from "./namesakes";
 import { drawSoon, pictureState, previewsOf, showsPictures } from "./pictures";
 import { chosenPanel, playClip, type Playing, retryButtons } from "./player";
 import { needsDisks, noteAbsentRolls } from "./plug_in";
-import { failureOf, folderOf, type StoredFile } from "./reader";
-import { contentOf, type Roll, type RollContent, rollsOf } from "./rolls";
+import { failureOf, folderOf } from "./reader";
+import { type Clip, contentOf, type Roll, type RollContent, rollsOf } from "./rolls";
 import { saveForEditing } from "./save";
 import { filmSave, saveWholeFilm } from "./save_all";
 import { KEEPER_AWAY, moreKeepersButton, savesView, tooFewKeepers } from "./save_results";
-import { findSections, type Section } from "./search";
+import { type Filter, findSections, type Section } from "./search";
+import { tickedBar } from "./ticks";
 
 /** Only the journey holds this, so it ends when the place is left or locked. */
-export interface Library {
+export interface Library extends Filter {
     key: Key;
     /** Those of the listing, and those about keepers from later reads. */
     warnings: Message[];
     rolls: Roll[];
     /** The paths of the lockers that this key cannot read. */
     locked: string[];
-    /** The path of the only locker or roll that is shown, or "". */
-    scope: string;
-    query: string;
-    /** What the scope and query select. It is cleared when they or the rolls change. */
+    /** What the filter selects. It is cleared when the filter or the rolls change. */
     sections?: Section[];
     layout?: GridLayout;
     roll?: Roll;
     playing?: Playing;
     clipsPlayed: number;
+    ticked: Set<Clip>;
     /** Shows other screens, and then the library at the same position. */
     aside(screens: () => Promise<unknown>): Promise<void>;
     /** Reads everything again, with the keepers that are connected now. */
     reload(): void;
 }
 
-function narrowTo(library: Library, scope: string, query: string) {
-    Object.assign(library, { scope, query, sections: undefined });
+/** Entering a folder shows it in the panel, unless a clip of that folder is there. */
+export function narrowTo(library: Library, filter: Partial<Filter>) {
+    const { scope = "", query = "", allFiles = library.allFiles } = filter;
+    const roll = library.rolls.find((one) => one.content?.folders.has(scope));
+    if (roll && !library.playing?.clip.path.startsWith(scope + "/"))
+        Object.assign(library, { roll, playing: undefined });
+    Object.assign(library, { scope, query, allFiles, sections: undefined });
     const field = document.querySelector<HTMLInputElement>("#search");
     if (field && field.value !== query)
         field.value = query;
+    scrollTo(0, 0);
     draw();
 }
 
@@ -91,9 +96,13 @@ function filterBar(library: Library) {
     return make("div library-filters", {}, [...scopes].map((scope) => make("button pill", {
         type: "button", "data-does": "only-" + nameOf(scope),
         "aria-pressed": String(scope === library.scope && library.query === ""),
-        onclick: () => narrowTo(library, scope, ""),
+        onclick: () => narrowTo(library, { scope }),
     }, scope ? named(lockers.includes(scope) ? lockerContents(nameOf(scope)) : nameOf(scope))
-        : _("All rolls"))), lockerButtons(library, "pill"), pictureSwitch(library));
+        : _("All rolls"))), lockerButtons(library, "pill"),
+    make("span library-switches", {}, library.query.trim() === "" && button("all-files",
+        library.allFiles ? _("Hide the camera's files") : _("Show all files"),
+        () => narrowTo(library, { scope: library.scope, allFiles: !library.allFiles }), "link"),
+    pictureSwitch(library)));
 }
 
 function isListed(roll: Roll) {
@@ -101,7 +110,8 @@ function isListed(roll: Roll) {
 }
 
 function searchResult({ rolls, locked }: Library, sections: Section[]) {
-    const count = sections.reduce((sum, one) => sum + (one.clips.length || 1), 0);
+    const count = sections.reduce((sum, one) => sum + (one.files.length + one.folders.length ||
+        Number(!one.folder?.usualFiles)), 0);
     return !rolls.every(isListed) ? soft(_("One moment.")) : make("div", { role: "status" },
         make("p", { id: "found", "data-count": count }, count > 0 ? say(_("Found: %s."), count)
             : _("Nothing has that name. Try a shorter part of it, such as 0043.")),
@@ -111,13 +121,13 @@ function searchResult({ rolls, locked }: Library, sections: Section[]) {
 }
 
 function libraryHead(library: Library) {
-    const { rolls, key } = library, label = _("Search clips, rolls or dates");
-    const clips = rolls.reduce((sum, roll) => sum + (roll.content?.clips.length ?? 0), 0);
+    const { rolls, key } = library, label = _("Search names or dates");
+    const clips = rolls.reduce((sum, roll) => sum + (roll.content?.top.clips ?? 0), 0);
     return pageHead(_("Footage"), facts(say(_("Rolls: %s"), rolls.length),
         rolls.every(isListed) ? say(_("Clips: %s"), clips) : _("One moment.")),
     make("input", { id: "search", type: "search", placeholder: label, "aria-label": label,
         value: library.query, maxlength: 200, autocomplete: "off", spellcheck: "false",
-        oninput: () => narrowTo(library, "", typed("search")) }),
+        oninput: () => narrowTo(library, { query: typed("search") }) }),
     host.dropListings && button("refresh", _("Refresh"), library.reload, "link"),
     rolls.some((roll) => roll.readable || roll.trust === "unconfirmed") && [
         button("save-film", filmSave(key) ? _("Continue saving") : _("Save the whole film"),
@@ -157,10 +167,10 @@ function emptyLibrary(library: Library) {
 }
 
 function libraryView(library: Library) {
-    const { key, rolls, scope, query } = library;
+    const { key, rolls, query } = library;
     if (rolls.length === 0)
         return emptyLibrary(library);
-    const sections = library.sections ??= findSections(rolls, scope, query);
+    const sections = library.sections ??= findSections(rolls, library);
     const { failure } = previewsOf(key);
     const sideHeight = document.querySelector(".library-side")?.clientHeight ?? 0;
     return [libraryHead(library), make("div library", { "data-listed": rolls.every(isListed) },
@@ -173,19 +183,17 @@ function libraryView(library: Library) {
                 rolls.some(needsDisks) ? soft(_("Click on a roll to see which disks it needs."))
                     : whyNotArrived() || problemOf(failure),
                 retryButtons(library)),
-            gridView(library, sections), !failure && moreKeepersButton(library.reload, "link")))];
+            gridView(library, sections), !failure && moreKeepersButton(library.reload, "link"),
+            tickedBar(library)))];
 }
 
 /**
  * Saving a roll does not save its proxy rolls. So one that has a clip without an original becomes a
  * roll of the library, and that clip appears there.
  */
-function separateProxyRolls({ rolls }: Library, roll: Roll, content: RollContent): RollContent {
-    const isIn = (one: Roll) => (file: StoredFile) => file.path.startsWith(one.path + "/");
-    const separate = roll.proxyRolls.filter((one) => content.clips.some(isIn(one)));
-    const stays = (file: StoredFile) => !separate.some((one) => isIn(one)(file));
-    rolls.splice(rolls.indexOf(roll) + 1, 0, ...separate);
-    return { ...content, clips: content.clips.filter(stays), others: content.others.filter(stays) };
+function separateProxyRolls({ rolls }: Library, roll: Roll, { separateRolls }: RollContent) {
+    rolls.splice(rolls.indexOf(roll) + 1, 0,
+        ...roll.proxyRolls.filter((one) => separateRolls.has(one.path)));
 }
 
 /** Lists one roll after another, the chosen one first. Pictures load in between. */
@@ -202,10 +210,12 @@ async function listRolls(library: Library, kept: RollFiles, resumed?: string) {
             }
         if (!roll.failure)
             kept.set(roll.path, files);
-        roll.content = separateProxyRolls(library, roll, contentOf(roll.path, files));
+        roll.content = contentOf(roll.path, files);
+        separateProxyRolls(library, roll, roll.content);
         rolls.set(roll.path, roll.content);
         library.sections = undefined;
-        const clip = roll.content.clips.find((one) => one.path === resumed);
+        const clip = roll.content.folders.get(folderOf(resumed ?? ""))?.all.files
+            .find((one) => one.path === resumed);
         if (clip && !library.playing)
             playClip(library, clip);
         drawSoon();
@@ -237,11 +247,11 @@ export async function showFootage(key: Key, scope = "", resumed?: string) {
     const locked = entries.filter((one) => one.type === "locker" && !one.readable)
         .map((one) => pathOf(one, "path"));
     const rolls = rollsOf(entries).filter((roll) => !locked.includes(folderOf(roll.path)));
-    const [first] = findSections(rolls, scope, "");
+    const [first] = findSections(rolls, { scope, query: "" });
     const view = () => libraryView(library);
     const library: Library = {
         key, rolls, locked, scope: first ? scope : "", query: "", roll: first?.roll ?? rolls[0],
-        warnings: warningsOf(list), clipsPlayed: 0,
+        warnings: warningsOf(list), clipsPlayed: 0, ticked: new Set(),
         reload() {
             host.dropListings?.();
             dropKeptFiles(key);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The panel beside the library: the player with the chosen clip, or the chosen roll.
+// The panel beside the library: the player with the chosen clip, or the chosen roll or folder.
 
 import { type Attributes, type Content, make } from "../../common/dom";
 import { icon } from "../../common/icons";
@@ -19,17 +19,19 @@ import { startTask } from "../keepers/parts";
 import { whyNotArrived } from "../parcels/arrivals";
 import { sendClipButton } from "../parcels/send";
 import { showOpenQuestions } from "../people/open_questions";
-import { type Library } from "./footage";
-import { clipLength, formatTime } from "./grid";
+import { type Folder } from "./folder_tree";
+import { type Library, narrowTo } from "./footage";
+import { clipLength, formatTime } from "./grid_lines";
 import { type ClipSource } from "./host";
 import { clipPicture, previewsOf } from "./pictures";
 import { needsDisks, plugInAdvice } from "./plug_in";
-import { failureOf } from "./reader";
+import { failureOf, folderOf } from "./reader";
 import { type Clip, type Roll } from "./rolls";
-import { saveClip, savedWith, saveRoll } from "./save";
+import { saveClips, savedWith, saveItem, saveRoll } from "./save";
 import {
     KEEPER_AWAY, keeperReport, moreKeepersButton, saveWarnings, shownSaves, tooFewKeepers,
 } from "./save_results";
+import { wholeBytes } from "./sequences";
 import { wholeStill } from "./thumbnails";
 
 export interface Playing {
@@ -145,6 +147,8 @@ function playerView(library: Library, playing: Playing) {
         return saveFirst("too-large", _("This clip is too large for memory."));
     if (obstacle === "no-mount")
         return saveFirst("unplayed", _("On Windows, this window cannot play clips."));
+    if (clip.kind === "other")
+        return overPicture(notice("unplayed", _("Save the file to a disk, and open it there.")));
     if (obstacle === "format")
         return overPicture(notice("unplayed", _("The browser cannot play this clip."),
             big(_("Save the clip to a disk, and open it in your editing program."))));
@@ -167,28 +171,48 @@ function dateAndTime(seconds: number) {
         { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" }), seconds);
 }
 
-function clipPanel(library: Library, playing: Playing) {
-    const { key, aside } = library, { clip, source, proxyReason } = playing;
-    const { seconds, timecode, width, height = 0 } = previewsOf(key).facts.get(clip.path) ?? {};
-    const { encryptClip } = host.footage;
-    const leftToRight = (text: string) => make("bdi", { dir: "ltr" }, plain(text));
+/** A click on it shows that folder. */
+function folderLink(library: Library, { path, roll, isSequence }: Clip) {
+    const folder = isSequence ? path : folderOf(path);
+    return folder.startsWith(roll + "/") && button("clip-folder",
+        make("span path", {}, folder.split("/").slice(2).map((name, i) =>
+            [i > 0 && " / ", named(nameOf(name))])),
+        () => narrowTo(library, { scope: folder }), "link");
+}
+
+function clipActions(library: Library, { clip, source, proxyReason }: Playing) {
+    const { key, aside } = library, { encryptClip } = host.footage;
     const isMain = shownSaves().length === 0 && source?.obstacle !== "failed";
+    const isTimelapse = clip.frames && !clip.isSequence;
+    return actions(button("save-clip",
+        [icon("save"), clip.kind === "other" ? _("Save this file") : _("Save this clip")],
+        () => aside(() => saveClips([clip], key)), isMain ? "main" : ""),
+    isTimelapse ? button("frames", _("Show each picture"),
+        () => narrowTo(library, { scope: folderOf(clip.path), allFiles: true }))
+        : [encryptClip && button("seal", _("Encrypt for someone"),
+            () => aside(() => encryptClip(clip, key))), host.canWrite && sendClipButton(clip.path)],
+    [proxyReason, source?.obstacle].includes("too-large") && savedWith(clip) &&
+        button("play-saved", _("Play the saved clip"), () => playClip(library, clip)));
+}
+
+function clipPanel(library: Library, playing: Playing) {
+    const { clip, source, proxyReason } = playing;
+    const { seconds, timecode, width, height = 0 } =
+        previewsOf(library.key).facts.get(clip.path) ?? {};
+    const leftToRight = (text: string) => make("bdi", { dir: "ltr" }, plain(text));
+    const isDocument = clip.kind === "other";
     return [make("div", { id: "player" }, playerView(library, playing)), make("div chosen-text", {},
         make("div row wrap", {}, make("h2 title", {}, named(clip.name)), proxyReason &&
             source?.address && make("span pill", { id: "proxy" }, _("Playing the proxy clip"))),
         keeperReport(source?.answer, clip.path), saveWarnings(source?.answer, ...KEEPER_AWAY),
-        actions(button("save-clip", [icon("save"), _("Save this clip")],
-            () => aside(() => saveClip(clip, key)), isMain ? "main" : ""),
-        encryptClip && button("seal", _("Encrypt for someone"),
-            () => aside(() => encryptClip(clip, key))),
-        host.canWrite && sendClipButton(clip.path),
-        [proxyReason, source?.obstacle].includes("too-large") && savedWith(clip) &&
-            button("play-saved", _("Play the saved clip"), () => playClip(library, clip))),
-        small(_("A saved clip is not encrypted.")),
-        factList([_("Roll"), named(nameOf(clip.roll))], [_("Recorded"), dateAndTime(clip.modified)],
-            [_("Timecode"), timecode && leftToRight(timecode)], [_("Length"), clipLength(seconds)],
+        clipActions(library, playing),
+        small(isDocument ? _("A saved file is not encrypted.") : _("A saved clip is not encrypted.")),
+        factList([_("Roll"), named(nameOf(clip.roll))], [_("Folder"), folderLink(library, clip)],
+            [isDocument ? _("Last changed") : _("Recorded"), dateAndTime(clip.modified)],
+            [_("Timecode"), timecode && leftToRight(timecode)], [_("Length"), clip.frames
+                ? say(_("Pictures: %s"), clip.frames.length) : clipLength(seconds)],
             [_("Size"), facts(width !== undefined &&
-                leftToRight(digits(width) + " × " + digits(height)), amount(clip.bytes))]))];
+                leftToRight(digits(width) + " × " + digits(height)), amount(wholeBytes(clip)))]))];
 }
 
 function rollProblem(library: Library, roll: Roll) {
@@ -220,13 +244,26 @@ function isNamesake(one: Roll, other: Roll) {
     return one.readable && one.path.split("~")[0] === other.path.split("~")[0];
 }
 
-function rollPanel(library: Library, roll: Roll) {
-    return [make("div", { id: "player" }, rollProblem(library, roll) || (host.footage.isPrivate
+function idlePlayer(library: Library, roll: Roll) {
+    return make("div", { id: "player" }, rollProblem(library, roll) || (host.footage.isPrivate
         ? make("div player-notice idle", {}, tile("play", "act"),
             make("b", {}, _("Click on a clip to play it.")),
             small(_("What you watch stays in memory. Close this window and it is gone.")))
-        : privateWindowQuestion(library))),
-    make("div chosen-text", {}, make("h2 title", {}, named(roll.name)),
+        : privateWindowQuestion(library)));
+}
+
+function folderPanel(library: Library, roll: Roll, folder: Folder) {
+    return [idlePlayer(library, roll), make("div chosen-text", {},
+        make("h2 title", {}, named(folder.name)),
+        !roll.whole && warning(_("Not all of this roll has arrived yet.")),
+        factList([_("Roll"), named(roll.name)], [_("Size"), amount(folder.bytes)]),
+        actions(button("save-folder", [icon("save"), _("Save the folder")],
+            () => library.aside(() => saveItem(folder, library.key)))))];
+}
+
+function rollPanel(library: Library, roll: Roll) {
+    return [idlePlayer(library, roll), make("div chosen-text", {},
+        make("h2 title", {}, named(roll.name)),
         !roll.whole && warning(_("Not all of this roll has arrived yet.")),
         soft(say(_("Number %s, from %s"), roll.number, personName(roll.author || "?"))),
         roll.kept && soft(_("This roll is trusted, and kept. The key that wrote it is now blocked.")),
@@ -238,7 +275,7 @@ function rollPanel(library: Library, roll: Roll) {
 }
 
 export function chosenPanel(library: Library) {
-    const { playing, roll } = library;
-    return roll && make("section card", { id: "chosen" },
-        playing ? clipPanel(library, playing) : rollPanel(library, roll));
+    const { playing, roll, scope } = library, folder = roll?.content?.folders.get(scope);
+    return roll && make("section card", { id: "chosen" }, playing ? clipPanel(library, playing)
+        : folder?.parent ? folderPanel(library, roll, folder) : rollPanel(library, roll));
 }

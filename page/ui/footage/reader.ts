@@ -24,6 +24,8 @@ export interface StoredFile {
     bytes: number;
     /** In seconds since 1970. */
     modified: number;
+    /** What the engine reads from the name of a video file (clip_name.h). */
+    video?: { key: string, part: number, isProxy: boolean };
 }
 
 /** The keepers did not supply something. Any other exception means an unreadable format. */
@@ -73,7 +75,8 @@ export class FootageReader {
                 await this.filesBelow(path, found);
             else
                 found.push({ path, name: nameOf(path), bytes: entry.bytes,
-                    modified: entry.mtime_s });
+                    modified: entry.mtime_s, video: entry.part === undefined ? undefined
+                        : { key: pathOf(entry, "clip"), part: entry.part, isProxy: !!entry.proxy } });
         }
         return found;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Starts saving footage to a disk: a clip, a roll, all proxy clips, or the originals of a cut. A
-// save continues behind the lock, and in the window also after that is closed.
+// Starts saving footage to a disk: clips, a folder, a roll, all proxy clips, or the originals of a
+// cut. A save continues behind the lock, and in the window also after that is closed.
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
@@ -20,20 +20,23 @@ import { type Disk } from "../core/world";
 import { arrivals, isStillComing } from "../parcels/arrivals";
 import { askForOriginals } from "../parcels/ask_originals";
 import { type Restored } from "./answers";
+import { type Folder } from "./folder_tree";
 import { exactPath, laterNamesake } from "./namesakes";
-import { type StoredFile } from "./reader";
-import { type Clip, type Roll } from "./rolls";
+import { byteArray, type StoredFile } from "./reader";
+import { type Clip, type Roll, rollOf } from "./rolls";
 import { saveNewRolls } from "./save_all";
 import { cutReport, lacksOnlyClips, UNCONFIRMED, unconfirmedOffer } from "./save_results";
 
 export interface SaveRequest {
-    job: "restore" | "restore-proxies" | "restore-cut" | "restore-film";
+    job: "restore" | "restore-files" | "restore-proxies" | "restore-cut" | "restore-film";
     /** The job's fields, without the disk. */
     fields: { what?: string, name?: string, upload?: Blob, revoked?: string };
     title: () => string;
     bytes: number;
     /** Only if it is a single file. */
     clip?: StoredFile;
+    /** Of "restore-files": the paths in its list. */
+    paths?: Set<string>;
     /** Appears on the screen that asks for the disk. */
     note?: View;
 }
@@ -68,7 +71,8 @@ export function forgetSave(number: number) {
 export function savedWith(file: StoredFile) {
     return [...startedSaves()].reverse().find(([number, { request, key }]) =>
         key.id === session.key?.id && session.answers.get(number)?.exit === 0 &&
-        request.fields.what && (file.path + "/").startsWith(request.fields.what + "/"))?.[1];
+        (request.paths?.has(file.path) || (request.fields.what &&
+            (file.path + "/").startsWith(request.fields.what + "/"))))?.[1];
 }
 
 export function notEncrypted() {
@@ -103,6 +107,7 @@ async function saveToChosenDisk(request: SaveRequest, key: Key) {
     const disk = await host.footage.destination(request, key);
     if (disk !== BACK)
         await startSave({ request, disk, key });
+    return disk !== BACK;
 }
 
 export function saveRoll(roll: Roll, key: Key) {
@@ -115,11 +120,24 @@ export function saveRoll(roll: Roll, key: Key) {
         title: () => roll.name, bytes: roll.bytes }, key);
 }
 
-/** The clip goes where a save of its whole roll would put it. */
-export function saveClip(clip: Clip, key: Key) {
-    return saveToChosenDisk({ job: "restore", title: () => clip.name, bytes: clip.bytes,
-        fields: { what: clip.path, name: clip.path.split("/")[1] },
-        clip: clip.isSequence ? undefined : clip }, key);
+/** A folder or file goes where a save of its whole roll would put it. */
+export function saveItem({ path, name, bytes }: Folder | Clip, key: Key, clip?: Clip) {
+    return saveToChosenDisk({ job: "restore", title: () => name, bytes, clip,
+        fields: { what: path, name: path.split("/")[1] } }, key);
+}
+
+/** Returns whether the save has started. */
+export function saveClips(clips: Clip[], key: Key) {
+    const files = [...new Set(clips.flatMap((one) => one.isSequence ? one : one.frames ?? one))];
+    if (files.length === 1)
+        return saveItem(files[0], key, files[0].isSequence ? undefined : files[0]);
+    const list = files.map(({ path }) => exactPath(path) + "\0").join("");
+    // A restore from several rolls makes their folders itself.
+    const [roll, other] = new Set(files.map(rollOf));
+    return saveToChosenDisk({ job: "restore-files", title: () => _("the files"),
+        fields: { upload: new Blob([byteArray(list)]), name: other ? "." : roll.split("/")[1] },
+        bytes: files.reduce((sum, file) => sum + file.bytes, 0),
+        paths: new Set(files.map(({ path }) => path)) }, key);
 }
 
 /** Any roll can contain a camera's proxy clips, so only a dry run knows their size. */

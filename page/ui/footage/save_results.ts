@@ -25,7 +25,7 @@ import { type Library } from "./footage";
 import { plugInAdvice } from "./plug_in";
 import { forgetSave, lockedLockers, type Save, saveOf, startedSaves, startSave } from "./save";
 
-const SAVING_JOBS = ["restore", "restore-proxies", "restore-cut", "seal"];
+const SAVING_JOBS = ["restore", "restore-files", "restore-proxies", "restore-cut", "seal"];
 const LISTED_IN_VIEW = 5;
 const LACK_OF_DATA = ["cannot-rebuild", "not-in-parcels"];
 /** The warnings that keeperReport() replaces. */
@@ -234,6 +234,9 @@ function saveTitles(one: Run): Content[] {
     if (one.errand === "restore-proxies")
         return [_("The proxy clips are being saved"), _("Not all proxy clips were saved"),
             _("The proxy clips are saved")];
+    if (one.errand === "restore-files")
+        return [_("The files are being saved"), _("Not all files were saved"),
+            _("The files are saved")];
     if (one.errand === "restore-cut")
         return [_("The originals of the cut are being saved"),
             hasOnlyDoubts(resultOf<"restore">(one)) ? _("Some saved clips may be the wrong ones")

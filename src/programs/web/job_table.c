@@ -123,6 +123,7 @@ static const struct web_job JOBS[] = {
     { "restore",
       WEB_SHARED,
       { "restore", "--revoked{revoked?}", "--", "{what}", "{disk}/{name}" } },
+    { "restore-files", WEB_SHARED, { "restore", "--files0-from={upload}", "--", "{disk}/{name}" } },
     { "try-film", 0, { "restore", "--all", "--revoked{revoked?}", "--dry-run" } },
     { "restore-film",
       WEB_SHARED,
