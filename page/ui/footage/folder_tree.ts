@@ -12,7 +12,8 @@ import { joinSequences } from "./sequences";
 const CAMERA_FOLDER = new RegExp("^(DCIM|dcim|PRIVATE|XDROOT|BPAV|M4ROOT|MP_ROOT|PANA_GRP|" +
     "CANONMXF|AVCHD|CONTENTS|XFVC|CRM|SD_VIDEO|VIDEO_TS|CLIP|STILL|STEREO|MULTI|FOLDER\\d\\d)$");
 /** Such as 100CANON, ZOOM0001 or A001R1AB, but neither A002 nor TEHRAN2019. */
-const NUMBERED_FOLDER = /^(?!.*(?:^|\D)(?:1[349]|20)\d\d(?:\D|$))(?=.*[A-Z])(?=.*\d{3})[A-Z\d_.]{6,}$/;
+const NUMBERED_FOLDER =
+    /^(?!.*(?:^|\D)(?:1[349]|20)\d\d(?:\D|$))(?=.*[A-Z])(?=.*\d{3})[A-Z\d_.]{6,}$/;
 const IN_CAPITALS = /^[A-Z\d_.]+$/;
 
 export interface Listing {

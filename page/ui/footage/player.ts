@@ -206,7 +206,8 @@ function clipPanel(library: Library, playing: Playing) {
             source?.address && make("span pill", { id: "proxy" }, _("Playing the proxy clip"))),
         keeperReport(source?.answer, clip.path), saveWarnings(source?.answer, ...KEEPER_AWAY),
         clipActions(library, playing),
-        small(isDocument ? _("A saved file is not encrypted.") : _("A saved clip is not encrypted.")),
+        small(isDocument ? _("A saved file is not encrypted.")
+            : _("A saved clip is not encrypted.")),
         factList([_("Roll"), named(nameOf(clip.roll))], [_("Folder"), folderLink(library, clip)],
             [isDocument ? _("Last changed") : _("Recorded"), dateAndTime(clip.modified)],
             [_("Timecode"), timecode && leftToRight(timecode)], [_("Length"), clip.frames

@@ -70,13 +70,13 @@ export class FootageReader {
     /** All files in a folder and below it. */
     async filesBelow(folder: string, found: StoredFile[] = []) {
         for (const [name, entry] of await this.inTurn(() => this.entriesOf(folder))) {
-            const path = folder + "/" + name;
+            const path = folder + "/" + name, { part, proxy: isProxy = false } = entry;
             if (entry.type === "folder")
                 await this.filesBelow(path, found);
             else
                 found.push({ path, name: nameOf(path), bytes: entry.bytes,
-                    modified: entry.mtime_s, video: entry.part === undefined ? undefined
-                        : { key: pathOf(entry, "clip"), part: entry.part, isProxy: !!entry.proxy } });
+                    modified: entry.mtime_s, video: part === undefined ? undefined
+                        : { key: pathOf(entry, "clip"), part, isProxy } });
         }
         return found;
     }

@@ -12,7 +12,8 @@ import { type StoredFile } from "./reader";
 
 const STILL =
     /\.(jpe?g|png|webp|hei[cf]|hif|tiff?|dng|cr[23]|nef|arw|raf|rw2|orf|gpr|ar[ix]|dpx|exr)$/i;
-const SYSTEM_FILE = /\/(\.|(thumbs\.db|desktop\.ini)$|(\$recycle\.bin|system volume information)\/)/i;
+const SYSTEM_FILE =
+    /\/(\.|(thumbs\.db|desktop\.ini)$|(\$recycle\.bin|system volume information)\/)/i;
 const REPORT = /^[^/]+\/[^/]+\/safelight-report~*\/[^/]+$/;
 const CHECKSUMS = /\/ascmhl\/[^/]+$/;
 

@@ -149,7 +149,8 @@ export function findSections(rolls: Roll[], { scope, query, allFiles }: Filter):
         if (terms.length > 0)
             return search.sectionsOf(roll);
         const { top, folders } = roll.content ?? {};
-        return ["", folderOf(roll.path)].includes(scope) || (scope + "/").startsWith(roll.path + "/")
-            ? folderSections(roll, folders?.get(scope) ?? top, allFiles) : [];
+        const isShown = ["", folderOf(roll.path)].includes(scope) ||
+            (scope + "/").startsWith(roll.path + "/");
+        return isShown ? folderSections(roll, folders?.get(scope) ?? top, allFiles) : [];
     });
 }
