@@ -19,6 +19,7 @@ import { sessionState } from "../ui/core/session";
 import { amount, say } from "../ui/core/text";
 import { type Disk } from "../ui/core/world";
 import { type Restored } from "../ui/footage/answers";
+import { VIDEO_FILE } from "../ui/footage/extensions";
 import { type ClipSource, type FootageHost } from "../ui/footage/host";
 import { exactPath } from "../ui/footage/namesakes";
 import { type StoredFile } from "../ui/footage/reader";
@@ -33,7 +34,7 @@ import { addJobs } from "./job_table";
 import { hostRun } from "./jobs";
 import { allowWriting } from "./offline";
 
-const NO_BROWSER_PLAYS = /\.(mxf|r3d|braw|crm|nev|mts|m2ts?|avi)$/i;
+const BROWSER_MAY_PLAY = /\.(360|3g2|3gpp?|f4v|insv|m4v|mkv|mov|mp4|mqv|ogv|osv|qt|webm)$/i;
 
 export const clipLimits = {
     playBytes: 200e6, // Chromium writes Blobs to its profile when all of them together are large.
@@ -127,7 +128,7 @@ async function fetchForPlayer(file: StoredFile, key: Key): Promise<ClipSource> {
     dropFetched();
     const state: ClipFetch = playerState().fetch = {};
     const isWanted = () => playerState().fetch === state;
-    if (NO_BROWSER_PLAYS.test(file.name))
+    if (VIDEO_FILE.test(file.name) && !BROWSER_MAY_PLAY.test(file.name))
         return { obstacle: "format" };
     const copy = await within(savedCopy(file).catch(() => undefined));
     if (!copy && file.bytes > clipLimits.playBytes)

@@ -85,6 +85,15 @@ unsupported() {
 }
 that "the_estimate__names_raw_clips_but_not_damaged_ones" unsupported
 
+old_formats() {
+    record old/MOV001.MOD 128x72 25 2 -c:v mpeg2video -f vob && echo raw >old/M01.MLV &&
+        record old/tape.dv 720x576 25 2 -c:v dvvideo -pix_fmt yuv420p -ar 48000 &&
+        record old/web.wmv 128x72 25 2 -c:v wmv2 && record old/CAM.OSV 128x72 25 2 -f mp4 &&
+        if long_form; then truncate -s 128M old/M02.NEW && large=" M02.NEW"; else large=; fi &&
+        echo notes >old/M03.NEW && shrink old V001 && is "$(summary)" "True 4 False M01.MLV$large"
+}
+that "a_clip_of_any_age__gets_a_proxy_or_is_named" old_formats
+
 names_the_rest() {
     shrink mixed A001 && is "$(summary)" "True 4 False C0005.MP4+ C0006.MP4" &&
         grep -q '^{"verdict":.*"safe":true.*"card_in_use":true' events &&

@@ -118,7 +118,7 @@ sl_rc sl_media_probe(const struct sl_os *, const struct sl_reporter *reporter, i
 
 const char *sl_media_convertible_extensions(void)
 {
-    return "360|3g2|3gp|insv|m2t|m2ts|m4v|mkv|mov|mp4|mts|webm";
+    return "360|3g2|3gp|3gpp|f4v|insv|m2t|m2ts|m4v|mkv|mov|mp4|mqv|mts|osv|qt|ts|webm";
 }
 
 sl_rc sl_media_check_format(const struct sl_os *, const struct sl_reporter *reporter, int clip,

@@ -8,8 +8,9 @@
 #include <stdbool.h>
 
 #define SL_EXTENSIONS_VIDEO                                                                        \
-    "360|3g2|3gp|avi|braw|cine|crm|dv|insv|m2t|m2ts|m4v|mkv|mov|mp4|mpeg|mpg|mts|mxf|nev|r3d|"     \
-    "webm|wmv"
+    "360|3g2|3gp|3gpp|asf|avi|braw|cine|crm|dif|divx|dv|f4v|flv|h264|h265|hevc|insv|m1v|m2p|m2t|"  \
+    "m2ts|m2v|m4v|mcraw|mkv|mlv|mod|mov|mp4|mpe|mpeg|mpg|mqv|mts|mxf|nev|ogv|osv|qt|r3d|rm|rmvb|"  \
+    "tod|ts|vob|vro|webm|wmv|zraw"
 #define SL_EXTENSIONS_SOUND                                                                        \
     "aac|ac3|aif|aifc|aiff|amr|bwf|caf|flac|m4a|mka|mp2|mp3|oga|ogg|opus|rf64|w64|wav|wave|wma"
 #define SL_EXTENSIONS_PROXY "lrf|lrv"

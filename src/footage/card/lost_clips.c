@@ -17,9 +17,7 @@
 
 #define SONY_SUFFIX_BYTES 3u /* "M01" of a description file, or "S03" of a proxy clip */
 /* Recordings that are not counted as clips elsewhere, and cameras' files for an unfinished take. */
-#define OTHER_RECORDINGS                                                                           \
-    "3ga|asf|braw2|ds2|dsf|dss|flv|h264|h265|hevc|krw|m2v|"                                        \
-    "mdt|mlv|mod|osv|rmf|rsv|tod|ts|vob|zraw"
+#define OTHER_RECORDINGS  "3ga|braw2|ds2|dsf|dss|krw|mdt|rmf|rsv"
 
 static bool matches(const char *pattern, const struct sl_card_item *item)
 {

@@ -179,7 +179,8 @@ sl_rc sl_media_probe(const struct sl_os *os, const struct sl_reporter *reporter,
 
 const char *sl_media_convertible_extensions(void)
 {
-    return "360|3g2|3gp|avi|insv|m2t|m2ts|m4v|mkv|mov|mp4|mpeg|mpg|mts|mxf|webm";
+    return "360|3g2|3gp|3gpp|asf|avi|dif|divx|dv|f4v|flv|insv|m2p|m2t|m2ts|m4v|mkv|mod|mov|mp4|mpe|"
+           "mpeg|mpg|mqv|mts|mxf|osv|qt|tod|ts|vob|vro|webm|wmv";
 }
 
 sl_rc sl_media_check_format(const struct sl_os *os, const struct sl_reporter *reporter, int clip,

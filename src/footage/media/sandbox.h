@@ -14,7 +14,7 @@
 
 /* The container formats that cameras use. Playlists, which refer to other files and addresses, are
  * excluded. */
-#define SL_MEDIA_CAMERA_FORMATS "mov,mxf,mpegts,mpeg,avi,matroska"
+#define SL_MEDIA_CAMERA_FORMATS "mov,mxf,mpegts,mpeg,avi,matroska,dv,asf,flv"
 #define SL_MEDIA_ALL_FORMATS    (SL_MEDIA_CAMERA_FORMATS ",wav,w64,aiff,caf,flac")
 #define SL_MEDIA_FORMAT_ARGS    "-format_whitelist", SL_MEDIA_CAMERA_FORMATS
 

@@ -331,6 +331,7 @@ void sl_proxy_roll_free(struct sl_proxy_roll *proxies)
     free(proxies->stored);
     free(proxies->problems);
     sl_buf_clear(&proxies->frame_folders);
+    sl_buf_clear(&proxies->unknown_files);
     free(proxies->stored_paths);
     sl_card_free(proxies->card);
     sl_wipe(proxies, sizeof *proxies);

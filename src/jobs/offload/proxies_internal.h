@@ -45,6 +45,7 @@ struct sl_proxy_roll {
     struct sl_shrink *shrunk;
     struct sl_err *problems;     /* per clip: why it has no small proxy, or what that lacks */
     struct sl_buf frame_folders; /* clips with one file for each frame; each path ends in a zero */
+    struct sl_buf unknown_files; /* large files that may be clips, in the same form */
     struct sl_err obstacle;      /* why no small proxy can be made at all */
     bool has_no_name;            /* the card's roll name is too long for the suffix */
     bool paused;                 /* the same offload would make more proxies */

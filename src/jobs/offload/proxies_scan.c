@@ -11,7 +11,9 @@
 #include "offload/proxies_internal.h"
 
 /* The memory of an ordinary offload must not grow with the number of files. */
-#define COPIED_FILES_MAX 20000u
+#define COPIED_FILES_MAX       20000u
+/* A file of an unknown kind with this size may be a clip. Hardly any photo is so large. */
+#define UNKNOWN_FILE_BYTES_MIN (128u << 20)
 
 bool sl_proxy_is_sound_card(uint64_t sound_bytes, uint64_t other_bytes)
 {
@@ -54,8 +56,16 @@ static void note_card_item(void *ctx, const struct sl_card_item *item)
     if (sl_notices_is_in_trash(item->path))
         return;
     sl_proxy_scan_add_if_media(scan->media, item);
-    if (scan->proxies->mode == SL_PROXY_SHRINK && sl_clip_kind_of(item->path) == SL_CLIP_KIND_FRAME)
+    if (scan->proxies->mode != SL_PROXY_SHRINK)
+        return;
+    const enum sl_clip_kind kind = sl_clip_kind_of(item->path);
+    if (kind == SL_CLIP_KIND_FRAME)
         note_frame_folder(scan, item->path);
+    else if (kind == SL_CLIP_KIND_NONE && item->stamp.size >= UNKNOWN_FILE_BYTES_MIN &&
+             scan->cause.rc == SL_OK)
+        (void)sl_buf_put(&scan->proxies->unknown_files,
+                         (struct sl_view){ (const uint8_t *)item->path, strlen(item->path) + 1 },
+                         &scan->cause);
 }
 
 static sl_rc open_and_identify_card(struct sl_proxy_roll *proxies,
@@ -100,6 +110,7 @@ sl_rc sl_proxy_roll_scan_card(struct sl_proxy_roll *proxies, struct sl_err *err)
     struct sl_card_identity identity;
 
     proxies->frame_folders = sl_buf_upto(SIZE_MAX / 2);
+    proxies->unknown_files = sl_buf_upto(SIZE_MAX / 2);
     SL_TRY(sl_proxy_scan_new(&media, err));
     sl_proxy_scan_for_proxy_roll(media, proxies->mode == SL_PROXY_COPY ? COPIED_FILES_MAX : 0);
     struct clip_scan scan = { .proxies = proxies, .media = media };

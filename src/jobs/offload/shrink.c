@@ -118,7 +118,7 @@ static sl_rc add_problem(struct sl_shrink *shrunk, size_t *capacity, const char 
 static sl_rc list_problems(const struct sl_proxy_roll *proxies, const struct sl_err *why_stopped,
                            bool card_goes_early, struct sl_err *err)
 {
-    struct sl_err of_frames = { 0 };
+    struct sl_err of_frames = { 0 }, of_unknown = { 0 };
     size_t capacity = 0;
 
     for (size_t i = 0; i < proxies->clips.count; i++) {
@@ -140,6 +140,11 @@ static sl_rc list_problems(const struct sl_proxy_roll *proxies, const struct sl_
     for (struct sl_view rest = sl_buf_view(&proxies->frame_folders); rest.len > 0;)
         SL_TRY(add_problem(proxies->shrunk, &capacity, (const char *)sl_view_until(&rest, '\0').at,
                            SL_SHRINK_NO_PROXY, &of_frames, err));
+    (void)sl_fail_as(&of_unknown, SL_E_BROKEN, SL_TAG("proxy-failed"),
+                     _("this large file may be a clip, but its kind is unknown"));
+    for (struct sl_view rest = sl_buf_view(&proxies->unknown_files); rest.len > 0;)
+        SL_TRY(add_problem(proxies->shrunk, &capacity, (const char *)sl_view_until(&rest, '\0').at,
+                           SL_SHRINK_NO_PROXY, &of_unknown, err));
     return SL_OK;
 }
 
