@@ -237,6 +237,8 @@ def release_from_parcels(page, film):
     page.reads("Created. Save a copy")
     page.click("release")
     give(page, "publish-folder", night)
+    page.at("publish-list")
+    page.list_folder(night)
     page.answer("release-details", film="Night", cut="final")
     steps.confirm("release-confirm")
     steps.click("signatures", "make-journal")

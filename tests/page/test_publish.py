@@ -31,9 +31,20 @@ def finished_film(director: Director) -> pathlib.Path:
     return folder
 
 
-def describe(director: Director, folder: pathlib.Path) -> None:
-    """From the question for the folder."""
+def describe(director: Director, folder: pathlib.Path, *hidden: str) -> None:
+    """From the question for the folder. The app must name each file that a handle hides."""
     director.choose(folder)
+    if director.in_app:
+        director.at("publish-list")
+        for name in hidden:
+            (file := folder / name).parent.mkdir(exist_ok=True)
+            file.write_text("subtitles")
+            director.user.list_folder(folder)
+            director.user.reads(name, "#at-publish-list")
+            file.unlink()
+            if file.parent != folder:
+                file.parent.rmdir()
+        director.user.list_folder(folder)
     director.answer("release-details", film=TITLE, cut="festival", contact="a@agency.example")
 
 
@@ -43,7 +54,7 @@ def release_by_files(director: Director) -> tuple[pathlib.Path, pathlib.Path]:
     director.click("publish", "release")
     director.click("signers-create", "yes")
     signers = director.save_signers()
-    describe(director, folder)
+    describe(director, folder, "زیر\u200cنویس.srt", "زیر\u200cنویس/fa.srt")
     shown, text = director.shown("release-confirm"), folder / "RELEASE.txt"
     assert not director.requests() and len(list(folder.iterdir())) == 2
     director.confirm("release-confirm")

@@ -41,8 +41,7 @@ function detailLines(list: SignedText) {
 function summaryOf(list: SignedText) {
     const [film, ...more] = detailLines(list).map((line) => named(line.replace(/^# \w+: /, "")));
     return [row(tile("film"), film, facts(...more)),
-        make("ul", {}, filmFiles(list).map((file) => make("li", {}, named(file)))),
-        soft(_("If a file is missing from this list, give it a name in Latin letters."))];
+        make("ul", {}, filmFiles(list).map((file) => make("li", {}, named(file))))];
 }
 
 async function showReady(team: Team, item: string, list: SignedText) {
@@ -121,6 +120,8 @@ function askDetails(draft?: Details) {
 }
 
 async function startRelease(team: Team, item: string) {
+    if (await host.publish.requireAllFiles?.(item) === BACK)
+        return;
     for (let details = await askDetails(); details !== BACK; details = await askDetails(details)) {
         const lines = Object.entries(details).filter(([name, text]) => text || name !== "contact")
             .map(([name, text]) => `# ${name}: ${text}`).join("\n");
