@@ -26,7 +26,8 @@ export interface Found {
     checklist?: boolean;
 }
 
-export type Findings = Record<"keepers" | "homes" | "kits", Found[]>;
+/** `renamed` has the folders that look like a keeper's, except for their names. */
+export type Findings = Record<"keepers" | "renamed" | "homes" | "kits", Found[]>;
 
 const SCAN_DEPTH = 3;
 const SCAN_FOLDERS = 1500; // the user may have chosen a computer's whole disk
@@ -83,8 +84,15 @@ async function hasChecklist(children: Tree[]) {
     return (await folder?.children() || []).some((file) => file.name === "list.age");
 }
 
+/** Whether these are the children of a folder with a keeper's journal entries. */
+async function hasEntries(children: Tree[]) {
+    const folder = children.find((one) => one.folder && one.name === "s");
+    const groups = await folder?.children().catch(() => []) ?? [];
+    return groups.some((one) => one.folder && /^[0-9a-f]{2}$/.test(one.name));
+}
+
 export async function scanTree(top: Tree): Promise<Findings> {
-    const found: Findings = { keepers: [], homes: [], kits: [] };
+    const found: Findings = { keepers: [], renamed: [], homes: [], kits: [] };
     const queue: Found[] = [{ tree: top, path: [] }];
     for (let i = 0; i < queue.length && i < SCAN_FOLDERS; i++) {
         const { tree, path } = queue[i];
@@ -97,6 +105,8 @@ export async function scanTree(top: Tree): Promise<Findings> {
                     received: has(/^RECEIVED\.txt$/) });
             continue;
         }
+        if (await hasEntries(children))
+            found.renamed.push({ tree, path });
         // A parcel that a click has unpacked looks like a film, but only `receive` can use it.
         if (children.filter((one) => PARCEL_LABEL.test(one.name)).length === 1 &&
             children.every((one) => !one.folder || KEEPER_FOLDER.test(one.name)) && i > 0)

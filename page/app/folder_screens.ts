@@ -24,6 +24,7 @@ import {
 } from "./folders";
 import { askOffline, refusesWriting, writingAdvice, requireWritable } from "./offline";
 import { parcelsInFolder } from "./parcels";
+import { adviceOnRenamed } from "./renamed_keepers";
 
 interface Choosing {
     /** the page will write there */
@@ -174,27 +175,47 @@ export async function askKeepers(always?: boolean): Promise<true | Back> {
     const useful = (disk: Folder) =>
         disk.keepers + disk.homes.length + disk.kits.length > 0;
     const { key } = session;
-    let mayBeErased = false;
+    let mayBeErased = false, advice: View | undefined;
+    const advise = async (disks: Folder[]) => {
+        const renamed = disks.flatMap((disk) => disk.found.renamed);
+        const waiting = () =>
+            make("div", { "aria-busy": "true" }, soft(_("Looking into the folder.")));
+        advice = renamed.length > 0 ? waiting : undefined;
+        draw();
+        const answer = advice && await adviceOnRenamed(renamed, key);
+        if (advice === waiting) // Otherwise the user has chosen another folder meanwhile.
+            advice = answer;
+        draw();
+    };
     // A kit is for backups. One prompt for writing then replaces two, and a screen between them.
-    const chooser = folderChooser({ write: key?.kit, refuse: (disk) => !useful(disk) && [
-        say(_("No keeper was found in %s."), disk.name), " ",
-        _("A keeper is a folder whose name has 32 letters and digits. Choose it, or its disk.")],
-    onRefusal: (disk) => { mayBeErased = !useful(disk); } }, () => { mayBeErased = false; });
-    const erased = (done: (answer: "erased") => void) =>
-        key && mayBeErased && erasedDiskQuestion(() => done("erased"));
+    const chooser = folderChooser({ write: key?.kit, refuse: (disk) => !useful(disk) &&
+        (disk.found.renamed.length > 0
+            ? say(_("%s has a keeper's folder that was renamed."), disk.name)
+            : [say(_("No keeper was found in %s."), disk.name), " ",
+                _("A keeper is a folder whose name has 32 letters and digits. Choose it, or its disk.")]),
+    onRefusal: (disk) => {
+        mayBeErased = !useful(disk) && disk.found.renamed.length === 0;
+        advise([disk]);
+    } }, (disk) => {
+        mayBeErased = false;
+        advise([disk]);
+    });
+    const belowProblem = (done: (answer: "erased") => void) =>
+        [advice?.(), key && mayBeErased && erasedDiskQuestion(() => done("erased"))];
     if (any() && !always)
         return true;
+    advise(folders());
     const answer = await question<true | Back | "erased">("choose-keepers", (done) => [
         heading(_("Choose the disks that store the film")),
-        !(key && mayBeErased) && [ // The question needs their place on a small screen.
+        !(key && mayBeErased) && !advice && [ // These need their place on a small screen.
             big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
             big(_("Plug in the disks that are here, and choose one after another. Leave the others where they are."))],
         !any() && !session.key?.kit &&
             soft(_("If the film comes to you in parcels, choose the folder in which you store them.")),
         folders().some(useful) && make("ul folders", {},
             folders().filter(useful).map(folderRow)),
-        any() ? chooser(_("Choose another disk"), "", erased(done))
-            : chooser(undefined, undefined, erased(done)),
+        any() ? chooser(_("Choose another disk"), "", belowProblem(done))
+            : chooser(undefined, undefined, belowProblem(done)),
         any() && button("continue", _("I have chosen all my disks"), () => done(true), "main"),
         !any() && session.key
             ? button("no-disks", _("I have no disk here"), () => done(BACK), "link")

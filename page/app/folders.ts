@@ -105,7 +105,7 @@ function noteFolders() {
 }
 
 function nothingFound(): Findings {
-    return { keepers: [], homes: [], kits: [] };
+    return { keepers: [], renamed: [], homes: [], kits: [] };
 }
 
 export function dropFolder(disk: Folder) {

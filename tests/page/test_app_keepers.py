@@ -217,6 +217,24 @@ def an_erased_disk_stops_counting(top):
     assert [one["name"] for one in keepers if one["lost"]] == ["c"]
 
 
+def a_renamed_folder_is_told_its_name(top):
+    world = World(top / "renamed", FILM)
+    folder, = (one for one in (world.top / "c").iterdir() if one.is_dir())
+    renamed = folder.rename(folder.with_name("Film backup"))
+    with AppUser() as page:
+        open_keepers(page, world, "home", disks="ab")
+        page.click("connect")
+        for chosen in renamed.parent, renamed:
+            page.choose_folders(chosen)
+            page.reads(folder.name, "#renamed")
+            assert page.count("#renamed .big") == 1 and not page.count("#erased")
+        page.look("renamed-keeper")
+        renamed.rename(folder)
+        page.choose_folders(folder.parent)
+        page.has("ul.folders li:nth-child(3)")
+        assert not page.count("#renamed")
+
+
 def a_kit_sends_its_spool_and_shows_no_names(top):
     """Not even after a member's key was used in the same session."""
     world = World(top / "kit", FILM)
@@ -259,6 +277,7 @@ def main():
         return run_cases("app_keepers", [
             an_old_backup_is_repaired_behind_the_lock, a_dead_disk_is_replaced,
             a_disk_is_repaired_beside_one_good_disk, an_erased_disk_stops_counting,
+            a_renamed_folder_is_told_its_name,
             a_member_updates_a_disk_that_was_away, a_kit_sends_its_spool_and_shows_no_names, *rules,
         ], pathlib.Path(top), short=[an_old_backup_is_repaired_behind_the_lock, *rules])
 

@@ -152,6 +152,19 @@ else
     skip an_unreadable_disk__is_named "root reads everything"
 fi
 
+# --- a renamed folder
+afresh two-sets ade
+id=$(ls keepers/a) && mv "keepers/a/$id" "keepers/a/Film backup"
+names_it="said('keeper-renamed', keeper='a', wanted='$id')"
+names_it="$names_it and not said('keeper-renamed', keeper='b')"
+that a_renamed_folder__gets_its_name_back \
+    yields 0 "$names_it and j.keepers[0].away" as maker keeper list
+that "  also_in_the_status" yields 0 "$names_it" as maker status
+that "  also_if_it_is_chosen_as_another_keeper" \
+    yields 3 "$names_it" as maker keeper choose b "$work/keepers/a/Film backup"
+cp -a "keepers/a/Film backup" "keepers/a/$id"
+that "  but_not_beside_its_original" yields 0 "not said('keeper-renamed')" as maker keeper list
+
 # --- closed and prepared sets
 afresh two-sets ade
 that a_closed_set__hides_nothing saves 0 "A1 A2 B1" "" maker --all

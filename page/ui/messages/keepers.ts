@@ -85,6 +85,10 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("Some data is only at a keeper that is marked as lost. Leave it connected, and bring the other keepers up to date.")],
     "keeper-away-at-revocation": () =>
         [_("%s is not connected. Work by %s that only this keeper has will be unconfirmed."), "keeper", "name"],
+    "keeper-renamed": () =>
+        [_("%1$s is the renamed folder of %2$s. To use it, give it this name: %3$s"), "file", "keeper", "wanted"],
+    "keeper-perhaps-renamed": () =>
+        [_("If %1$s is the renamed folder of %2$s, give it this name: %3$s"), "file", "keeper", "wanted"],
     "wrong-keeper-folder": () =>
         [_("This folder does not have that keeper's data. Choose another disk.")],
     "place-taken": () => [_("This place already holds a keeper or your key. Choose another disk.")],

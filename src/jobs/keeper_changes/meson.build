@@ -10,5 +10,6 @@ sources = files(
   'moved_keepers.c',
   'named_folder.c',
   'received.c',
+  'renamed_folders.c',
   'replacements.c',
 )

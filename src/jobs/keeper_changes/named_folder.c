@@ -48,8 +48,9 @@ static sl_rc add_entry_name_to_sample(void *ctx, const struct sl_object *name, u
 
 /* An entry's object name is derived from its keeper's id, so this test rejects another keeper's
  * folder that was renamed. */
-static bool is_entry_of_keeper(const struct sl_vault *v, const struct sl_id *keeper,
-                               const struct sl_object *name, struct sl_journal_buffers *buffers)
+bool sl_named_folder_is_entry_of_keeper(const struct sl_vault *v, const struct sl_id *keeper,
+                                        const struct sl_object *name,
+                                        struct sl_journal_buffers *buffers)
 {
     SL_AUTO_FREE(secret) *key = NULL;
     struct sl_age_identity *const journal_key[] = { v->journal_identity };
@@ -97,7 +98,7 @@ static sl_rc add_keeper_if_ours(struct sl *sl, const struct sl_vault *v, const s
     for (size_t i = 0; can_decrypt && !ours && i < sample.count; i++)
         ours = sl_keeper_get(k, &sample.at[i], 0, SL_STORED_ENTRY_BYTES, buffers.stored,
                              &f->read_error) == SL_OK &&
-               is_entry_of_keeper(v, id, &sample.at[i], &buffers);
+               sl_named_folder_is_entry_of_keeper(v, id, &sample.at[i], &buffers);
     if (ours && k->is_received && f->received_count < SL_KEEPERS_MAX)
         f->received[f->received_count++] = *id;
     else if (ours && !k->is_received && f->count < SL_KEEPERS_MAX)
@@ -107,7 +108,7 @@ static sl_rc add_keeper_if_ours(struct sl *sl, const struct sl_vault *v, const s
     return sl_check_cancelled(sl, err);
 }
 
-static bool parse_keeper_folder_name(const char *name, struct sl_id *ret)
+bool sl_named_folder_parse_name(const char *name, struct sl_id *ret)
 {
     return strlen(name) == SL_ID_TEXT - 1 && sl_id_parse(sl_view_of(name), ret, NULL) == SL_OK;
 }
@@ -134,7 +135,7 @@ static sl_rc list_keepers(struct sl *sl, const struct sl_vault *v, const char *p
                        sl_printable(path).text);
     while ((count = os->list(os->self, dir.fd, names, NAMES_PER_BATCH)) > 0)
         for (ssize_t i = 0; i < count; i++)
-            if (parse_keeper_folder_name(names[i].name, &id) &&
+            if (sl_named_folder_parse_name(names[i].name, &id) &&
                 (!only_unknown || sl_keepers_index_of(v, &id) == v->keeper_count))
                 SL_TRY(add_keeper_if_ours(sl, v, &id, sample_size, ret, err));
     if (count < 0)
@@ -150,7 +151,7 @@ sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, cons
     SL_TRY(list_keepers(sl, v, path, false, ret, err));
     char *slash = strrchr(ret->root, '/');
     if (ret->count + ret->received_count > 0 || slash == NULL ||
-        !parse_keeper_folder_name(slash + 1, &id))
+        !sl_named_folder_parse_name(slash + 1, &id))
         return SL_OK;
     slash[slash == ret->root ? 1 : 0] = '\0';
     return add_keeper_if_ours(sl, v, &id, SAMPLE_MAX, ret, err);

@@ -7,6 +7,8 @@
 
 #include "production/production.h"
 
+struct sl_journal_buffers;
+
 struct sl_named_folder {
     char root[SL_KEEPER_URL_MAX + 1]; /* the absolute path that contains the keepers' folders */
     struct sl_id ids[SL_KEEPERS_MAX]; /* of this production's keepers in it */
@@ -16,6 +18,14 @@ struct sl_named_folder {
     size_t others; /* keepers' folders that are empty, forged, or of another production */
     struct sl_err read_error; /* why one of those could not be read, or zero */
 };
+
+/* Returns whether this is the name of some keeper's folder. */
+bool sl_named_folder_parse_name(const char *name, struct sl_id *ret);
+/* Returns whether `buffers->stored` was written for this keeper, under this name. It needs the
+ * journal key. */
+bool sl_named_folder_is_entry_of_keeper(const struct sl_vault *v, const struct sl_id *keeper,
+                                        const struct sl_object *name,
+                                        struct sl_journal_buffers *buffers);
 
 /* Examines `path`, which is one keeper's folder or contains such folders. */
 sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, const char *path,

@@ -11,6 +11,7 @@
 #include "keeper_changes/moved_keepers.h"
 #include "keeper_changes/named_folder.h"
 #include "keeper_changes/received.h"
+#include "keeper_changes/renamed_folders.h"
 #include "open_production/open.h"
 
 static bool folder_contains_keeper(const struct sl_named_folder *folder, const struct sl_vault *v,
@@ -205,9 +206,11 @@ sl_rc sl_keeper_choose_disk(struct sl *sl, const struct sl_key_location *at, con
             SL_TRY(sl_named_folder_save_as_keeper_path(sl, &prod, named.root, &named.ids[i], false,
                                                        err));
     *other_copies = 0;
-    if (!folder_contains_keeper(&named, v, alias, &keeper_index))
+    if (!folder_contains_keeper(&named, v, alias, &keeper_index)) {
+        sl_renamed_folders_warn_in(sl, v, UINT32_MAX, named.root);
         return named.received_count > 0 ? choose_received_folder(sl, &prod, alias, named.root, err)
                                         : fail_keeper_not_in_folder(&named, v, alias, err);
+    }
     SL_TRY(choose_keeper_folder(sl, &prod, keeper_index, named.root, other_copies, err));
     return sl_keepers_update_from_journal(sl, &prod, SL_TIMEOUT_SKIP_SLOW, err);
 }

@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "home/lost_keepers.h"
+#include "keeper_changes/renamed_folders.h"
 #include "transfer/ledger_verified.h"
 
 static sl_rc increment_object_count(void *ctx, const struct sl_object *name, uint64_t bytes,
@@ -128,4 +129,15 @@ void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, boo
         ret[i].unreachable = true;
         SL_SET_FIRST_LINE(ret[i].trouble, &results.cause[i]);
     }
+}
+
+void sl_keepers_warn_of_renamed(struct sl *sl, const struct sl_vault *v,
+                                const struct sl_keeper_line lines[SL_KEEPERS_MAX])
+{
+    uint32_t absent = 0;
+
+    for (size_t i = 0; i < v->keeper_count; i++)
+        if (lines[i].unreachable && !lines[i].cancelled)
+            absent |= UINT32_C(1) << i;
+    sl_renamed_folders_warn_on_disks(sl, v, absent);
 }

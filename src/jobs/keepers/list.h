@@ -18,3 +18,6 @@ void sl_keepers_describe_location(struct sl_keeper *k, struct sl_keeper_line *li
 void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, bool with_counts,
                             struct sl_keeper_line ret[SL_KEEPERS_MAX],
                             struct sl_keeper_location locations[SL_KEEPERS_MAX]);
+/* Warns of the renamed folder of each keeper that `lines` shows as absent. */
+void sl_keepers_warn_of_renamed(struct sl *sl, const struct sl_vault *v,
+                                const struct sl_keeper_line lines[SL_KEEPERS_MAX]);

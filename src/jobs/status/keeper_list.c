@@ -50,6 +50,8 @@ sl_rc sl_list_keepers(struct sl *sl, const struct sl_key_location *at, sl_keeper
     struct sl_status *status = calloc(1, sizeof *status);
     SL_TRY(sl_check_alloc(status, err));
     sl_rc rc = describe_keepers(sl, &prod, status, err);
+    if (rc == SL_OK)
+        sl_keepers_warn_of_renamed(sl, prod.vault, status->lines);
     for (size_t i = 0; rc == SL_OK && i < prod.vault->keeper_count; i++)
         rc = each(ctx, &status->lines[i], err);
     free(status);

@@ -574,6 +574,7 @@ static sl_rc run_status(struct sl *sl, const struct sl_key_location *at, enum sl
         sl_warn(sl, SL_TAG("key-revoked"),
                 _("the administrator revoked the key of this key folder, so nothing that it "
                   "writes is trusted"));
+    sl_keepers_warn_of_renamed(sl, prod.vault, status->lines);
     SL_TRY(count_pending_work(&prod, status, err));
     if (status->waiting_objects > 0)
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
