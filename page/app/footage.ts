@@ -90,16 +90,23 @@ export function fetchProgress(begun?: Begun) {
     return progressRow(_("Decrypting"), at.done_bytes ?? 0, at.all_bytes ?? 0, timeLeft(at));
 }
 
-/** If the browser refuses a name, the restore has put its hash into another (other_names.c). */
+/** If the browser refuses a name, the restore has respelled it or added its hash (other_names.c). */
 function savedEntry<T>(folder: FileSystemDirectoryHandle, name: string,
     get: (name: string) => Promise<T>) {
+    const letters = (text: string) => text.replace(/[\p{C}\p{Z}\x22*:<>?|]/gu, "");
     return get.call(folder, name).catch(async (why: Error) => {
         const hash = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(name));
         const mark = "~" + new DataView(hash).getBigUint64(0).toString(16).padStart(16, "0");
-        for await (const other of folder.keys())
+        const respelled = [];
+        for await (const other of folder.keys()) {
             if (other.includes(mark))
                 return get.call(folder, other);
-        throw why;
+            if (why instanceof TypeError && letters(other) === letters(name))
+                respelled.push(other);
+        }
+        if (respelled.length !== 1 || respelled[0] === undefined)
+            throw why;
+        return get.call(folder, respelled[0]);
     });
 }
 

@@ -23,6 +23,7 @@ from app_production import KEEPERS, Skip, Tap, World, files_in  # noqa: E402
 
 SHARED = pathlib.Path(os.environ.get("SL_SHARED", app.PAGE.parents[2] / "shared"))
 JOINED = "فیلم\u200cها"  # an ordinary Persian word, with a zero-width non-joiner
+RESPELLED = "فیلم\u200aها"  # with a hair space
 MODULE = "document.getElementById('engine-module').firstChild.data"
 CLIPS = {b"CLIP/empty.MXF": b"", b"CLIP/one.MXF": b"1", b"CLIP/large.MXF": os.urandom(9_000_000)}
 ODD_NAMES = [
@@ -34,7 +35,7 @@ ODD_NAMES = [
     "x.{20D04FE0-3AEA-1069-A2D8-08002B30309D}", "new\nline.mov", "tab\t.mov", "del\x7f.mov",
     "e\u0301.mov", "\u00e9.mov", "🎬.mov", "\u00a0space.mov", "100%25#&;.mov", "n" * 251 + ".mov",
     "ی" * 120 + "\u200c.mov", "clip.mov.crswap", os.fsdecode(b"latin\xe9.mov"),
-    f"{JOINED}/inside.mov", "a:b/c?d/e.mov",
+    f"{JOINED}/inside.mov", "a:b/c?d/e.mov", "x\u200cy.mov", "x\u200ay.mov", "\u200e", "?..",
 ]
 
 
@@ -192,9 +193,17 @@ def restores_every_odd_name_and_says_which_it_changed(page, world):
     assert sorted(back.values()) == sorted(card.values())
     kept = {name for name in card if back.get(name) == card[name]}
     assert {os.fsencode(name) for name in ("plain.mov", "صحنه.mov", "🎬.mov")} <= kept
-    assert any(name.startswith("می_روم~".encode()) and name.endswith(b".MP4") for name in back)
+    for old, new in (("می\u200cروم.MP4", "می\u200aروم.MP4"),
+                     ("soft\u00adhyphen.mov", "softhyphen.mov"),
+                     (f"{JOINED}/inside.mov", f"{RESPELLED}/inside.mov"),
+                     ("a:b/c?d/e.mov", "a b/c d/e.mov"), ("x\u200ay.mov", "x\u200ay.mov")):
+        assert back.get(new.encode()) == card[old.encode()], (old, sorted(back))
     changed = len(card) - len(kept) + 2  # a third folder in the last paths, and the roll's MHL
-    assert changed > 20 and f": {changed};" in warnings_of(result)[-1], warnings_of(result)
+    assert changed > 20 and warnings_of(result)[-1].endswith(f": {changed}"), warnings_of(result)
+    # Earlier releases gave every changed name a hash. Their saves are continued.
+    earlier = "فیلم_ها~" + hashlib.sha256(JOINED.encode()).hexdigest()[:16]
+    (world.top / "out/odd" / RESPELLED).rename(world.top / "out/odd" / earlier)
+    back = files_in(world.top / "out/odd")
     again = passes(world.restore(page, JOINED, "/media/out/odd"))
     assert again.json["kept_files"] == len(card) and files_in(world.top / "out/odd") == back
 
@@ -205,7 +214,7 @@ def renames_a_destination_that_has_the_rolls_name(page, world):
     world.give(page, *KEEPERS)
     for kept in 0, 1:
         result = passes(world.restore(page, roll, f"/media/out/{roll}"))
-        [folder] = (world.top / "out").glob("*2~*")
+        [folder] = (world.top / "out").glob(RESPELLED + "2")
         assert files_in(folder) == {b"a.MXF": b"1"} and result.json["kept_files"] == kept
         assert any(folder.name in warning for warning in warnings_of(result)), result
     assert world.restore(page, roll, f"/media/out/{JOINED}3").finish().exit != 0

@@ -222,6 +222,7 @@ def a_name_that_cannot_be_written_is_changed_and_reported(user: AppUser, film: F
     assert result(user) == "saved", user.text()
     assert sorted(files_in(out).values()) == sorted(files_in(film.top / "odd").values())
     assert user.count("#renamed") == 1 and "روم" in user.text("[data-save] .warning-notes")
+    assert "browser" in user.text("[data-save] .warning-notes")
     assert user.count("#eject") == 1
     limit = user.run("clipLimits.playBytes")
     user.run("clipLimits.playBytes = 1")

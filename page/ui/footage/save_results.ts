@@ -214,8 +214,8 @@ function wasSaved(one: Run, answer: Restored) {
     return [host.footage.afterSave(), cutReport(answer), keeperReport(answer),
         warnedOf(one, "no-proxy") && make("div", { id: "no-proxy" },
             warning(_("Some footage has no proxy clips. The warnings below name it."))),
-        warnedOf(one, "restored-as") && make("div", { id: "renamed" },
-            warning(_("Some files got another name on this disk. The warnings below list them."))),
+        warnedOf(one, "restored-as", "browser-renamed") && make("div", { id: "renamed" },
+            warning(_("Some files got another name. The warnings below list them."))),
         ["restore-proxies", "restore-cut"].includes(one.errand) &&
             lockedLockers(startedSaves().get(one.run)?.key ?? session.key),
         warnedOf(one, "roll-misread") ? warning(_("This copy differs from its card."))

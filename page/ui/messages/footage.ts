@@ -17,6 +17,8 @@ export const FOOTAGE_SENTENCES: Sentences = {
     "file-too-large": () => [_("A file is too large for this disk. Use a disk with exFAT.")],
     "restored-as": () =>
         [_("This disk cannot store the name %s. The file is saved as %s."), "file", "name"],
+    "browser-renamed": () =>
+        [_("The browser does not allow the name %s. The file is saved as %s."), "file", "name"],
     "files-renamed": () =>
         [_("Files and folders that were saved under another name: %s."), "count"],
     "no-proxy": () => [_("There is no proxy clip for %s."), "file"],

@@ -6,6 +6,9 @@
 
 #include "base/bytes.h"
 
+#define TEXT_NON_JOINER 0x200cu /* the half space of Persian */
+#define TEXT_HAIR_SPACE 0x200au /* looks like it, and replaces it in a browser's file names */
+
 /* A struct text_decoder iterates over the code points of a file in one of these encodings. */
 enum text_encoding { TEXT_UTF8, TEXT_UTF16_LE, TEXT_UTF16_BE };
 struct text_decoder {

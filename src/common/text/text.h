@@ -79,6 +79,11 @@ sl_rc sl_text_find_signatures(struct sl_view file, struct sl_ssh_signature *ret,
  * systems treat as a different name. A name that is not UTF-8 is copied unchanged. The result has
  * at most three times as many bytes. */
 sl_rc sl_text_file_name_to_nfc(struct sl_view name, struct sl_buf *ret, struct sl_err *err);
+/* Writes the nearest name without the characters that a browser refuses. A half space becomes a
+ * hair space, another invisible mark is left out, and a sign such as ':' or '?' becomes a space
+ * between words. sl_text_for_each_word_in_name() finds the same words in both names, so a cut finds
+ * its clip under either. `ret` needs no more room than `name`. The result may be empty. */
+void sl_text_file_name_for_browser(const char *name, char *ret);
 
 /* Bit flags for all the separators between two words of a text. */
 #define SL_GAP_SPACE 1u   /* a space or punctuation; may occur in file names */

@@ -145,15 +145,17 @@ static sl_rc emit_word(struct tokeniser *state, struct sl_err *err)
     return SL_OK;
 }
 
-/* Removes a no-break or wide space from the end of the word. Its bytes may have been escaped one
- * by one, so it is known only when the last one has arrived. */
+/* Removes a no-break or wide space from the end of the word, and returns whether it ends the word.
+ * Its bytes may have been escaped one by one, so it is known only when the last one has arrived. A
+ * hair space is ignored, like the half space that it replaces. */
 static bool drop_trailing_unicode_space(struct tokeniser *state)
 {
     for (size_t bytes = 2, len = 0; bytes <= 3 && bytes <= state->len; bytes++) {
         const struct sl_view end = { (const uint8_t *)state->word + state->len - bytes, bytes };
-        if (text_is_space(sl_utf8_decode_char(end, &len)) && len == bytes) {
+        const uint32_t point = sl_utf8_decode_char(end, &len);
+        if (text_is_space(point) && len == bytes) {
             state->len -= bytes;
-            return true;
+            return point != TEXT_HAIR_SPACE;
         }
     }
     return false;

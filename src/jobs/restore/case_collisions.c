@@ -1,22 +1,26 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds names that differ only in case, which Windows cannot store in one folder. The first in byte
- * order keeps its name, and other_names.c changes the others. The whole roll is examined, so a file
+ * Finds names that differ only in case, which Windows cannot store in one folder, or that would do
+ * so once they are respelled for a browser. A name that needs no respelling wins, and then the
+ * first in byte order; other_names.c gives the others a hash. The whole roll is examined, so a file
  * gets the same name whichever part of the roll is restored. `r->case_collisions` holds the sorted
  * hashes of the paths to change.
  */
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
 #include "restore/internal.h"
+#include "text/text.h"
 #include "text/upper_case.h"
 
 #define PATH_TEXT (SL_PATH_MAX + SL_ALIAS_MAX + 32)
 
 struct path_row {
     uint8_t key[SL_SHA256_BYTES]; /* equal for names in one folder that differ only in case */
+    bool is_respelled;
     char path[PATH_TEXT];
 };
 
@@ -46,13 +50,16 @@ static sl_rc remember_case_collision(struct restore *r, struct sl_view path, str
 
 /* Only the last component of the path is converted to upper case. Folders that collide get
  * different names, so their contents cannot collide. */
-static void compute_caseless_key(struct path_row *row)
+static void compute_caseless_key(const struct restore *r, struct path_row *row)
 {
     const char *slash = strrchr(row->path, '/'), *name = slash != NULL ? slash + 1 : row->path;
     uint32_t upper[PATH_TEXT];
+    char respelled[PATH_TEXT];
     size_t count = 0;
 
-    for (struct sl_view rest = sl_view_of(name); rest.len > 0;) {
+    sl_text_file_name_for_browser(name, respelled);
+    row->is_respelled = r->in_browser && strcmp(name, respelled) != 0;
+    for (struct sl_view rest = sl_view_of(row->is_respelled ? respelled : name); rest.len > 0;) {
         size_t bytes = 0;
         const uint32_t point = sl_utf8_decode_char(rest, &bytes);
         upper[count++] = bytes > 0 ? sl_upper_case(point) : UINT32_MAX;
@@ -79,8 +86,8 @@ static sl_rc collect_roll_paths(struct restore *r, struct sl_external_sort *rows
                     r, sl_restore_line_path(r->plan, &r->plan->lines[i]), row.path,
                     sizeof row.path))
                 continue;
-            compute_caseless_key(&row);
-            const size_t bytes = sizeof row.key + strlen(row.path) + 1;
+            compute_caseless_key(r, &row);
+            const size_t bytes = offsetof(struct path_row, path) + strlen(row.path) + 1;
             SL_TRY(
                 sl_external_sort_add(rows, (struct sl_view){ (const uint8_t *)&row, bytes }, err));
         }
@@ -91,15 +98,16 @@ static sl_rc collect_roll_paths(struct restore *r, struct sl_external_sort *rows
 static sl_rc find_case_collisions_in_roll(struct restore *r, struct sl_err *err)
 {
     SL_AUTO_CLEAR(external_sort) rows = { .spill = r->folders.spill };
-    struct path_row previous = { 0 };
+    struct path_row previous = { 0 }, row = { 0 };
 
     SL_TRY(collect_roll_paths(r, &rows, err));
     for (size_t left = rows.count; left > 0; left--) {
         struct sl_view next;
         SL_TRY(sl_external_sort_next(&rows, &next, err));
-        const char *path = (const char *)next.at + sizeof previous.key;
-        if (compare_hashes(previous.key, next.at) == 0 && strcmp(previous.path, path) != 0)
-            SL_TRY(remember_case_collision(r, sl_view_of(path), err));
+        memcpy(&row, next.at, next.len);
+        if (compare_hashes(previous.key, row.key) == 0 && strcmp(previous.path, row.path) != 0 &&
+            (r->windows || row.is_respelled))
+            SL_TRY(remember_case_collision(r, sl_view_of(row.path), err));
         memcpy(&previous, next.at, next.len);
     }
     return SL_OK;
@@ -125,9 +133,9 @@ static sl_rc find_subfolder_case_collision(struct restore *r, size_t len, struct
 
 sl_rc sl_restore_find_case_collisions(struct restore *r, struct sl_err *err)
 {
-    const char *subfolder = r->args->subfolder;
+    const char *subfolder = r->windows ? r->args->subfolder : NULL;
 
-    if (!r->windows)
+    if (!r->windows && !r->in_browser)
         return SL_OK;
     r->case_collisions = sl_buf_upto(SIZE_MAX / 2);
     if (subfolder != NULL && strchr(subfolder, '/') != NULL)

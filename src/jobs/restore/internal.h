@@ -422,7 +422,7 @@ bool sl_restore_dest_path_with_original_names(const struct restore *r, struct sl
 
 /* case_collisions.c */
 
-/* On Windows, finds the paths that differ from another only in case. Call it before any writing. */
+/* On Windows and in a browser, finds the paths that would collide. Call it before any writing. */
 sl_rc sl_restore_find_case_collisions(struct restore *r, struct sl_err *err);
 /* Returns whether the last name of this path, as sl_restore_dest_path_with_original_names() gives
  * it, must be changed. */

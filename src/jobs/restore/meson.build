@@ -17,6 +17,7 @@ sources = files(
   'memory.c',
   'mhl_conflict.c',
   'missing_shards.c',
+  'name_mark.c',
   'needed_packs.c',
   'other_names.c',
   'pipeline.c',

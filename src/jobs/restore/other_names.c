@@ -4,26 +4,28 @@
  *
  * - Too long: cards allow 255 characters in a name, but ext4, XFS and btrfs allow 255 bytes, which
  *   is 127 Persian letters. The name keeps its beginning.
- * - Not allowed: FAT, exFAT and NTFS refuse some characters. A browser refuses more, among them the
- *   zero-width non-joiner of ordinary Persian words. Each becomes '_'.
+ * - Not allowed: FAT, exFAT and NTFS refuse some characters. Each becomes '_'.
  * - On Windows also device names, and names that differ from another only in case
  *   (case_collisions.c).
  *
  * The new name has a hash of the old one before its extension. It is therefore the same every time,
- * and different names stay different. Called by dest_paths.c.
+ * different names stay different, and a cut finds the file by it (name_mark.h).
+ *
+ * A browser refuses more, such as the half space of ordinary Persian words. There a name is only
+ * respelled, and gets the hash if that is not enough. Called by dest_paths.c.
  */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "base/hex.h"
 #include "base/message.h"
 #include "base/windows_paths.h"
 #include "restore/internal.h"
+#include "restore/name_mark.h"
+#include "text/text.h"
 
 /* Every file system allows names of this length; eCryptfs has the lowest limit, 143 bytes. */
 #define PORTABLE_NAME_BYTES 140u
-#define HASH_DIGITS         16u
 #define REPORTED_MAX        20u
 #define FORBIDDEN           "\"*:<>?\\|"
 #define NAME_TEXT           (SL_NAME_READ_MAX + 1)
@@ -40,20 +42,18 @@ const char *sl_restore_name_extension(const char *name)
 /* Writes `base` with a hash of `name` before its extension, shortened to `max_len` bytes in all. */
 static void build_name_with_hash(const char *base, const char *name, size_t max_len, char *ret)
 {
-    uint8_t hash[SL_SHA256_BYTES];
-    char hex[2 * SL_SHA256_BYTES + 1];
+    char mark[SL_NAME_MARK_BYTES + 1];
     const char *extension = sl_restore_name_extension(base);
     const size_t stem = strlen(base) - strlen(extension);
-    size_t kept_bytes = max_len - 1 - HASH_DIGITS - strlen(extension);
+    size_t kept_bytes = max_len - SL_NAME_MARK_BYTES - strlen(extension);
 
-    sl_sha256_of(sl_view_of(name), hash);
-    sl_hex_encode((struct sl_view){ hash, sizeof hash }, hex);
+    sl_name_mark_of(sl_view_of(name), mark);
     kept_bytes = kept_bytes < stem ? kept_bytes : stem;
     /* Do not cut inside a UTF-8 character. */
     while (kept_bytes > 0 && (base[kept_bytes] & 0xc0) == 0x80)
         kept_bytes--;
-    (void)snprintf(ret, max_len + 1, "%.*s~%.*s%.*s", (int)kept_bytes, base, (int)HASH_DIGITS, hex,
-                   (int)EXTENSION_MAX, extension);
+    (void)snprintf(ret, max_len + 1, "%.*s%s%.*s", (int)kept_bytes, base, mark, (int)EXTENSION_MAX,
+                   extension);
 }
 
 void sl_restore_shorten_name_with_hash(const char *name, size_t max_len, char *ret)
@@ -166,6 +166,30 @@ static void choose_substitute_name(const struct restore *r, const char *name,
     }
 }
 
+/* `folder` is the start of a destination path, with its slash. */
+static bool exists_in_dest(const struct restore *r, struct sl_view folder, const char *name)
+{
+    char path[SL_PATH_MAX + SL_ALIAS_MAX + 32 + SL_NAME_MAX];
+    struct stat st;
+
+    (void)snprintf(path, sizeof path, "%.*s%s", (int)folder.len, (const char *)folder.at, name);
+    return r->os->fstatat(r->os->self, r->dest.fd, path, &st) == 0;
+}
+
+/* Replaces the name with a hash in `substitute` by a respelled one, if the browser allows that and
+ * no earlier save into `folder` has used the hash. */
+static void prefer_respelled_name(const struct restore *r, struct sl_view folder, const char *name,
+                                  char substitute[SL_NAME_MAX + 1])
+{
+    char respelled[NAME_TEXT];
+
+    sl_text_file_name_for_browser(name, respelled);
+    /* A leading dot would hide the file, or mean another folder. */
+    if (respelled[0] != '\0' && respelled[0] != '.' && strlen(respelled) <= SL_NAME_MAX &&
+        browser_allows_name(r, respelled) && !exists_in_dest(r, folder, substitute))
+        memcpy(substitute, respelled, strlen(respelled) + 1);
+}
+
 bool sl_restore_make_path_storable(const struct restore *r, char *path, size_t capacity)
 {
     char name[NAME_TEXT], substitute[SL_NAME_MAX + 1], original[SL_PATH_MAX + SL_ALIAS_MAX + 32];
@@ -178,12 +202,16 @@ bool sl_restore_make_path_storable(const struct restore *r, char *path, size_t c
         (void)snprintf(name, sizeof name, "%.*s", (int)len, at);
         const struct sl_view prefix = { (const uint8_t *)original,
                                         strlen(original) - strlen(at + len) };
-        if (len >= sizeof name || (fits_name_length_limit(r, name) && dest_allows_name(r, name) &&
-                                   !sl_restore_has_case_collision(r, prefix))) {
+        const bool collides = sl_restore_has_case_collision(r, prefix);
+        if (len >= sizeof name ||
+            (fits_name_length_limit(r, name) && dest_allows_name(r, name) && !collides)) {
             at += len;
             continue;
         }
         choose_substitute_name(r, name, substitute);
+        if (r->in_browser && !collides)
+            prefer_respelled_name(r, (struct sl_view){ (const uint8_t *)path, (size_t)(at - path) },
+                                  name, substitute);
         size_t new_len = strlen(substitute);
         if (strlen(path) - len + new_len >= capacity)
             return false;
@@ -203,6 +231,14 @@ static const char *last_component(const char *path)
     return slash != NULL ? slash + 1 : path;
 }
 
+static bool has_overlong_name(const char *path)
+{
+    for (struct sl_view rest = sl_view_of(path); rest.len > 0;)
+        if (sl_view_until(&rest, '/').len > SL_NAME_MAX)
+            return true;
+    return false;
+}
+
 void sl_restore_warn_if_renamed(struct restore *r, const struct plan_line *l, const char *path)
 {
     char original[SL_PATH_MAX + SL_ALIAS_MAX + 32], old_text[DISPLAY_PATH_TEXT],
@@ -218,15 +254,16 @@ void sl_restore_warn_if_renamed(struct restore *r, const struct plan_line *l, co
     const bool name_changed = strcmp(last_component(original), last_component(path)) != 0;
     if ((!name_changed && r->renamed > 0) || r->renamed++ >= REPORTED_MAX)
         return;
+    (void)sl_restore_display_path(original, old_text);
+    (void)sl_restore_display_path(name_changed ? last_component(path) : path, new_text);
     sl_reporter_warn(r->args->reporter,
-                     SL_TAG("restored-as", .file = sl_restore_display_path(original, old_text),
-                            .name = sl_restore_display_path(
-                                name_changed ? last_component(path) : path, new_text)),
+                     r->in_browser && !has_overlong_name(original)
+                         ? SL_TAG("browser-renamed", .file = old_text, .name = new_text)
+                         : SL_TAG("restored-as", .file = old_text, .name = new_text),
                      fits_name_length_limit(r, last_component(original))
                          ? _("the name of '%s' cannot be written here: it is restored as '%s'")
                          : _("the name of '%s' is too long for this disk: it is restored as '%s'"),
-                     sl_restore_display_path(original, old_text),
-                     sl_restore_display_path(name_changed ? last_component(path) : path, new_text));
+                     old_text, new_text);
 }
 
 void sl_restore_report_rename_total(const struct restore *r)
@@ -234,7 +271,5 @@ void sl_restore_report_rename_total(const struct restore *r)
     if (r->renamed <= REPORTED_MAX)
         return;
     sl_reporter_warn(r->args->reporter, SL_TAG("files-renamed", .count = SL_NUMBER(r->renamed)),
-                     _("files and folders that were restored under another name: %u; each new name "
-                       "has '~' and 16 letters or digits before its extension"),
-                     r->renamed);
+                     _("files and folders that were restored under another name: %u"), r->renamed);
 }
