@@ -4,6 +4,7 @@
 
 usage: cut_results.py SAFELIGHT        SL_SEED chooses other random cuts
 """
+import hashlib
 import json
 import os
 import pathlib
@@ -52,6 +53,21 @@ TIMED = {
              "GX020002.MP4": b"2", "bm.braw2": b"even"},
     "T003": {"C0001.MP4": movie((24 * HOUR - 10) * 25, 60), "C0003.MP4": movie(15 * HOUR * 25),
              "CLPR/EX0001_03/EX0001_03.MP4": b"3", "GX010001.MP4": movie(15 * HOUR * 25)},
+}
+CARD = "PRIVATE/M4ROOT/CLIP"
+OLD = f"2019/Protest/A002/{CARD}"
+HALF_SPACE = "مصاحبه\u200cی مادر"
+ARCHIVE = {
+    "A002": {f"{CARD}/C0001.MP4": movie(9 * HOUR * 25), f"{CARD}/C0002.MP4": b"new",
+             f"{CARD}/C0003.MP4": b"copied"},
+    "Ana": {"C0002.MP4": b"ana", "x.mov": b"x"},
+    "OLD1": {f"{OLD}/C0001.MP4": movie(11 * HOUR * 25), f"{OLD}/C0002.MP4": b"old",
+             f"2019/Protest/A001/{CARD}/C0001.MP4": movie(15 * HOUR * 25),
+             f"edit/A002/{CARD}/C0003.MP4": b"copied", "Footage/Video/x.mov": b"generic",
+             "Night/y.mov": b"night", "2019/Omid/y.mov": b"omid", "same/z.mov": b"z1",
+             f"{HALF_SPACE}/w.mov": b"w1", "Why: not?/w.mov": b"w2", "Other/w.mov": b"w3",
+             f"{HALF_SPACE}.mov": b"half", "Take 1: door?.mov": b"take", "aux.mov": b"aux"},
+    "OLD2": {"same/z.mov": b"z2"},
 }
 TIMES = "01:00:00:00 01:00:04:00 00:00:00:00 00:00:04:00"
 CAMERA_CLIP = "A021C001_260514_R1AB"
@@ -208,6 +224,62 @@ def a_take_comes_from_all_of_its_cards() -> None:
     offload("timed", "T004-proxies", ["CLPR/EX0001_04/Proxy/EX0001_04.mp4"])
     answer = restore(fcp7(["/T001/CLPR/EX0001_01/EX0001_01.MP4"]), locker="timed")
     assert (answer["exit"], answer["media"][0]["reason_kind"]) == (4, "not-uploaded"), answer
+
+
+def expect_archived(cut: str, reason: str, *contents: bytes) -> None:
+    answer = restore(cut, locker="archive")
+    found = sorted(path.read_bytes() for path in OUT.rglob("*") if path.is_file())
+    assert (answer["exit"], [one["reason_kind"] for one in answer["media"]], found) == (
+        0, [reason], sorted(contents)), (cut, answer["media"])
+
+
+def a_folder_counts_like_a_roll() -> None:
+    for write in fcp7, fcpxml, otio, mlt:
+        expect_archived(write([f"/Volumes/Grey disk/{OLD}/C0002.MP4"]), "", b"old")
+    for path, reason, *contents in (
+            (f"/edit/OLD1/{OLD}/C0002.MP4", "", b"old"),
+            (f"E:/{OLD}/C0002.MP4".replace("/", "\\"), "", b"old"),
+            (f"/Users/Ana/{OLD}/C0002.MP4", "several", b"old", b"ana"),
+            (f"/x/A002/{CARD}/C0002.MP4", "several", b"old", b"new"),
+            (f"/x/A002/{CARD}/C0003.MP4", "", b"copied"),
+            ("/Users/Ana/Footage/Video/x.mov", "several", b"generic", b"x"),
+            ("/Users/Omid/2019/Night/y.mov", "several", b"night", b"omid"),
+            ("/Grey/same/z.mov", "several", b"z1", b"z2"),
+            ("/OLD2/same/z.mov", "", b"z2")):
+        expect_archived(mlt([path]), reason, *contents)
+    expect_archived(event(1, "A002", "C0002.MP4"), "several", b"old", b"new")
+    restore(event(1, "A002"), locker="archive")
+    assert (OUT / "OLD1" / OLD / "C0002.MP4").exists() and (OUT / "A002" / CARD).exists()
+
+
+def a_timecode_can_contradict_the_path() -> None:
+    new, old, first = (movie(hour * HOUR * 25) for hour in (9, 11, 15))
+    for folder, hour, reason, *contents in (
+            (OLD, 11, "", old), (OLD, 9, "several", old, new), (OLD, 15, "several", old, first),
+            (OLD, 20, "", old), (f"A002/{CARD}", 11, "", old), (f"A002/{CARD}", 9, "", new)):
+        start = f"<timecode><string>{hour:02}:00:00:00</string></timecode></file>"
+        expect_archived(fcp7([f"/x/{folder}/C0001.MP4"]).replace("</file>", start), reason,
+                        *contents)
+    expect_archived(event(1, "A002", "C0001.MP4", "11:00:05:00"), "", old)
+
+
+def mark(name: str) -> str:
+    return "~" + hashlib.sha256(name.encode()).hexdigest()[:16]
+
+
+def a_name_that_a_restore_changed_is_found() -> None:
+    """The marks are computed here, because files that earlier releases saved have them."""
+    take, hair_space = "Take 1_ door_" + mark("Take 1: door?.mov"), "مصاحبه\u200aی مادر"
+    for path, content in (
+            (f"{hair_space}.mov", b"half"), (f"{hair_space}/w.mov", b"w1"),
+            (f"مصاحبه_ی مادر{mark(HALF_SPACE + '.mov')}.mov", b"half"),
+            ("Take 1 door.mov", b"take"), (f"{take}.mov", b"take"), (f"{take}_Proxy.mp4", b"take"),
+            ("Why not/w.mov", b"w2"), (f"Why_ not_{mark('Why: not?')}/w.mov", b"w2"),
+            (f"aux{mark('aux.mov')}.mov", b"aux"), (f"OLD2{mark('OLD2')}/same/z.mov", b"z2")):
+        expect_archived(fcp7([f"/x/{path}"]), "", content)
+    expect_archived(event(1, "AX", take), "", b"take")
+    expect_archived(f"{take}.mov\n", "", b"take")
+    assert restore(fcp7([f"/x/aux{mark('other')}.mov"]), locker="archive")["exit"] == 3
 
 
 def another_camera_folder_is_ambiguous() -> None:
@@ -392,7 +464,8 @@ def a_bad_cut_is_refused_with_advice() -> None:
 def main() -> int:
     cases = [random_cuts_lose_no_clip, two_cards_with_one_name_lose_nothing,
              timecode_breaks_a_tie, every_format_gives_its_timecode,
-             a_take_comes_from_all_of_its_cards,
+             a_take_comes_from_all_of_its_cards, a_folder_counts_like_a_roll,
+             a_timecode_can_contradict_the_path, a_name_that_a_restore_changed_is_found,
              another_camera_folder_is_ambiguous, one_file_for_two_is_ambiguous,
              a_suffix_marks_another_file, one_file_with_a_suffix_raises_no_doubt,
              a_folder_like_a_roll_withholds_nothing, an_odd_line_hides_no_clip,
@@ -408,17 +481,19 @@ def main() -> int:
         for keeper in "ab":
             os.mkdir(keeper)
         run("init", "night", "--no-passphrase", "--need=1", "--locker=camera", "--locker=random",
-            "--locker=empty", "--locker=timed",
+            "--locker=empty", "--locker=timed", "--locker=archive",
             *(f"--keeper={k}={top}/{k},device={k}" for k in "ab")
             ).check_returncode()
         run("home", "abroad", "--out=spare-key", "--new-no-passphrase").check_returncode()
         for roll, files in ROLLS.items():
             offload("camera", roll, files)
-        for roll, clips in TIMED.items():
-            for file, content in clips.items():
-                put(f"cards/{roll}/{file}", "")
-                pathlib.Path(f"cards/{roll}/{file}").write_bytes(content)
-            offload("timed", roll, [])
+        for locker, rolls in ("timed", TIMED), ("archive", ARCHIVE):
+            shutil.rmtree("cards")
+            for roll, clips in rolls.items():
+                for file, content in clips.items():
+                    put(f"cards/{roll}/{file}", "")
+                    pathlib.Path(f"cards/{roll}/{file}").write_bytes(content)
+                offload(locker, roll, [])
         for number, case in enumerate(cases, 1):
             try:
                 case()

@@ -101,19 +101,57 @@ bool sl_card_hints_mention_roll(const char *hints, const char *roll)
     return false;
 }
 
-unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders,
-                                         bool include_generic)
+/* `name` is one name between slashes. */
+static bool is_label_in_any_folder(const char *name, const char *folders)
 {
-    unsigned shared = 0;
+    char own[SL_PATH_MAX + 1];
 
-    for (const char *end; folders[0] != '\0' && (end = strchr(folders + 1, '/')) != NULL;
-         folders = end) {
-        const size_t len = (size_t)(end - folders) - 1;
-        if (memmem(hints, strlen(hints), folders, len + 2) != NULL &&
-            (include_generic || !is_folder_common_to_all_cards(folders + 1, len)))
-            shared++;
+    for (const char *at = folders + 1, *end; (end = strchr(at, '/')) != NULL; at = end + 1) {
+        (void)snprintf(own, sizeof own, "%.*s", (int)(end - at), at);
+        if (sl_card_hints_mention_roll(name, own))
+            return true;
     }
-    return shared;
+    (void)snprintf(own, sizeof own, "%.*s", (int)strlen(name) - 2, name + 1);
+    return sl_card_hints_mention_roll(folders, own);
+}
+
+static void measure_tail(const char *hints, size_t folder_bytes, const char *roll,
+                         const char *folders, struct sl_card_agreement *ret)
+{
+    char stored[2 * SL_PATH_MAX + 2];
+    const size_t len = (size_t)snprintf(stored, sizeof stored, "/%s%s", roll, folders);
+    size_t same = 1;
+
+    for (; same < len && same < folder_bytes &&
+           stored[len - 1 - same] == hints[folder_bytes - 1 - same];
+         same++)
+        ret->tail += stored[len - 1 - same] == '/' ? 1 : 0;
+    ret->is_whole = same >= strlen(folders);
+}
+
+struct sl_card_agreement sl_card_hints_compare(const char *hints, size_t folder_bytes,
+                                               const char *roll, const char *folders)
+{
+    struct sl_card_agreement found = { 0 };
+    char name[SL_PATH_MAX + 1];
+
+    if (folders[0] != '/') /* The paged index gives zeros after an I/O error. */
+        return found;
+    /* Of more than 64 names, the first ones are shifted out. */
+    for (const char *at = hints, *end; (end = strchr(at + 1, '/')) != NULL; at = end) {
+        (void)snprintf(name, sizeof name, "%.*s", (int)(end - at) + 1, at);
+        const bool is_roll = sl_card_hints_mention_roll(name, roll);
+        const bool is_folder = strstr(folders, name) != NULL;
+        const bool is_named =
+            is_roll ||
+            (is_folder && !is_folder_common_to_all_cards(at + 1, (size_t)(end - at) - 1));
+        found.names_roll |= is_roll;
+        found.shared = found.shared << 1 | is_folder;
+        found.named = found.named << 1 | is_named;
+        found.alike = found.alike << 1 | (is_named || is_label_in_any_folder(name, folders));
+    }
+    measure_tail(hints, folder_bytes, roll, folders, &found);
+    return found;
 }
 
 /* In the next six functions, a name starts after a slash and ends at the next one. */

@@ -18,10 +18,20 @@ bool sl_card_hints_strip_p2_folder(char *folders);
 
 /* Returns whether the hints have this roll's name, alone or as in "day1_a001". */
 bool sl_card_hints_mention_roll(const char *hints, const char *roll);
-/* Counts the folders that the hints have too. Those that any card may have, such as DCIM, count
- * only with `include_generic`. */
-unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders,
-                                         bool include_generic);
+
+/* What a stored file's roll and folders explain of the hints. Each mask has a bit for each name in
+ * the hints. */
+struct sl_card_agreement {
+    uint64_t shared; /* the file has a folder of this name */
+    uint64_t named;  /* its roll, or a folder that not every card has, is called so */
+    uint64_t alike;  /* as `named`, or one name has the other as a label: "day1_a001" and "a001" */
+    unsigned tail;   /* so many of its last folders, and then its roll, end the cut's folders */
+    bool is_whole;   /* the tail has all of its folders */
+    bool names_roll;
+};
+/* The first `folder_bytes` of the hints are the cut's folders, and the rest is its reel. */
+struct sl_card_agreement sl_card_hints_compare(const char *hints, size_t folder_bytes,
+                                               const char *roll, const char *folders);
 
 /* Returns whether the hints have another camera folder in place of one of `folders`: "101canon" for
  * "100canon", or "cam_b" for "cam_a". `roll` and `key` are the stored clip's. */

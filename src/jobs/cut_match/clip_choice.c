@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Chooses among the stored files that match a clip in an edited timeline (a cut): first the card,
- * then the folder on it, then all files of that clip. Where neither the path nor the timecode
- * decides, every
- * candidate is chosen.
+ * then the folder on it, then all files of that clip. A file beats another only if it explains all
+ * of the cut's path that the other does, and more. Where neither the path nor the timecode decides,
+ * every candidate is chosen.
  */
 #include <string.h>
 
@@ -11,50 +11,109 @@
 #include "cut_match/card_hints.h"
 #include "cut_match/clip_match.h"
 
-/* A matching roll name gets this score, which beats any number of matching folders. */
-#define ROLL_SCORE 4096u
-
 static unsigned max_unsigned(unsigned a, unsigned b)
 {
     return a > b ? a : b;
 }
 
-/* Scores how well each candidate's roll and folders match the path in the cut, and returns the best
- * card score. A proxy clip counts too, because it shows which card has the original. A folder
- * "A001~2" may hold any of the cards called A001, so they all get the same score. */
-static unsigned score_candidates_by_path(struct sl_clip_match *m)
+/* A proxy clip counts too, because it shows which card has the original. Another file that cannot
+ * serve as the media counts only by its roll. A folder "A001~2" may hold any of the cards called
+ * A001, so they all agree with it. */
+static void compare_candidates_with_path(struct sl_clip_match *m)
 {
-    char text[SL_PATH_MAX + 1];
-    unsigned best = 0;
+    char card[SL_PATH_MAX + 1], folder[SL_PATH_MAX + 1];
 
+    m->card_known = false;
     for (size_t i = 0; i < m->count; i++) {
         struct sl_clip_candidate *c = &m->candidates[i];
-        const struct sl_clip_index_entry *f = &c->file;
-        (void)sl_clip_index_copy_text(m->index, f->folder, text);
-        c->folder_score = sl_card_hints_count_shared_dirs(m->hints, text, true);
-        c->card_score = c->rank > 0 || f->in_proxy_roll
-                            ? sl_card_hints_count_shared_dirs(m->hints, text, false)
-                            : 0;
-        if (sl_card_hints_mention_roll(m->hints, sl_clip_index_copy_text(m->index, f->card, text)))
-            c->card_score = ROLL_SCORE;
-        best = max_unsigned(best, c->card_score);
+        const bool is_usable = c->rank > 0 || c->file.in_proxy_roll;
+        c->agreement = sl_card_hints_compare(
+            m->hints, m->folder_bytes, sl_clip_index_copy_text(m->index, c->file.card, card),
+            is_usable ? sl_clip_index_copy_text(m->index, c->file.folder, folder) : "/");
+        m->card_known |= c->agreement.named != 0;
     }
-    return best;
+}
+
+/* Returns whether all folders of `a` end the cut's path, and fewer of `b` do. */
+static bool has_longer_whole_path(const struct sl_clip_candidate *a,
+                                  const struct sl_clip_candidate *b)
+{
+    return a->agreement.is_whole && a->agreement.tail > b->agreement.tail;
+}
+
+static bool beats_other_card(const struct sl_clip_candidate *a, const struct sl_clip_candidate *b)
+{
+    return a->file.card_id != b->file.card_id && (b->agreement.alike & ~a->agreement.alike) == 0 &&
+           (a->agreement.named & ~b->agreement.alike) != 0 &&
+           (a->rank == 0 || !has_longer_whole_path(b, a));
+}
+
+static bool beats_other_folder(const struct sl_clip_candidate *a, const struct sl_clip_candidate *b)
+{
+    return a->rank == b->rank && !a->is_beaten && a->agreement.shared != b->agreement.shared &&
+           (b->agreement.shared & ~a->agreement.shared) == 0 && !has_longer_whole_path(b, a);
+}
+
+/* Marks the candidates in [first, end) that another one beats. The thousands of stills in a
+ * time-lapse share one answer. */
+static void mark_beaten(struct sl_clip_match *m, size_t first, size_t end,
+                        bool (*beats)(const struct sl_clip_candidate *,
+                                      const struct sl_clip_candidate *))
+{
+    for (size_t i = first; i < end; i++) {
+        struct sl_clip_candidate *c = &m->candidates[i];
+        const bool is_like_previous = i > first && c[-1].file.roll == c->file.roll &&
+                                      c[-1].file.folder_id == c->file.folder_id &&
+                                      c[-1].rank == c->rank;
+        if (is_like_previous)
+            c->is_beaten = c[-1].is_beaten;
+        for (size_t k = first; k < end && !is_like_previous && !c->is_beaten; k++)
+            c->is_beaten = beats(&m->candidates[k], c);
+    }
+}
+
+/* Returns the end of the candidates that have the clip key and the roll of the one at `first`. */
+static size_t find_end_of_namesakes_in_roll(const struct sl_clip_match *m, size_t first)
+{
+    size_t end = first;
+
+    while (end < m->count && m->candidates[end].key_row == m->candidates[first].key_row &&
+           m->candidates[end].file.roll == m->candidates[first].file.roll)
+        end++;
+    return end;
+}
+
+/* A beaten candidate keeps its rank if the path has one of its names, because the timecode may
+ * still speak for it. */
+static void mark_beaten_candidates(struct sl_clip_match *m)
+{
+    if (m->reason != SL_USED_WHOLE_ROLL)
+        mark_beaten(m, 0, m->count, beats_other_card);
+    for (size_t i = 0; i < m->count; i++)
+        if (m->candidates[i].is_beaten && m->candidates[i].agreement.alike == 0)
+            m->candidates[i].rank = 0;
+    for (size_t first = 0, end = 0; first < m->count; first = end) {
+        end = find_end_of_namesakes_in_roll(m, first);
+        mark_beaten(m, first, end, beats_other_folder);
+    }
 }
 
 /* Sets `rank` to 0 in the candidates on cards that the cut does not mean. Returns how strongly the
  * cut's path points to a card other than a candidate's. */
 static enum sl_other_card reject_candidates_on_other_cards(struct sl_clip_match *m,
-                                                           enum sl_used_kind kind, unsigned best)
+                                                           enum sl_used_kind kind)
 {
     char key[SL_NAME_INDEX_NAME_MAX + 1], card[SL_PATH_MAX + 1], folder[SL_PATH_MAX + 1];
     enum sl_other_card other_card = SL_OTHER_CARD_NO;
 
     for (size_t i = 0; i < m->count; i++) {
+        const struct sl_clip_candidate *c = &m->candidates[i];
+        if (c->rank > 0 && !c->is_beaten && c->agreement.names_roll)
+            return SL_OTHER_CARD_NO;
+    }
+    for (size_t i = 0; i < m->count; i++) {
         struct sl_clip_candidate *c = &m->candidates[i];
-        if (c->card_score < best)
-            c->rank = 0;
-        if (c->rank == 0 || best >= ROLL_SCORE)
+        if (c->rank == 0 || c->is_beaten)
             continue;
         (void)sl_name_index_get_name(&m->index->rows, c->row, key);
         const enum sl_other_card other = sl_card_hints_suggest_other_card(
@@ -109,36 +168,67 @@ static bool belongs_to_same_clip(const struct sl_clip_candidate *primary,
            primary->file.traits.role != SL_CLIP_STILL;
 }
 
+/* A candidate is passed over if a file in its folder, or a frame sequence, has exactly the
+ * extension that the cut gives. */
+static void choose_clip_unless_passed_over(struct sl_clip_match *m, size_t i, size_t first,
+                                           size_t end)
+{
+    struct sl_clip_candidate *candidates = m->candidates, *c = &candidates[i];
+
+    for (size_t k = first; k < end && !c->same_extension; k++)
+        if (candidates[k].same_extension && candidates[k].rank == c->rank &&
+            (candidates[k].file.folder_id == c->file.folder_id ||
+             (candidates[k].file.traits.role == SL_CLIP_FRAME &&
+              candidates[k].agreement.shared == c->agreement.shared)))
+            return;
+    for (size_t k = first; k < end; k++)
+        if (candidates[k].primary == 0 && belongs_to_same_clip(c, &candidates[k])) {
+            candidates[k].primary = i + 1;
+            c->hash_sum += candidates[k].file.hash_sum;
+        }
+}
+
 /* The candidates in [first, end) all have the same clip key, and are in the same roll. */
 static void choose_best_ranked_clips_in_roll(struct sl_clip_match *m, size_t first, size_t end)
 {
     struct sl_clip_candidate *candidates = m->candidates;
-    unsigned rank = 0, folder_score = 0;
 
-    for (size_t i = first; i < end; i++)
-        rank = max_unsigned(rank, candidates[i].rank);
-    for (size_t i = first; i < end; i++)
-        if (candidates[i].rank == rank)
-            folder_score = max_unsigned(folder_score, candidates[i].folder_score);
-    for (size_t i = first; i < end && rank > 0; i++) {
-        if (candidates[i].primary > 0 || candidates[i].rank < rank ||
-            candidates[i].folder_score < folder_score)
-            continue;
-        /* A candidate is passed over if a file in its folder, or a frame sequence, has exactly the
-         * extension that the cut gives. */
-        bool has_better = false;
-        for (size_t k = first; k < end && !candidates[i].same_extension; k++)
-            has_better |= candidates[k].same_extension && candidates[k].rank == rank &&
-                          (candidates[k].file.folder_id == candidates[i].file.folder_id ||
-                           (candidates[k].file.traits.role == SL_CLIP_FRAME &&
-                            candidates[k].folder_score == folder_score));
-        for (size_t k = first; k < end && !has_better; k++)
-            if (candidates[k].primary == 0 &&
-                belongs_to_same_clip(&candidates[i], &candidates[k])) {
-                candidates[k].primary = i + 1;
-                candidates[i].hash_sum += candidates[k].file.hash_sum;
-            }
+    /* The unbeaten clips go first, so that they get the parts that are in other folders. */
+    for (unsigned round = 0; round < 2; round++) {
+        const bool beaten = round == 1;
+        unsigned rank = 0;
+        for (size_t i = first; i < end; i++)
+            rank = max_unsigned(rank, candidates[i].is_beaten == beaten ? candidates[i].rank : 0);
+        for (size_t i = first; i < end && rank > 0; i++)
+            if (candidates[i].primary == 0 && candidates[i].rank == rank &&
+                candidates[i].is_beaten == beaten)
+                choose_clip_unless_passed_over(m, i, first, end);
     }
+}
+
+/* A restored card may have been backed up again, in a folder of another roll. */
+static bool is_copy_of_clip_in_named_roll(const struct sl_clip_match *m,
+                                          const struct sl_clip_candidate *c)
+{
+    for (size_t i = 0; i < m->count && !c->agreement.names_roll; i++) {
+        const struct sl_clip_candidate *other = &m->candidates[i];
+        if (other->primary == i + 1 && !other->is_beaten && other->agreement.names_roll &&
+            other->hash_sum == c->hash_sum)
+            return true;
+    }
+    return false;
+}
+
+static void drop_beaten_clips_and_copies(struct sl_clip_match *m)
+{
+    struct sl_clip_candidate *candidates = m->candidates;
+
+    for (size_t i = 0; i < m->count; i++)
+        if (candidates[i].primary == i + 1 && is_copy_of_clip_in_named_roll(m, &candidates[i]))
+            candidates[i].is_beaten = true;
+    for (size_t i = 0; i < m->count; i++)
+        if (candidates[i].primary > 0 && candidates[candidates[i].primary - 1].is_beaten)
+            candidates[i].primary = 0;
 }
 
 /* A card that was offloaded twice has its clips in A001 and A001~2. The later one is used. */
@@ -160,7 +250,7 @@ static void drop_duplicate_offloads(struct sl_clip_match *m)
 }
 
 static enum sl_used_reason complete_and_judge_choice(struct sl_clip_match *m,
-                                                     enum sl_used_kind kind, unsigned best,
+                                                     enum sl_used_kind kind,
                                                      enum sl_other_card other_card, bool is_decided)
 {
     const struct sl_clip_candidate *candidates = m->candidates;
@@ -169,8 +259,7 @@ static enum sl_used_reason complete_and_judge_choice(struct sl_clip_match *m,
     size_t clips = 0, doubtful = 0;
 
     for (size_t i = 0; i < m->count; i++) {
-        has_video |=
-            candidates[i].file.traits.role == SL_CLIP_VIDEO && candidates[i].card_score == best;
+        has_video |= candidates[i].file.traits.role == SL_CLIP_VIDEO && !candidates[i].is_beaten;
         if (candidates[i].primary != i + 1)
             continue;
         const enum sl_used_reason reason = sl_clip_match_add_rest_of_take(m, i);
@@ -198,22 +287,25 @@ sl_rc sl_clip_match_choose_files(struct sl_clip_match *m, const struct sl_cut_re
                                  enum sl_used_reason *ret, struct sl_err *err)
 {
     const struct sl_clip_candidate *candidates = m->candidates;
-    const unsigned best = score_candidates_by_path(m);
-    const enum sl_other_card other_card = reject_candidates_on_other_cards(m, ref->kind, best);
-    bool is_decided = false;
+    bool is_contradicted = false, is_decided = false;
 
-    m->card_known = best > 0;
+    compare_candidates_with_path(m);
+    mark_beaten_candidates(m);
+    const enum sl_other_card other_card = reject_candidates_on_other_cards(m, ref->kind);
     for (size_t first = 0, end = 0; first < m->count; first = end) {
-        while (end < m->count && candidates[end].key_row == candidates[first].key_row &&
-               candidates[end].file.roll == candidates[first].file.roll)
-            end++;
+        end = find_end_of_namesakes_in_roll(m, first);
         choose_best_ranked_clips_in_roll(m, first, end);
     }
-    drop_duplicate_offloads(m);
     for (size_t i = 0; i < m->count; i++)
         m->candidates[i].awaits_original =
-            candidates[i].card_score == best && sl_clip_match_lacks_original(m, i);
-    SL_TRY(sl_clip_match_break_tie(m, ref, &is_decided, err));
-    *ret = complete_and_judge_choice(m, ref->kind, best, other_card, is_decided);
+            !candidates[i].is_beaten && sl_clip_match_lacks_original(m, i);
+    SL_TRY(sl_clip_match_check_path_by_timecode(m, ref, &is_contradicted, err));
+    drop_beaten_clips_and_copies(m);
+    drop_duplicate_offloads(m);
+    if (!is_contradicted)
+        SL_TRY(sl_clip_match_break_tie(m, ref, &is_decided, err));
+    *ret = complete_and_judge_choice(m, ref->kind, other_card, is_decided);
+    if (is_contradicted && *ret == SL_USED_CERTAIN)
+        *ret = SL_USED_SIMILAR;
     return SL_OK;
 }

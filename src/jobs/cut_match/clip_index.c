@@ -9,7 +9,10 @@
 
 #include "cut_match/card_hints.h"
 #include "journal/answered.h"
+#include "restore/name_mark.h"
 #include "select/proxies.h"
+
+enum mark_group { MARK_OF_FILE, MARK_OF_FOLDER };
 
 /* In the index's `data`, each record is followed by the file's path. */
 struct file_record {
@@ -67,11 +70,77 @@ bool sl_clip_index_next_file(const struct sl_clip_index *index, struct sl_clip_i
     return true;
 }
 
+static bool find_marked_text(const struct sl_clip_index *index, enum mark_group group,
+                             const char *mark, char ret[SL_PATH_MAX + 1])
+{
+    const struct sl_view name = { (const uint8_t *)mark, SL_NAME_MARK_BYTES };
+    const size_t row = sl_name_index_lower_bound(&index->marks, group, name);
+    struct sl_clip_index_span text = { 0 };
+
+    if (!sl_name_index_row_matches(&index->marks, row, group, name))
+        return false;
+    (void)sl_name_index_get_value(&index->marks, row, &text);
+    (void)sl_clip_index_copy_text(index, text, ret);
+    return true;
+}
+
+bool sl_clip_index_find_marked_key(const struct sl_clip_index *index, const char *key,
+                                   char ret[SL_PATH_MAX + 1])
+{
+    const char *mark = sl_name_mark_find(sl_view_of(key));
+
+    return mark != NULL && mark[SL_NAME_MARK_BYTES] == '\0' &&
+           find_marked_text(index, MARK_OF_FILE, mark, ret);
+}
+
+void sl_clip_index_unmark_folders(const struct sl_clip_index *index, char folders[SL_PATH_MAX + 1])
+{
+    char stored[SL_PATH_MAX + 1];
+
+    for (char *at = folders + 1, *end; (end = strchr(at, '/')) != NULL; at = strchr(at, '/') + 1) {
+        const struct sl_view name = { (const uint8_t *)at, (size_t)(end - at) };
+        const char *mark = sl_name_mark_find(name);
+        if (mark == NULL || !find_marked_text(index, MARK_OF_FOLDER, mark, stored) ||
+            strlen(folders) - name.len + strlen(stored) > SL_PATH_MAX)
+            continue;
+        const size_t len = strlen(stored);
+        memmove(at + len, end, strlen(end) + 1);
+        memcpy(at, stored, len);
+    }
+}
+
 static sl_rc store_text(struct builder *b, const char *text, struct sl_clip_index_span *ret,
                         struct sl_err *err)
 {
     *ret = (struct sl_clip_index_span){ b->index->data.len, strlen(text) };
     return sl_paged_append(&b->index->data, text, ret->bytes, err);
+}
+
+static sl_rc add_mark(struct builder *b, enum mark_group group, struct sl_view name,
+                      const char *text, struct sl_err *err)
+{
+    char mark[SL_NAME_MARK_BYTES + 1];
+    struct sl_clip_index_span span;
+
+    sl_name_mark_of(name, mark);
+    SL_TRY(store_text(b, text, &span, err));
+    return sl_name_index_add(&b->index->marks, group, sl_view_of(mark), &span, err);
+}
+
+/* Indexes the folders of `path` that the previous file's path did not have. */
+static sl_rc add_new_folder_names(struct builder *b, const char *path, struct sl_err *err)
+{
+    char name[SL_PATH_MAX + 1], normalised[SL_CLIP_KEY_BYTES];
+
+    for (const char *at = path, *end; (end = strchr(at, '/')) != NULL; at = end + 1) {
+        if (strncmp(b->folder, path, (size_t)(end - path) + 1) == 0)
+            continue;
+        (void)snprintf(name, sizeof name, "%.*s", (int)(end - at), at);
+        SL_TRY(sl_clip_name_normalise(name, normalised, sizeof normalised, err));
+        SL_TRY(add_mark(b, MARK_OF_FOLDER, sl_view_of(name), normalised, err));
+        SL_TRY(sl_name_index_add(&b->index->folders, 0, sl_view_of(normalised), NULL, err));
+    }
+    return SL_OK;
 }
 
 static sl_rc add_pending_files_to_clip_index(struct builder *b, struct sl_err *err)
@@ -91,6 +160,7 @@ static sl_rc set_current_folder(struct builder *b, const char *path, struct sl_e
         memcmp(b->folder, path, len) == 0)
         return SL_OK;
     SL_TRY(add_pending_files_to_clip_index(b, err));
+    SL_TRY(add_new_folder_names(b, path, err));
     (void)snprintf(b->folder, sizeof b->folder, "%.*s", (int)len, path);
     SL_TRY(sl_card_hints_folders_of_path(path, normalised, err));
     b->row_template.is_p2 = sl_card_hints_strip_p2_folder(normalised);
@@ -121,6 +191,7 @@ static sl_rc index_manifest_line(void *ctx, const struct sl_manifest_line *l, st
         b->pending.traits.role != SL_CLIP_FRAME || strcmp(b->key, file.key) != 0 ||
         strcmp(b->pending.traits.extension, file.traits.extension) != 0) {
         SL_TRY(add_pending_files_to_clip_index(b, err));
+        SL_TRY(add_mark(b, MARK_OF_FILE, sl_view_of(sl_card_hints_basename(path)), file.key, err));
         b->pending = b->row_template;
         b->pending.traits = file.traits;
         b->pending.files.at = index->data.len;
@@ -158,6 +229,7 @@ static sl_rc set_current_roll(struct builder *b, size_t position, const char *na
     SL_TRY(store_text(b, normalised, &b->row_template.card, err));
     sl_proxies_original_roll_name(name, original);
     SL_TRY(sl_clip_name_normalise(original, normalised, sizeof normalised, err));
+    SL_TRY(add_mark(b, MARK_OF_FOLDER, sl_view_of(original), normalised, err));
     return store_text(b, normalised, &b->row_template.roll_name, err);
 }
 
@@ -167,10 +239,13 @@ sl_rc sl_clip_index_build(struct sl *sl, const struct sl_production *prod,
 {
     struct builder b = { .index = ret };
 
-    *ret = (struct sl_clip_index){ .rows = sl_name_index_new(selection->pager,
-                                                             sizeof(struct sl_clip_index_entry)),
-                                   .cards = sl_name_index_new(selection->pager, 0),
-                                   .data.pager = selection->pager };
+    *ret = (struct sl_clip_index){
+        .rows = sl_name_index_new(selection->pager, sizeof(struct sl_clip_index_entry)),
+        .cards = sl_name_index_new(selection->pager, 0),
+        .folders = sl_name_index_new(selection->pager, 0),
+        .marks = sl_name_index_new(selection->pager, sizeof(struct sl_clip_index_span)),
+        .data.pager = selection->pager,
+    };
     for (size_t i = 0; i < selection->journal->roll_count; i++) {
         const struct sl_roll roll = sl_journal_roll_at(selection->journal, i);
         SL_TRY(card_name_of_roll(roll.name, b.key, err));
@@ -200,6 +275,8 @@ sl_rc sl_clip_index_build(struct sl *sl, const struct sl_production *prod,
     ret->may_be_incomplete |= unreachable > prod->vault->need;
     /* Parcels bring the proxy clips first, so their originals are still to come. */
     ret->may_be_incomplete &= !sl_journal_is_only_from_parcels(selection->journal);
+    SL_TRY(sl_name_index_build(&ret->folders, err));
+    SL_TRY(sl_name_index_build(&ret->marks, err));
     return sl_name_index_build(&ret->rows, err);
 }
 
@@ -207,5 +284,7 @@ void sl_clip_index_clear(struct sl_clip_index *index)
 {
     sl_name_index_clear(&index->rows);
     sl_name_index_clear(&index->cards);
+    sl_name_index_clear(&index->folders);
+    sl_name_index_clear(&index->marks);
     sl_paged_clear(&index->data);
 }

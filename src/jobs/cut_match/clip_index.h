@@ -36,8 +36,12 @@ struct sl_clip_index_entry {
 };
 
 struct sl_clip_index {
-    struct sl_name_index rows;  /* of sl_clip_index_entry: by key, then by roll */
-    struct sl_name_index cards; /* normalised names of all rolls, selected or not */
+    struct sl_name_index rows;    /* of sl_clip_index_entry: by key, then by roll */
+    struct sl_name_index cards;   /* normalised names of all rolls, selected or not */
+    struct sl_name_index folders; /* normalised names of the selected rolls' folders */
+    /* By the mark of a name (restore/name_mark.h): the span of a file's key, or of a folder's or
+     * roll's normalised name. */
+    struct sl_name_index marks;
     struct sl_paged data;
     size_t max_words; /* the largest number of words in a file's name */
     /* a roll that was uploaded is unreadable, or may be at unreachable keepers */
@@ -57,5 +61,11 @@ const char *sl_clip_index_copy_text(const struct sl_clip_index *index,
 /* Takes the first file off a copy of a row's `files`. Returns false at the end. */
 bool sl_clip_index_next_file(const struct sl_clip_index *index, struct sl_clip_index_span *files,
                              char path[SL_PATH_MAX + 1], uint64_t *size);
+/* If `key` ends with the mark that a restore gives to a stored file's name, writes that file's key
+ * and returns true. */
+bool sl_clip_index_find_marked_key(const struct sl_clip_index *index, const char *key,
+                                   char ret[SL_PATH_MAX + 1]);
+/* In normalised folders, replaces each name that has such a mark by the stored one. */
+void sl_clip_index_unmark_folders(const struct sl_clip_index *index, char folders[SL_PATH_MAX + 1]);
 /* Returns a short hash of a text, to test for equality. It is never 0. */
 uint64_t sl_clip_index_hash_name(const char *text);

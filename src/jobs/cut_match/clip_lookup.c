@@ -66,21 +66,36 @@ static bool has_usable_candidate(const struct sl_clip_match *m)
     return false;
 }
 
+static sl_rc add_candidates_with_key(struct sl_clip_match *m, enum sl_used_kind kind,
+                                     const struct sl_clip_key *key, const char *text,
+                                     struct sl_err *err)
+{
+    const struct sl_name_index *rows = &m->index->rows;
+    const size_t first = sl_name_index_lower_bound(rows, 0, sl_view_of(text));
+
+    for (size_t row = first; sl_name_index_row_matches(rows, row, 0, sl_view_of(text)); row++)
+        SL_TRY(add_candidate(m, kind, key, row, first, err));
+    return SL_OK;
+}
+
 /* Tries each form of the name until a usable file is found. Unusable matches, such as thumbnails,
  * are kept unless a later form matches, because they help to explain why the clip is missing. */
 static sl_rc find_candidates_by_name(struct sl_clip_match *m, enum sl_used_kind kind,
                                      const char *name, struct sl_err *err)
 {
-    const struct sl_name_index *rows = &m->index->rows;
+    char stored[SL_PATH_MAX + 1];
 
     SL_TRY(sl_clip_name_make_lookup_keys(name, &m->keys, err));
     for (size_t i = 0; name[0] != '\0' && i < m->keys.count && !has_usable_candidate(m); i++) {
-        const struct sl_view key = sl_view_of(m->keys.at[i].key);
-        const size_t first = sl_name_index_lower_bound(rows, 0, key);
-        for (size_t row = first; sl_name_index_row_matches(rows, row, 0, key); row++) {
-            m->count = row - first;
-            SL_TRY(add_candidate(m, kind, &m->keys.at[i], row, first, err));
-        }
+        const struct sl_clip_key *key = &m->keys.at[i];
+        const bool is_marked = sl_clip_index_find_marked_key(m->index, key->key, stored);
+        if (!is_marked && !sl_name_index_has(&m->index->rows, 0, sl_view_of(key->key)))
+            continue;
+        m->count = 0;
+        /* A restored folder may have been backed up again, so the marked name may be stored too. */
+        SL_TRY(add_candidates_with_key(m, kind, key, key->key, err));
+        if (is_marked)
+            SL_TRY(add_candidates_with_key(m, kind, key, stored, err));
     }
     return SL_OK;
 }
@@ -109,24 +124,31 @@ static sl_rc find_candidates_by_prefix(struct sl_clip_match *m, enum sl_used_kin
     return SL_OK;
 }
 
-static sl_rc find_candidates_by_roll(struct sl_clip_match *m, enum sl_used_kind kind,
+/* A card may also be a folder in a roll. resolve_sound_roll() has its own rule for those. */
+static sl_rc find_candidates_by_roll(struct sl_clip_match *m, const struct sl_cut_reference *ref,
                                      const char *reel, struct sl_err *err)
 {
     const struct sl_clip_index *index = m->index;
     const size_t len = strlen(reel), compared = len == EDL_REEL_CHARS ? len : len + 1;
     const size_t card = sl_name_index_lower_bound(&index->cards, 0, sl_view_of(reel));
     char text[SL_NAME_INDEX_NAME_MAX + 1];
+    const bool is_roll = card < index->cards.count &&
+                         sl_name_index_get_name(&index->cards, card, text) >= len &&
+                         strncmp(text, reel, compared) == 0;
+    const bool is_folder =
+        !ref->is_sound_reel && sl_name_index_has(&index->folders, 0, sl_view_of(reel));
 
-    if (card == index->cards.count || sl_name_index_get_name(&index->cards, card, text) < len ||
-        strncmp(text, reel, compared) != 0)
+    if (!is_roll && !is_folder)
         return SL_OK;
     m->count = 0;
     for (size_t row = 0; row < index->rows.count; row++) {
-        if (strncmp(sl_clip_index_copy_text(index, sl_clip_index_get(index, row).card, text), reel,
-                    compared) != 0)
+        const struct sl_clip_index_entry file = sl_clip_index_get(index, row);
+        if (strncmp(sl_clip_index_copy_text(index, file.card, text), reel, compared) != 0 &&
+            !(is_folder &&
+              sl_card_hints_mention_roll(sl_clip_index_copy_text(index, file.folder, text), reel)))
             continue;
         (void)sl_name_index_get_name(&index->rows, row, text);
-        SL_TRY(add_candidate(m, kind, &ANY_FILE, row,
+        SL_TRY(add_candidate(m, ref->kind, &ANY_FILE, row,
                              sl_name_index_lower_bound(&index->rows, 0, sl_view_of(text)), err));
     }
     return SL_OK;
@@ -175,7 +197,7 @@ static sl_rc find_candidates_by_reel(struct sl_clip_match *m, const struct sl_cu
         return SL_OK;
     SL_TRY(find_candidates_by_name(m, ref->kind, reel, err));
     if (only_reel && !has_usable_candidate(m) && ref->source == SL_FROM_PARSER) {
-        SL_TRY(find_candidates_by_roll(m, ref->kind, reel, err));
+        SL_TRY(find_candidates_by_roll(m, ref, reel, err));
         if (starts_with_card && len == 4)
             SL_TRY(find_candidates_by_prefix(m, ref->kind, reel, true, err));
         if (ref->is_sound_reel)
@@ -379,6 +401,8 @@ sl_rc sl_clip_match_resolve_reference(struct sl_clip_match *m, const struct sl_c
     SL_TRY(
         sl_card_hints_folders_of_path(ref->path[0] != '\0' ? ref->path : ref->name, folders, err));
     (void)sl_card_hints_strip_p2_folder(folders);
+    sl_clip_index_unmark_folders(m->index, folders);
+    m->folder_bytes = strlen(folders);
     SL_TRY(sl_clip_name_normalise(ref->reel, reel, sizeof reel, err));
     (void)snprintf(m->hints, sizeof m->hints, "%s%s%s", folders, reel, reel[0] != '\0' ? "/" : "");
     m->origin =

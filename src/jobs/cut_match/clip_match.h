@@ -6,6 +6,7 @@
  */
 #pragma once
 
+#include "cut_match/card_hints.h"
 #include "cut_match/clip_times.h"
 #include "cut_match/cut_references.h"
 
@@ -13,7 +14,8 @@ struct sl_clip_candidate {
     struct sl_clip_index_entry file;
     size_t row, key_row; /* in the index: its own row, and the first with its key */
     unsigned rank;       /* how well it serves as the media; 0: not at all, as a thumbnail */
-    unsigned card_score, folder_score;
+    struct sl_card_agreement agreement;
+    bool is_beaten;       /* another candidate agrees better with the path and reel in the cut */
     bool same_extension;  /* it has the extension that the cut gives */
     bool by_proxy_name;   /* the cut gives the name of its camera's proxy clip */
     bool doubtful_card;   /* the cut's folder or reel looks like the name of another card */
@@ -38,6 +40,7 @@ struct sl_clip_match { /* to start, set the first three fields and zero the rest
     size_t file_row;       /* in the index: the stored file for the cut's file, plus 1; or 0 */
     uint64_t origin;       /* hash of the folder or reel that the cut gives; 0: none */
     char hints[2 * SL_PATH_MAX]; /* see card_hints.h */
+    size_t folder_bytes;         /* of `hints`, without the reel */
     struct sl_clip_keys keys;
 };
 
@@ -49,6 +52,11 @@ sl_rc sl_clip_match_choose_files(struct sl_clip_match *m, const struct sl_cut_re
 
 /* ---- clip_timecode.c ---- */
 
+/* Clears `is_beaten` in a chosen clip that has a timecode of the cut which the unbeaten clips lack.
+ * Sets *is_contradicted if there is one. */
+sl_rc sl_clip_match_check_path_by_timecode(struct sl_clip_match *m,
+                                           const struct sl_cut_reference *ref,
+                                           bool *is_contradicted, struct sl_err *err);
 /* Clears `primary` and `awaits_original` for the clips that the cut's timecodes rule out. Sets
  * *is_decided if each use of the reference fits exactly one clip. */
 sl_rc sl_clip_match_break_tie(struct sl_clip_match *m, const struct sl_cut_reference *ref,

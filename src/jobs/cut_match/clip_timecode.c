@@ -2,7 +2,8 @@
  *
  * Breaks a tie between clips of one name by timecode. Leaving out a clip that the cut uses is far
  * worse than restoring one too many. So a clip is dropped only if it is known to have none of the
- * cut's timecodes, and each of them is found in another clip.
+ * cut's timecodes, and each of them is found in another clip. A timecode can also contradict the
+ * path, and then both clips are restored.
  */
 #include "cut_match/clip_match.h"
 
@@ -118,6 +119,44 @@ static sl_rc fit_of_clip(struct sl_clip_match *m, size_t primary, struct sl_cut_
 static bool is_in_tie(const struct sl_clip_match *m, size_t i)
 {
     return m->candidates[i].primary == i + 1 || m->candidates[i].awaits_original;
+}
+
+/* Returns through *ret whether every unbeaten clip is known to lack this timecode. */
+static sl_rc is_time_ruled_out(struct sl_clip_match *m, struct sl_cut_time time, bool *ret,
+                               struct sl_err *err)
+{
+    enum fit fit = FIT_NO;
+
+    for (size_t i = 0; i < m->count && fit == FIT_NO; i++)
+        if (is_in_tie(m, i) && !m->candidates[i].is_beaten)
+            SL_TRY(fit_of_clip(m, i, time, &fit, err));
+    *ret = fit == FIT_NO;
+    return SL_OK;
+}
+
+sl_rc sl_clip_match_check_path_by_timecode(struct sl_clip_match *m,
+                                           const struct sl_cut_reference *ref,
+                                           bool *is_contradicted, struct sl_err *err)
+{
+    bool has_beaten = false;
+
+    *is_contradicted = false;
+    for (size_t i = 0; i < m->count; i++)
+        has_beaten |= is_in_tie(m, i) && m->candidates[i].is_beaten;
+    for (size_t use = 0; has_beaten && use < ref->use_count; use++) {
+        const struct sl_cut_time time = sl_cut_references_time_of_use(ref, use);
+        bool is_ruled_out = false;
+        if (time.seconds > 0)
+            SL_TRY(is_time_ruled_out(m, time, &is_ruled_out, err));
+        for (size_t i = 0; is_ruled_out && i < m->count; i++) {
+            enum fit fit = FIT_NO;
+            if (is_in_tie(m, i) && m->candidates[i].is_beaten)
+                SL_TRY(fit_of_clip(m, i, time, &fit, err));
+            m->candidates[i].is_beaten &= fit != FIT_YES;
+            *is_contradicted |= fit == FIT_YES;
+        }
+    }
+    return SL_OK;
 }
 
 /* Sets `fits_timecode`, and counts the clips by their fit. */

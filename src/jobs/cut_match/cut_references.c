@@ -117,12 +117,14 @@ static bool is_plausible_clip_name(const struct sl_scanned_name *scanned)
 static bool matches_stored_file(const struct cut_reader *r, enum sl_used_kind *kind)
 {
     const struct sl_name_index *rows = &r->index->rows;
+    char stored[SL_PATH_MAX + 1];
     bool found = false;
 
     *kind = SL_USED_OTHER;
     for (size_t i = 0; i < r->keys.count && !found; i++) {
         const struct sl_clip_key *key = &r->keys.at[i];
-        const struct sl_view text = sl_view_of(key->key);
+        const bool is_marked = sl_clip_index_find_marked_key(r->index, key->key, stored);
+        const struct sl_view text = sl_view_of(is_marked ? stored : key->key);
         for (size_t row = sl_name_index_lower_bound(rows, 0, text);
              *kind != SL_USED_VIDEO && sl_name_index_row_matches(rows, row, 0, text); row++) {
             const struct sl_clip_index_entry file = sl_clip_index_get(r->index, row);
