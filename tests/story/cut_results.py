@@ -256,7 +256,8 @@ def a_timecode_can_contradict_the_path() -> None:
     new, old, first = (movie(hour * HOUR * 25) for hour in (9, 11, 15))
     for folder, hour, reason, *contents in (
             (OLD, 11, "", old), (OLD, 9, "several", old, new), (OLD, 15, "several", old, first),
-            (OLD, 20, "", old), (f"A002/{CARD}", 11, "", old), (f"A002/{CARD}", 9, "", new)):
+            (OLD, 20, "similar", old), (f"A002/{CARD}", 11, "", old), (f"A002/{CARD}", 9, "", new),
+            (f"2019/Protest/A001/{CARD}", 9, "several", first, new)):
         start = f"<timecode><string>{hour:02}:00:00:00</string></timecode></file>"
         expect_archived(fcp7([f"/x/{folder}/C0001.MP4"]).replace("</file>", start), reason,
                         *contents)

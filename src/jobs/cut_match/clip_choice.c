@@ -83,15 +83,11 @@ static size_t find_end_of_namesakes_in_roll(const struct sl_clip_match *m, size_
     return end;
 }
 
-/* A beaten candidate keeps its rank if the path has one of its names, because the timecode may
- * still speak for it. */
+/* A beaten candidate keeps its rank, because the timecode may still speak for it. */
 static void mark_beaten_candidates(struct sl_clip_match *m)
 {
     if (m->reason != SL_USED_WHOLE_ROLL)
         mark_beaten(m, 0, m->count, beats_other_card);
-    for (size_t i = 0; i < m->count; i++)
-        if (m->candidates[i].is_beaten && m->candidates[i].agreement.alike == 0)
-            m->candidates[i].rank = 0;
     for (size_t first = 0, end = 0; first < m->count; first = end) {
         end = find_end_of_namesakes_in_roll(m, first);
         mark_beaten(m, first, end, beats_other_folder);

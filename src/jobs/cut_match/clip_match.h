@@ -53,7 +53,7 @@ sl_rc sl_clip_match_choose_files(struct sl_clip_match *m, const struct sl_cut_re
 /* ---- clip_timecode.c ---- */
 
 /* Clears `is_beaten` in a chosen clip that has a timecode of the cut which the unbeaten clips lack.
- * Sets *is_contradicted if there is one. */
+ * Sets *is_contradicted if there is one, and for video also if there is none. */
 sl_rc sl_clip_match_check_path_by_timecode(struct sl_clip_match *m,
                                            const struct sl_cut_reference *ref,
                                            bool *is_contradicted, struct sl_err *err);

@@ -3,7 +3,7 @@
  * Breaks a tie between clips of one name by timecode. Leaving out a clip that the cut uses is far
  * worse than restoring one too many. So a clip is dropped only if it is known to have none of the
  * cut's timecodes, and each of them is found in another clip. A timecode can also contradict the
- * path, and then both clips are restored.
+ * path. Then each clip that has it is restored too, and the result is not certain.
  */
 #include "cut_match/clip_match.h"
 
@@ -138,16 +138,21 @@ sl_rc sl_clip_match_check_path_by_timecode(struct sl_clip_match *m,
                                            const struct sl_cut_reference *ref,
                                            bool *is_contradicted, struct sl_err *err)
 {
-    bool has_beaten = false;
+    /* Editors give sound the timecode of its video, so only video is doubted without a rival. */
+    const bool is_video = ref->kind == SL_USED_VIDEO && m->reason != SL_USED_WHOLE_ROLL;
+    bool has_beaten = false, has_chosen = false;
 
     *is_contradicted = false;
-    for (size_t i = 0; i < m->count; i++)
+    for (size_t i = 0; i < m->count; i++) {
         has_beaten |= is_in_tie(m, i) && m->candidates[i].is_beaten;
-    for (size_t use = 0; has_beaten && use < ref->use_count; use++) {
+        has_chosen |= is_in_tie(m, i) && !m->candidates[i].is_beaten;
+    }
+    for (size_t use = 0; (has_beaten || is_video) && use < ref->use_count; use++) {
         const struct sl_cut_time time = sl_cut_references_time_of_use(ref, use);
         bool is_ruled_out = false;
         if (time.seconds > 0)
             SL_TRY(is_time_ruled_out(m, time, &is_ruled_out, err));
+        *is_contradicted |= is_ruled_out && is_video && has_chosen;
         for (size_t i = 0; is_ruled_out && i < m->count; i++) {
             enum fit fit = FIT_NO;
             if (is_in_tie(m, i) && m->candidates[i].is_beaten)

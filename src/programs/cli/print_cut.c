@@ -49,7 +49,7 @@ static const char *describe_clip_match_problem(enum sl_used_reason reason)
         return _("the cut has this name in several places, but only one such clip is stored");
     case SL_USED_WHOLE_ROLL: return _("only the roll is known, so all of its clips are included");
     case SL_USED_SIMILAR:
-        return _("its name, folder and reel do not all fit, so this may be another clip");
+        return _("its name, folder, reel or timecode does not fit, so this may be another clip");
     case SL_USED_UNKNOWN_CARD: return _("its folder or reel may be a card that is not stored");
     case SL_USED_PART_MISSING:
         return _("a part of this long take was not found, and may be on another card");
