@@ -41,12 +41,12 @@ sl_rc sl_card_fail_changed(struct sl_view path, const char *reason, struct sl_er
 {
     char shown[SL_CARD_SHOWN_BYTES];
 
-    sl_rc rc = sl_fail_as(
-        err, SL_E_BROKEN, SL_TAG("card-changed"),
+    (void)sl_card_display_path(path, shown);
+    return sl_fail_as(
+        err, SL_E_BROKEN, SL_TAG("card-file-changed", .file = shown, .code = "card-changed"),
         _("'%s' changed while the card was being read: %s\n"
           "  do not format the card; offload it again, and let nothing change it meanwhile"),
-        sl_card_display_path(path, shown), reason);
-    return sl_set_error_kind(err, rc, "card-changed");
+        shown, reason);
 }
 
 sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
@@ -71,8 +71,8 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
                           shown);
     case ENOENT:
     case ENOTDIR:
-    case ELOOP:
-    case ESTALE: return sl_card_fail_changed(path, _("the file or folder has disappeared"), err);
+    case ELOOP: return sl_card_fail_changed(path, _("the file or folder has disappeared"), err);
+    case ESTALE: return sl_card_fail_changed(path, _("the file was saved again or replaced"), err);
     case EXDEV:
         return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("card-file-unreadable", .file = shown),
                           _("cannot read '%s' on the card: another file system is mounted over it\n"

@@ -12,6 +12,7 @@
 #include "base/message.h"
 #include "offload/counterfeit.h"
 #include "offload/internal.h"
+#include "update/kept_entries.h"
 
 sl_rc sl_evening_new(const struct sl_offload_args *args, size_t cards_max, struct sl_evening **ret,
                      struct sl_err *err)
@@ -165,10 +166,36 @@ static void free_memory_of_copying(struct offload *o)
     sl_reports_free_unless_wanted(o);
 }
 
+/* Elsewhere than in a browser, a file also seems to be deleted when its disk is unplugged. */
+static bool has_folder_changed(const struct unplug *u, const struct sl_err *err)
+{
+    const struct sl_err *cause = u->card == CARD_DIFFERS ? &u->card_error : err;
+
+    return u->is_folder && u->in_browser && cause != NULL &&
+           strcmp(cause->meaning.kinds[0], "card-file-changed") == 0;
+}
+
+/* PAGE-19. A changed folder has another identity, so no run could finish this roll. Its saved state
+ * would warn for ever of a card that does not exist, and its name would stay taken. */
+static sl_rc close_card(struct offload *o, sl_rc rc, struct sl_err *err)
+{
+    struct sl_err cause = { 0 };
+
+    if (rc == SL_OK || o == NULL || o->unplug == NULL || !has_folder_changed(o->unplug, err))
+        return sl_offload_close(o, rc, err);
+    struct sl_evening *e = o->unplug->evening;
+    e->cards[find_roll(e, o->args->roll)].has_identity = false;
+    if (sl_kept_entries_request_verification(o->args->home, o->args->vault, &cause) != SL_OK)
+        sl_reporter_warn(o->args->reporter, SL_CAUSE(&cause), "%s", cause.text);
+    if (o->state_file != NULL)
+        sl_offload_delete_resume_state(o);
+    return sl_offload_close(o, rc, err);
+}
+
 static sl_rc conclude_card(struct offload *o, struct sl_verdict *verdict, struct sl_err *err)
 {
     sl_unplug_end_steps(o);
-    return sl_offload_close(o, sl_offload_conclude(o, verdict, err), err);
+    return close_card(o, sl_offload_conclude(o, verdict, err), err);
 }
 
 sl_rc sl_evening_copy_card(struct sl_evening *e, const struct sl_offload_args *args,
@@ -193,7 +220,7 @@ sl_rc sl_evening_copy_card(struct sl_evening *e, const struct sl_offload_args *a
     *state = SL_EVENING_FINISHED;
     add_card(e, number, args->roll, identity);
     if (rc != SL_OK)
-        return sl_offload_close(o, rc, err);
+        return close_card(o, rc, err);
     if (!sl_unplug_guide_card_removal(o))
         return conclude_card(o, verdict, err);
     free_memory_of_copying(o);

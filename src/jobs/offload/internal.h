@@ -586,6 +586,7 @@ sl_rc sl_offload_store_card(struct offload *o, struct sl_err *err);
 sl_rc sl_offload_conclude(struct offload *o, struct sl_verdict *v, struct sl_err *err);
 /* Frees `o`, which may be NULL. Returns the run's result `rc`, with more details in *err. */
 sl_rc sl_offload_close(struct offload *o, sl_rc rc, struct sl_err *err);
+void sl_offload_delete_resume_state(struct offload *o);
 /* Updates the count of spooled objects and the status of each keeper. */
 void sl_offload_recount_copies(struct offload *o);
 

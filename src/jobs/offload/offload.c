@@ -381,7 +381,7 @@ static void drop_spool_of_absent_disks(struct offload *o)
 }
 
 /* A failure is only a warning: a leftover state just makes the next run check this card again. */
-static void delete_resume_state(struct offload *o)
+void sl_offload_delete_resume_state(struct offload *o)
 {
     struct sl_err cause = { 0 };
 
@@ -557,7 +557,7 @@ sl_rc sl_offload_conclude(struct offload *o, struct sl_verdict *v, struct sl_err
     if (o->args->finished_state != NULL)
         *o->args->finished_state = SL_TAKE(o->state_file);
     else
-        delete_resume_state(o);
+        sl_offload_delete_resume_state(o);
     return clear_rc;
 }
 

@@ -230,7 +230,7 @@ void sl_unplug_verify_card(struct offload *o)
     sl_wipe_stack_deep();
     if (rc == SL_OK)
         u->card = CARD_SAME;
-    else if (rc != SL_E_CANCELLED && !sl_unplug_card_is_gone(o))
+    else if (rc != SL_E_CANCELLED && (u->is_local || !sl_unplug_card_is_gone(o)))
         u->card = CARD_DIFFERS;
 }
 

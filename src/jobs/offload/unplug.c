@@ -208,8 +208,10 @@ sl_rc sl_unplug_ask_to_connect_keepers(const struct sl_evening *e, struct sl_off
 sl_rc sl_unplug_new(struct sl_evening *e, struct offload *o, struct sl_err *err)
 {
     struct unplug *u = calloc(1, sizeof *u);
+    struct sl_os_space space = { 0 };
 
     SL_TRY(sl_check_alloc(u, err));
+    u->in_browser = o->os->space(o->os->self, sl_card_fd(o->card), &space) == 0 && space.in_browser;
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
         u->slots[i].read_back = SL_COPY_UNREACHABLE;
     (void)snprintf(u->card_path, sizeof u->card_path, "%s", o->args->card);
@@ -252,10 +254,8 @@ static enum sl_unplug_reply ask_about_card(const struct offload *o, enum sl_unpl
 static void drop_earlier_close_failures(const struct offload *o)
 {
     const struct sl_vault *v = o->args->vault;
-    struct sl_os_space space = { 0 };
 
-    if (o->unplug->evening->count == 0 ||
-        o->os->space(o->os->self, sl_card_fd(o->card), &space) != 0 || !space.in_browser)
+    if (o->unplug->evening->count == 0 || !o->unplug->in_browser)
         return;
     for (size_t i = 0; i < v->keeper_count; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;

@@ -71,6 +71,7 @@ struct unplug {
     char card_file[SL_PATH_MAX + 1]; /* a file that can be read only while the card is in */
     bool is_folder;                  /* the user said that the source is not a card */
     bool is_local;        /* it is a folder on this computer, which is never pulled (PAGE-16) */
+    bool in_browser;      /* the card is read from a browser's list of its files (PAGE-2) */
     bool seeks_card;      /* the card is looked for under other drive letters (SAFE-28) */
     bool content_differs; /* the card returned with the same listing, but with different content */
     bool finished;        /* the steps are over, so no more keepers can be verified */

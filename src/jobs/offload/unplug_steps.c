@@ -201,6 +201,7 @@ static bool reread_local_folder(struct offload *o)
     u->is_local = u->is_folder = true;
     u->card = CARD_PULLED;
     sl_unplug_read_back(o, 0);
+    u->evening->wants_more |= u->card == CARD_SAME;
     return u->card == CARD_SAME;
 }
 
