@@ -9,9 +9,10 @@ import { addNextCard, beginOffload, emptyReader, type RollChoice } from "../ui/b
 import { nextCardReader } from "../ui/backup/evening_steps";
 import { replyToStep } from "../ui/backup/replies";
 import { type Key } from "../ui/core/keys";
+import { isLocked } from "../ui/core/messages";
 import { goTo } from "../ui/core/navigation";
 import { type StepReply } from "../ui/core/offload";
-import { pageHead, soft } from "../ui/core/parts";
+import { pageHead, soft, warning } from "../ui/core/parts";
 import { nameOf } from "../ui/core/paths";
 import { poll } from "../ui/core/poll";
 import {
@@ -21,14 +22,15 @@ import { sessionState } from "../ui/core/session";
 import { named, say } from "../ui/core/text";
 import { type Run } from "../ui/core/world";
 import {
-    diskReportRun, guidedRun, hasReason, isCurrent, isFolder, notesOf, offloads, rollOf, stepOf,
+    diskReportRun, guidedRun, hasReason, isCurrent, isFolder, isTooLarge, notesOf, offloads, rollOf,
+    stepOf,
 } from "../ui/shoot/cards";
 import { wholeRun } from "../ui/shoot/evening";
 import { type BackupHost } from "../ui/shoot/host";
 import {
     cardListing, forgetCard, holdCard, keepLocalFolder, mountReturnedCard,
 } from "./backup_card";
-import { cardForm } from "./card_form";
+import { cardForm, expectSubfolder } from "./card_form";
 import { converterProblem } from "./converter_workers";
 import { diskSizeForm } from "./disk_size_form";
 import { folderChooser } from "./folder_screens";
@@ -44,6 +46,8 @@ function newChoosers() {
         card: folderChooser({ list: true }, (card) =>
             goTo("backup", (key) => startCard(card, key))),
         nextCard: folderChooser({ list: true }, takeNextCard),
+        /** A file by which the card that has returned differs from its first list. */
+        changedFile: undefined as string | undefined,
         /** Once the next card is chosen. */
         nextRoll: undefined as View | undefined,
         returnedCard: folderChooser({ list: true }, takeReturnedCard),
@@ -113,9 +117,17 @@ async function startCard(card: Folder, key: Key, answered?: RollChoice) {
     goTo("backup");
 }
 
+function returnedCardChooser(one: Run) {
+    const { returnedCard, changedFile } = choosers();
+    return [isFolder(one) && stepOf(one)?.again && changedFile && !isLocked() && warning(
+        say(_("%s was changed during the backup."), changedFile), " ",
+        _("Click “Stop for now”. Then back up the folder again.")),
+    returnedCard(isFolder(one) ? undefined : _("Choose the card"))];
+}
+
 function takeReturnedCard(card: Folder) {
     const one = guidedRun();
-    mountReturnedCard(card);
+    choosers().changedFile = mountReturnedCard(card);
     return one && stepOf(one)?.step === "return-card" && replyToStep(one, card);
 }
 
@@ -165,7 +177,9 @@ function close(one: Run) {
 
 function retry(one: Run) {
     const { proposed, restart } = choosing();
-    proposed.roll = one.name;
+    Object.assign(proposed, { roll: one.name, traits: notesOf(one).traits.get(rollOf(one)) });
+    if (isTooLarge(one))
+        expectSubfolder();
     supersede(one);
     showCard();
     if (restart?.roll === rollOf(one) && hasReason(one, "locker-stolen"))
@@ -173,7 +187,9 @@ function retry(one: Run) {
 }
 
 function newCards(_key: Key, alone: boolean) {
-    const { card } = choosers(), { roll } = choosing().proposed;
+    const { card } = choosers(), { roll, traits } = choosing().proposed;
+    if (traits?.folder !== undefined)
+        return alone && emptyReader(_("Choose a folder"), card());
     return alone && emptyReader(
         roll ? say(_("Choose the card %s again"), roll) : _("Put a card into the reader"),
         soft(_("Choose the card itself, not a folder on it."), " ",
@@ -181,15 +197,13 @@ function newCards(_key: Key, alone: boolean) {
 }
 
 export const backupHost: BackupHost = {
-    newCards, nextCard, close, retry, reply,
+    newCards, nextCard, close, retry, reply, returnedCardChooser,
     prepareState: mountKitState,
     waitingCards: () => [],
     firstCard: () => false,
     listing: () => cardListing(),
     diskSizes: diskSizeForm,
     diskChooser: (kind) => choosers().disk(_("Choose the disk"), kind),
-    returnedCardChooser: (one) =>
-        choosers().returnedCard(isFolder(one) ? undefined : _("Choose the card")),
     proxyRemedy: () => converterProblem() === "library"
         ? _("This app was built without its video library. Use the app of a published release.")
         : _("To make them, open this app in a recent Chrome or Edge."),

@@ -13,16 +13,25 @@ import { isLocked } from "../ui/core/messages";
 import { small, wrong } from "../ui/core/parts";
 import { within } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
-import { amount, named, say } from "../ui/core/text";
+import { named, say } from "../ui/core/text";
 import { hasClipName, isSystemFile, pathOnCard } from "./card_files";
+import { currentFile, hasChanged, hasSameStamp } from "./changed_files";
+import { type Contents, contentsRows, fileRow, NAMES_SHOWN } from "./folder_listing";
 import { type Found, handleTree } from "./folder_scan";
-import { dropFolder, type Folder, folders, rescan } from "./folders";
+import { dropFolder, type Folder, folders, hasFiles, rescan } from "./folders";
 import { isWorking } from "./jobs";
 import { setFolder } from "./runner";
 
 export type Unlisted = {folders: string[], unreadable: string[], closed: string[]};
 
-const NAMES_SHOWN = 500, FILES_COMPARED = 200;
+interface SeenCard {
+    marks: Set<string>;
+    unlisted: Unlisted;
+    handle: FileSystemDirectoryHandle;
+    top: Found["tree"];
+}
+
+const FILES_COMPARED = 200;
 // A handle of the same card shows at least these. Windows reserves the excluded names.
 const NEVER_HIDDEN =
     /^(?!(.*\x2f)?(con|prn|aux|nul|com\d|lpt\d)\b)[\w\x2f]+\.(mp4|mov|mxf|mts|wav|jpg|xml)$/i;
@@ -38,7 +47,7 @@ function chosenCards() {
 }
 
 /** What the handles of tonight's cards have shown, with marks by which a card is recognised. */
-const seenCards: { marks: Set<string>, unlisted: Unlisted, top: Found["tree"] }[] = [];
+const seenCards: SeenCard[] = [];
 
 /** The handles of earlier cards, newest first. They hold only the name of a drive or folder. */
 const readers: FileSystemDirectoryHandle[] = [];
@@ -55,6 +64,10 @@ export function keepLocalFolder() {
 
 /** Whoever chooses a card can read it anyway, so its names appear until the next lock. */
 const chosenSinceLock = sessionState(() => new WeakSet<Folder>());
+
+export function mayShowNames(card: Folder) {
+    return !isLocked() || chosenSinceLock().has(card);
+}
 
 export function noteChosenCard(card: Folder) {
     card.unlisted = undefined; // Another card may have had its name.
@@ -74,7 +87,7 @@ export function holdCard(card: Folder) {
     const seen = seenCards.slice(-1);
     return async () => {
         seenCards.push(...seen);
-        mountCard(await rescan(card));
+        mountCard(await rescan(card), seen[0]);
     };
 }
 
@@ -86,14 +99,16 @@ async function isLeftOut(path: string, handle: FileSystemFileHandle) {
 
 /**
  * The list silently omits a folder that cannot be read. Only the handle reports the error.
+ * @param changed gets the files that were added or deleted since the list was made
  * @returns nothing: the handle is another folder's
  */
-export async function findUnlisted(handle: FileSystemDirectoryHandle, files: File[]):
-    Promise<Unlisted | undefined> {
+export async function findUnlisted(handle: FileSystemDirectoryHandle, files: File[],
+    changed: string[] = []): Promise<Unlisted | undefined> {
     const listed = new Set(files.map(pathOnCard)), found = nothingUnlisted();
     const expected = new Set([...listed].filter((path) => NEVER_HIDDEN.test(path)));
     const madeUpName = () => "\ufffd" + (found.unreadable.length + 1);
-    let known = 0, strange = 0;
+    const strange: string[] = [];
+    let known = 0;
     const failed = (path: string, why: Error) => {
         const inside = [...listed].filter((one) => one.startsWith(path + "/"));
         inside.forEach((one) => expected.delete(one));
@@ -114,27 +129,24 @@ export async function findUnlisted(handle: FileSystemDirectoryHandle, files: Fil
                 known++;
                 expected.delete(path);
             } else if (inner.kind !== "file" || name === "" || !await isLeftOut(path, inner)) {
-                strange += name === "" ? 0 : 1;
+                strange.push(...name === "" ? [] : [path]);
                 found.unreadable.push(path);
             }
         }
     };
     await walk(handle, "");
-    return expected.size > 0 || (known === 0 && strange > 0) ? undefined : found;
+    if (known >= Math.max(1, expected.size))
+        [...expected, ...strange].forEach((path) => changed.push(path));
+    return expected.size > 0 || (known === 0 && strange.length > 0) ? undefined : found;
 }
 
 /** Cards of one camera often have the same names, so each size and date must agree too. */
 async function showsSameFiles(handle: FileSystemDirectoryHandle, files: File[]) {
     const compared = files.filter((file) => NEVER_HIDDEN.test(pathOnCard(file)))
         .slice(0, FILES_COMPARED);
-    for (const file of compared) {
-        let folder = handle;
-        for (const name of pathOnCard(file).split("/").slice(0, -1))
-            folder = await folder.getDirectoryHandle(name);
-        const { size, lastModified } = await (await folder.getFileHandle(file.name)).getFile();
-        if (size !== file.size || lastModified !== file.lastModified)
+    for (const file of compared)
+        if (!hasSameStamp(await currentFile(handle, file), file))
             return false;
-    }
     return compared.length > 0;
 }
 
@@ -149,13 +161,21 @@ export async function findReaderOf({ files = [] }: Folder) {
     return undefined;
 }
 
-/** Adds to the card what its list lacks. Without `reader`, it shows the browser's dialog. */
-export async function completeCard(card: Folder, reader?: FileSystemDirectoryHandle):
-    Promise<"same" | "other" | "cancelled"> {
+/**
+ * Adds to the card what its list lacks. Without `reader`, it shows the browser's dialog.
+ * @param isFolder the user has said so, and a program may be working in it (PAGE-19)
+ */
+export async function completeCard(card: Folder, isFolder: boolean,
+    reader?: FileSystemDirectoryHandle):
+    Promise<"same" | "other" | "cancelled" | { changed: string }> {
+    const changed: string[] = [];
     let handle = reader;
     try {
         handle ??= await window.showDirectoryPicker({ mode: "read" });
-        Object.assign(card, { unlisted: await within(findUnlisted(handle, card.files ?? [])) });
+        const unlisted = await within(findUnlisted(handle, card.files ?? [], changed));
+        if (isFolder && changed.length > 0)
+            return { changed: changed[0] };
+        Object.assign(card, { unlisted });
     } catch (why) {
         return why instanceof DOMException && why.name === "AbortError" ? "cancelled" : "other";
     }
@@ -163,9 +183,10 @@ export async function completeCard(card: Folder, reader?: FileSystemDirectoryHan
         return "other";
     if (!reader)
         readers.unshift(handle);
-    seenCards.push(
-        { marks: new Set(marksOf(card)), unlisted: card.unlisted, top: handleTree(handle) });
-    mountCard(card);
+    const seen = { marks: new Set(marksOf(card)), unlisted: card.unlisted, handle,
+        top: handleTree(handle) };
+    seenCards.push(seen);
+    mountCard(card, seen);
     return "same";
 }
 
@@ -177,36 +198,46 @@ function marksOf(card: Folder) {
 /**
  * A card that returns has a new list (PAGE-7), and keeps what its handle showed before. Cards often
  * share a name, and a system adds files, so the closest list is taken. The command verifies it.
+ * @returns a file by which it differs from that list, if most of it agrees
  */
 export function mountReturnedCard(card: Folder) {
     const now = marksOf(card);
-    card.unlisted = seenCards.map(({ marks, unlisted }) => (
-        { unlisted, likeness: 2 * now.filter((mark) => marks.has(mark)).length - marks.size }))
-        .sort((a, b) => a.likeness - b.likeness).pop()?.unlisted;
-    mountCard(card);
+    const closest = seenCards.map((seen) => ({ seen,
+        likeness: 2 * now.filter((mark) => seen.marks.has(mark)).length - seen.marks.size }))
+        .sort((a, b) => a.likeness - b.likeness).pop();
+    card.unlisted = closest?.seen.unlisted;
+    mountCard(card, closest?.seen);
+    if (!closest || closest.likeness < 0)
+        return undefined;
+    const { marks } = closest.seen, present = new Set(now);
+    return (now.find((mark) => !marks.has(mark)) ?? [...marks].find((mark) => !present.has(mark)))
+        ?.replace(/\x2f[^\x2f]*$/, "");
 }
 
-function mountCard(card: Folder) {
+function mountCard(card: Folder, seen?: SeenCard) {
+    const chosenAt = Date.now(), watcher = seen && { isPlugged: () => hasFiles(seen.top),
+        hasChanged: (file: File) => hasChanged(seen.handle, file, chosenAt) };
     chosenCards().filter((other) => other !== card && !other.isLocal).forEach(dropFolder);
-    setFolder(card.name, { files: card.files, ...card.unlisted });
+    setFolder(card.name, { files: card.files, ...card.unlisted, watcher });
 }
 
-/** The names of the clips, after those of the files that cannot be read. */
-export function cardListing(card = chosenCards().slice(-1)[0]) {
-    const files = card?.files ?? [];
+/** The names of the clips or all `contents`, after those of the files that cannot be read. */
+export function cardListing(card = chosenCards().slice(-1)[0], contents?: Contents) {
+    const files = contents ? [] : card?.files ?? [];
     const clips = files.filter(hasClipName);
     const shown = (clips.length > 0 ? clips : files).map((file) =>
         ({ path: pathOnCard(file), file })).sort((a, b) => a.path < b.path ? -1 : 1);
     const missing = card?.unlisted?.unreadable ?? [];
     const unreadable = wrong(missing.length > 0 &&
         _("The browser cannot read these files, so the card will not be safe:"));
-    if (isLocked() && !chosenSinceLock().has(card))
+    if (!mayShowNames(card))
         return [unreadable, small(_("Unlock Safelight to see the names of the clips."))];
     return [unreadable,
-    make("ul card-names", { id: "card-names", tabindex: 0, "aria-label": _("Names on the card") },
+    make(contents ? "ul card-names contents" : "ul card-names",
+        { id: "card-names", tabindex: 0, "aria-label": _("Names on the card") },
         missing.slice(0, NAMES_SHOWN).map((path) => make("li bad", {}, named(path), icon("x"))),
-        shown.slice(0, NAMES_SHOWN).map(({ path, file }) =>
-            make("li", {}, named(path), make("span soft", {}, named(amount(file.size))))),
+        contents && contentsRows(contents),
+        shown.slice(0, NAMES_SHOWN).map(({ path, file }) => fileRow(path, file)),
         !!card?.systemFiles && make("li soft", { id: "system-files" },
             make("span", {}, say(_("Hidden system files, not copied: %s"), card.systemFiles)))),
     shown.length > NAMES_SHOWN && small(say(_("Names not shown: %s"), shown.length - NAMES_SHOWN))];

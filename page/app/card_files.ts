@@ -42,7 +42,9 @@ async function pathsInManifests(files: File[]) {
 
 /** A file that one of the card's checksum manifests lists stays, or it would count as missing. */
 export async function withoutSystemFiles(files: File[]) {
-    const isSystems = (file: File) => isSystemFile(pathOnCard(file), file.size);
+    // Asking for a size blocks the page, so the name comes first.
+    const isSystems = (file: File) =>
+        isSystemFile(pathOnCard(file), 0) && isSystemFile(pathOnCard(file), file.size);
     const needed = await pathsInManifests(files.some(isSystems) ? files : []);
     return files.filter((file) => !isSystems(file) || needed.has(pathOnCard(file)));
 }

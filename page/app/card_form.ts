@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The one screen before each card: its name, its clips, and the question about it (PAGE-2, PAGE-8).
+// The one screen before each card: its name, its contents, and the question about it (PAGE-2, PAGE-8).
 
 import { make } from "../common/dom";
 import { _ } from "../common/language";
@@ -8,26 +8,92 @@ import {
     cardFacts, cardNotices, cardPicture, clipsOf, hasNotices, type RollChoice, rollFields,
     typedRoll,
 } from "../ui/backup/card_parts";
-import { cardQuestion, questionForm } from "../ui/backup/card_question";
+import { cardQuestion, folderQuestion, questionForm } from "../ui/backup/card_question";
 import { areClipsNotNeeded, lostClipsChoice } from "../ui/backup/lost_clips";
 import { proxyChoice } from "../ui/backup/proxy_choice";
 import { proposedRollName } from "../ui/backup/roll_names";
 import { back } from "../ui/core/controls";
 import { begin, ending } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
-import { small, soft, wrong } from "../ui/core/parts";
-import { type Back, draw, type View, within } from "../ui/core/screen";
-import { noAlias } from "../ui/core/text";
+import { small, soft, tile, wrong } from "../ui/core/parts";
+import { type Back, BACK, draw, type View, within } from "../ui/core/screen";
+import { sessionState } from "../ui/core/session";
+import { noAlias, say } from "../ui/core/text";
 import { type Disk } from "../ui/core/world";
 import { SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
 import { type CardAnswer, type CardTraits } from "../ui/shoot/cards";
-import { cardListing, completeCard, findReaderOf, noteChosenCard } from "./backup_card";
+import {
+    cardListing, completeCard, findReaderOf, mayShowNames, noteChosenCard,
+} from "./backup_card";
+import { hasClipName } from "./card_files";
+import {
+    allFolders, type Contents, contentsFacts, contentsOf, subfolderHint,
+} from "./folder_listing";
 import { type Folder } from "./folders";
+import { librariesIn, linksNote, mayHaveLinks } from "./hidden_links";
 import { addJobs } from "./job_table";
 
 addJobs({ "describe-card": { is: ["KEYLESS"], words: ["cards", "--only={disk}"] } });
 
 type Description = Partial<Disk>;
+
+/** What is known about the chosen folder before its form appears. */
+interface Survey {
+    found: Description;
+    contents: Contents;
+    /** Its form shows only the clips. */
+    isCard: boolean;
+    /** It is inside a folder whose form the user has left. */
+    isPart: boolean;
+    libraries: string[];
+    mayHaveLinks: boolean;
+}
+
+/** No camera writes these. */
+const PERSONAL_FILE = /\.(pdf|docx?|odt|rtf|pages|xlsx?|pptx?|fdx|prproj|drp|avp|fcpxml|zip)$/i;
+/** A camera has one or two top folders with clips. A recorder may have more, but with fewer files. */
+const CARD_FOLDERS_MAX = 2, RECORDER_FILES_MAX = 500;
+
+/** The subfolders on the last form, and those of which the user may now choose one. */
+const subfolders = sessionState(() => ({ shown: [] as string[], expected: new Set<string>() }));
+
+function markOf({ name, count, bytes }: Contents) {
+    return [name, count, bytes].join("/");
+}
+
+/** Only then is a likeness a sign: a folder that was backed up may hold a copy of the next card. */
+export function expectSubfolder() {
+    const { shown, expected } = subfolders();
+    shown.forEach((mark) => expected.add(mark));
+}
+
+/** A browser does not say where a folder is, so its name and its size must do. */
+function isExpectedSubfolder(contents: Contents) {
+    const state = subfolders();
+    state.shown = allFolders(contents).slice(1).map(markOf);
+    if (!state.expected.has(markOf(contents)))
+        state.expected.clear();
+    return state.expected.size > 0;
+}
+
+/** An old disk may have a camera's folder among its own. */
+function isPlainCard(found: Description, files: File[], { folders, count }: Contents) {
+    const withClips = [...folders.values()].filter((top) =>
+        allFolders(top).some((folder) => folder.files.some(hasClipName)));
+    return found.card === true && !found.own_folders &&
+        !files.some(({ name }) => PERSONAL_FILE.test(name)) &&
+        (withClips.length <= CARD_FOLDERS_MAX || count <= RECORDER_FILES_MAX);
+}
+
+async function survey(card: Folder): Promise<Survey> {
+    const { files = [] } = card, contents = await contentsOf(card.chosen, files);
+    // If this fails, the offload counts the clips, and the question is asked again with its count.
+    const { plugged = [] } = await begin("describe-card", { disk: card.path }).then(ending);
+    const found = plugged[0] ?? {}, libraries = librariesIn(contents);
+    return { found, contents, libraries, mayHaveLinks: mayHaveLinks(files),
+        isCard: libraries.length === 0 && isPlainCard(found, files, contents),
+        isPart: isExpectedSubfolder(contents) };
+}
 
 function traitsOf(card: Folder, found: Description): CardTraits {
     const hasVideo = (card.files ?? []).some(({ name }) => VIDEO_FILE.test(name));
@@ -40,55 +106,80 @@ function reelOf({ roll = "" }: Description) {
     return /^\D/.test(roll) ? roll : undefined;
 }
 
+function rollChoice(card: Folder, shown: Survey, to: RollChoice,
+    reply: CardAnswer["reply"]): RollChoice {
+    const { found, contents, isCard } = shown;
+    // Files that only the handle has shown were not in the list that the user has answered for.
+    const stands = reply === "unsure" || card.unlisted?.unreadable.length === 0;
+    return { ...to,
+        traits: { ...traitsOf(card, found), folder: isFolderReply(reply) ? card.chosen : undefined },
+        answer: stands ? { reply, roll: to.roll, clips: clipsOf(found),
+            files: isCard ? undefined : contents.count,
+            sawNotices: hasNotices(found.notice_messages) } : undefined };
+}
+
+function isFolderReply(reply: CardAnswer["reply"]) {
+    return reply === "folder" || reply === "local";
+}
+
+function contentsView(card: Folder, shown: Survey) {
+    return shown.isCard ? cardListing(card) : [cardListing(card, shown.contents),
+        subfolderHint(shown.contents),
+        linksNote(mayShowNames(card) ? shown.libraries : [], shown.mayHaveLinks)];
+}
+
 /** @param key none for a further card of the running backup */
 export function cardForm(card: Folder, key: Key | undefined, locker: string | undefined,
     done: (to: RollChoice | Back) => void): View {
-    let problem: View = () => "", busy = false, found: Description | undefined;
+    let problem: View = () => "", busy = false, surveyed: Survey | undefined;
     let reader: FileSystemDirectoryHandle | undefined;
     const identity = Symbol(), hasClips = (card.files ?? []).some(({ name }) =>
         VIDEO_FILE.test(name) || SOUND_FILE.test(name));
     noteChosenCard(card);
-    // If this fails, the offload counts the clips, and the question is asked again with its count.
-    Promise.all([begin("describe-card", { disk: card.path }).then(ending), findReaderOf(card)])
-        .then(([{ plugged = [] }, handle]) => {
-            found = plugged[0] ?? {};
-            reader = handle;
-            draw();
-        });
-    const answer = async (reply: CardAnswer["reply"], shown: Description) => {
+    Promise.all([survey(card), findReaderOf(card)]).then((both) => {
+        [surveyed, reader] = both;
+        draw();
+    });
+    const answer = async (reply: CardAnswer["reply"], shown: Survey) => {
         if (busy)
             return undefined;
         const to = typedRoll("roll", key);
         busy = to.roll !== "";
         problem = () => to.roll === "" && noAlias();
         draw();
-        const result = busy && await within(completeCard(card, reader)).finally(() => {
-            busy = false;
-            reader = undefined; // Another attempt uses the dialog.
-        });
+        const result = busy &&
+            await within(completeCard(card, isFolderReply(reply), reader)).finally(() => {
+                busy = false;
+                reader = undefined; // Another attempt uses the dialog.
+            });
         if (result === "other")
             problem = () =>
                 _("That is another folder, or it cannot be read. Choose the same card.");
-        // Files that only the handle has shown were not in the list that the user has answered for.
-        const stands = reply === "unsure" || card.unlisted?.unreadable.length === 0;
-        return result !== "same" ? draw() : done({ ...to, traits: traitsOf(card, shown),
-            clipsNotNeeded: areClipsNotNeeded(shown, identity),
-            answer: stands ? { reply, roll: to.roll, clips: clipsOf(shown),
-                sawNotices: hasNotices(shown.notice_messages) } : undefined });
+        if (typeof result === "object")
+            problem = () => say(_("%s has changed. Close the program that uses it. Then click “Back”, and choose the folder again."),
+                mayShowNames(card) ? result.changed : "…");
+        return result !== "same" ? draw() : done({ ...rollChoice(card, shown, to, reply),
+            clipsNotNeeded: areClipsNotNeeded(shown.found, identity) });
     };
-    const filled = (shown: Description) => {
-        const roll = proposedRollName(traitsOf(card, shown), reelOf(shown));
-        return questionForm("roll-form", () => answer("yes", shown),
-            make("div row wrap", {}, cardPicture(roll), make("h2 title grow", { id: "card-counts" },
-                cardFacts({ clips: clipsOf(shown), bytes: shown.bytes ??
-                    (card.files ?? []).reduce((sum, file) => sum + file.size, 0) })),
-            rollFields("roll", key, { roll, locker })),
-            cardListing(card), cardNotices(shown.notice_messages), lostClipsChoice(shown, identity),
-            proxyChoice(card.path, identity, hasClips), wrong(problem()),
-            cardQuestion((reply) => answer(reply, shown)),
+    const filled = (shown: Survey) => {
+        const { found, contents, isCard, isPart } = shown;
+        const roll = proposedRollName(traitsOf(card, found), reelOf(found), card.chosen);
+        return questionForm("roll-form", () => !isPart && answer("yes", shown),
+            make("div row wrap", {}, isCard ? cardPicture(roll) : tile("folder"),
+                make("h2 title grow", { id: "card-counts" }, !isCard ? contentsFacts(contents)
+                    : cardFacts({ clips: clipsOf(found), bytes: contents.bytes })),
+                rollFields("roll", key, { roll, locker })),
+            contentsView(card, shown), cardNotices(found.notice_messages),
+            lostClipsChoice(found, identity), proxyChoice(card.path, identity, hasClips),
+            wrong(problem()),
+            (isPart ? folderQuestion : cardQuestion)((reply) => answer(reply, shown)),
             small(busy ? _("Looking into the folder.")
                 : !reader && _("The browser then asks for the same card once more.")));
     };
-    return () => [make("section card waiting first", { "aria-busy": String(busy || !found) },
-        found ? filled(found) : soft(_("Looking into the folder."))), back(done)];
+    const leave = () => {
+        expectSubfolder();
+        done(BACK);
+    };
+    return () => [make("section card waiting first", { "aria-busy": String(busy || !surveyed) },
+        surveyed ? filled(surveyed) : soft(_("Looking into the folder."))), back(leave)];
 }

@@ -34,6 +34,8 @@ export interface FolderChoice {
     unreadable?: string[];
     /** folders of the list that the user has no permission to open */
     closed?: string[];
+    /** says why a file of the list cannot be read */
+    watcher?: { hasChanged(file: File): Promise<boolean>, isPlugged(): Promise<boolean> };
     /** each command changes only its own copy */
     inMemory?: boolean;
     /** more files for that copy, by their paths below its top */
@@ -77,7 +79,7 @@ const RESTORE_RUNS_MAX = 4;
 
 export const engine = {
     folders: new Map<string,
-        { chosen: Chosen, list: ListedFolder | null, added: FolderChoice["added"] }>(),
+        { chosen: Chosen, list: ListedFolder | null } & Pick<FolderChoice, "added" | "watcher">>(),
     choices: 0,
     /** by the first name below /media */
     devices: new Map<string, number>(),
@@ -153,6 +155,25 @@ function findListed({ folder, names }: ToPage["find"]) {
         engine.folders.get(folder)?.list || "missing");
 }
 
+const LIST_HANDLERS: Handlers<Pick<ToPage, "find" | "list" | "hasChanged" | "isPlugged">> = {
+    find(question) {
+        const found = findListed(question);
+        return found instanceof Map ? "folder" : found;
+    },
+    list(question) {
+        const found = findListed(question);
+        if (found instanceof Map)
+            return [...found].map(([name, inner]) => [name, inner instanceof Map]);
+        return found === "missing" ? found : "unreadable";
+    },
+    hasChanged(question) {
+        const found = findListed(question);
+        return found instanceof File &&
+            engine.folders.get(question.folder)?.watcher?.hasChanged(found);
+    },
+    isPlugged: ({ folder }) => engine.folders.get(folder)?.watcher?.isPlugged(),
+};
+
 /** The folders as the worker gets them (Chosen in engine/volume.ts). */
 function chosenFolders() {
     return [...engine.folders.values()].map((folder) => folder.chosen);
@@ -175,8 +196,8 @@ export function setFolder(name: string, choice: FolderChoice) {
     if (!choice.inMemory)
         dropListings();
     engine.devices.set(disk, device);
-    const { added } = choice;
-    engine.folders.set(name, { list, added, chosen: { name, id: ++engine.choices, device,
+    const { added, watcher } = choice;
+    engine.folders.set(name, { list, added, watcher, chosen: { name, id: ++engine.choices, device,
         inMemory: !!choice.inMemory, listed: list !== null, ...source,
         added: added && new Map([...added].map(([path, bytes]) => [path, bytes.length])) } });
     announceFolders();
@@ -322,16 +343,7 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         helper: (job) => helpers.ask(job),
         lock: (wanted) => locks.take(wanted),
         unlock: ({ path }) => locks.release(path),
-        find(question) {
-            const found = findListed(question);
-            return found instanceof Map ? "folder" : found;
-        },
-        list(question) {
-            const found = findListed(question);
-            if (found instanceof Map)
-                return [...found].map(([name, inner]) => [name, inner instanceof Map]);
-            return found === "missing" ? found : "unreadable";
-        },
+        ...LIST_HANDLERS,
         simulated: answerSimulatedCall,
         readAdded: ({ folder, path, at, count }) => (folder ? engine.folders.get(folder) : request)
             ?.added?.get(path)?.slice(at, at + count),

@@ -5,7 +5,7 @@
 // files. volume.ts describes the methods.
 
 import { readBlob, readFirstPiece } from "./blobs";
-import { ERRNO, errnoOf, fail } from "./errors";
+import { ERRNO, errnoOf, fail, isNamed } from "./errors";
 import { type PageAnswers } from "./messages";
 import { askPage } from "./page_link";
 import { Retrier } from "./retry";
@@ -15,16 +15,28 @@ const PROBED_FILES = 8;
 
 /** @implements {OpenFile} */
 class ListedFile {
-    constructor(public file: File, private readonly volume: ListedVolume) {}
+    constructor(public file: File, private readonly names: string[],
+        private readonly volume: ListedVolume) {}
 
     get blob() {
         return this.file;
     }
 
+    /** A file that was saved again never becomes readable, so it is not retried (PAGE-19). */
+    private retried(read: () => Promise<Uint8Array>) {
+        const { name: folder, retrier } = this.volume;
+        return retrier.run(() => read().catch(async (error) => {
+            if (isNamed(error, "NotReadableError") &&
+                await askPage("hasChanged", { folder, names: this.names }))
+                fail(ERRNO.ESTALE);
+            throw error;
+        }));
+    }
+
     /** A file on a disk that was pulled also has the size 0. Only reading it shows which it is. */
     async stat() {
         if (this.file.size === 0) {
-            const value = await this.volume.retrier.run(() => readFirstPiece(this.file))
+            const value = await this.retried(() => readFirstPiece(this.file))
                 .catch(() => this.failAsMissing());
             if (value.length > 0)
                 fail(ERRNO.EIO);
@@ -36,18 +48,20 @@ class ListedFile {
         const wanted = Math.min(count, (await this.stat()).size - at);
         if (wanted <= 0)
             return new Uint8Array(0);
-        const bytes = await this.volume.read(this.file, at, wanted).catch((error) =>
+        const bytes = await this.retried(() => readBlob(this.file, at, wanted)).catch((error) =>
             errnoOf(error) === ERRNO.ENOENT ? this.failAsMissing() : fail(errnoOf(error)));
-        this.volume.firstRead ??= this.file;
+        this.volume.firstRead ??= this;
         return bytes.length === wanted ? bytes : fail(ERRNO.EIO);
     }
 
-    /** The list outlasts its disk. If another file has gone too, the disk was pulled. */
+    /** The list outlasts its disk. If all else has gone too, the disk was pulled. */
     private async failAsMissing(): Promise<never> {
-        const other = this.volume.firstRead;
-        if (other && other.name !== this.file.name)
-            await this.volume.read(other, 0, 1).catch(() => fail(ERRNO.ENODEV));
-        return fail(ERRNO.ENOENT);
+        const { name: folder, firstRead: other } = this.volume;
+        let isPlugged = await askPage("isPlugged", { folder });
+        if (!isPlugged && other && other.file.name !== this.file.name)
+            isPlugged = await other.retried(() => readBlob(other.file, 0, 1))
+                .then(() => true, (error) => errnoOf(error) === ERRNO.ESTALE);
+        return fail(isPlugged === false ? ERRNO.ENODEV : ERRNO.ENOENT);
     }
 
     async write() { fail(ERRNO.EROFS); }
@@ -59,7 +73,7 @@ class ListedFile {
 /** @implements {Volume} */
 export class ListedVolume {
     inMemory = false;
-    firstRead?: File;
+    firstRead?: ListedFile;
     readonly retrier = new Retrier();
 
     constructor(public name: string) {}
@@ -74,21 +88,21 @@ export class ListedVolume {
 
     /** @returns null for a folder */
     async open(names: string[]): Promise<ListedFile | null> {
-        return this.opened(await askPage("find", { folder: this.name, names }));
+        return this.opened(await askPage("find", { folder: this.name, names }), names);
     }
 
     /** @param found the page's answer to "find" */
-    opened(found: PageAnswers["find"]) {
+    opened(found: PageAnswers["find"], names: string[]) {
         if (found === "closed")
             fail(ERRNO.EPERM);
         if (found === "missing" || found === "unreadable")
             fail(found === "missing" ? ERRNO.ENOENT : ERRNO.EIO);
-        return found === "folder" ? null : new ListedFile(found, this);
+        return found === "folder" ? null : new ListedFile(found, names, this);
     }
 
     async stat(names: string[]) {
         const found = await askPage("find", { folder: this.name, names });
-        const closed = found === "closed", file = closed ? null : this.opened(found);
+        const closed = found === "closed", file = closed ? null : this.opened(found, names);
         return file?.stat() ?? { folder: true, size: 0, modified: 0, closed };
     }
 

@@ -90,6 +90,8 @@ export interface ToPage {
     unlock: { path: string };
     find: { folder: string, names: string[] };
     list: { folder: string, names: string[] };
+    hasChanged: { folder: string, names: string[] };
+    isPlugged: { folder: string };
     simulated: { call: keyof SimulatedCalls, values: unknown[] };
     scrypt: { request: Uint8Array };
     /** Without `folder`, it is an input file. */
@@ -123,6 +125,9 @@ export interface PageAnswers {
     keeperSpace: { total: number, free: number } | undefined;
     simulated: { errno?: number, result?: unknown };
     find: File | "folder" | "missing" | "unreadable" | "closed";
+    /** These two are known only of a card. */
+    hasChanged: boolean | undefined;
+    isPlugged: boolean | undefined;
     list: [name: string, folder: boolean][] | "missing" | "unreadable";
 }
 

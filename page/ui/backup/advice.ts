@@ -9,7 +9,9 @@ import { type Verdict } from "../core/offload";
 import { session } from "../core/session";
 import { APART, listed, named, say } from "../core/text";
 import { type Run, world } from "../core/world";
-import { hasBegunUpdate, hasReason, isGuided } from "../shoot/cards";
+import {
+    hasBegunUpdate, hasChangedFile, hasReason, isFolder, isGuided, isTooLarge,
+} from "../shoot/cards";
 import { awayWords, remedyFor } from "../shoot/disk_trouble";
 import { isFull, keepersOfRun, refusalOf } from "../shoot/keeper_rows";
 
@@ -42,6 +44,18 @@ function tooFewDisksAdvice(answer: Verdict): Advice | false {
             _("If the keeper is a disk, plug it in and try again.")];
 }
 
+/** A folder has no reader, and a part of it can be backed up alone. */
+function folderAdvice(one: Run): Advice | false {
+    if (hasChangedFile(one))
+        return [_("A file was changed during the backup."),
+            _("Close the programs that use this folder. Then click “Try again”.")];
+    if (isTooLarge(one))
+        return [_("The disks have no room for this folder."),
+            _("To store less, click “Try again”, and choose a folder inside it.")];
+    return hasReason(one, "card-differs", "card-read") && [_("A file cannot be read."),
+        _("Close the programs that use this folder, and check its disk's cable. Then click “Try again”.")];
+}
+
 /** The first row that has one of the verdict's reason codes applies. */
 function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][] {
     const onStick = world.choosesDisks || session.key?.disk !== undefined && !session.key.kit;
@@ -55,10 +69,10 @@ function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][]
             [_("Nothing was copied. A key of the film may be stolen, and the thief could read this card."),
                 session.key?.kit ? newKit : _("Call the film's administrator."),
                 _("If the card cannot wait, click “Back up anyway”. The thief could then read it, and any card that you add to this backup.")]],
-        [["card-differs", "card-read"], [_("The card cannot be read."),
+        [["card-differs", "card-read"], !hasChangedFile(one) && [_("The card cannot be read."),
             _("Try another reader, then another cable."),
             _("Do not let the camera repair the card.")]],
-        [["card-changed"], [_("The card was changed or removed during the backup."),
+        [["card-changed", "card-differs"], [_("The card was changed or removed during the backup."),
             _("Put the card in again.")]],
         [["file-in-use"], [_("Another program is using a file on the card."),
             _("Close that program. Then click “Try again”.")]],
@@ -116,6 +130,9 @@ export function adviceFor(one: Run, answer: Verdict): Advice {
         return [_("You have stopped it."), resume];
     if (one.pulled && answer.safe === undefined && !isGuided(one))
         return [_("The card was pulled out too early."), _("Put the card in again.")];
+    const forFolder = isFolder(one) && !hasReason(one, "counterfeit") && folderAdvice(one);
+    if (forFolder)
+        return forFolder;
     const revoked = answer.reason_messages?.some((message) => hasKind(message, "key-revoked")) ||
         failedWith(answer, "key-revoked");
     for (const [kinds, advice] of adviceByReason(one, answer))

@@ -17,12 +17,12 @@ import { bytesOf, nameOf, pathOf } from "../core/paths";
 import { within } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { lockerContents } from "../core/terms";
-import { alias, amount, facts, listed, named, plain, say } from "../core/text";
+import { alias, amount, facts, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Disk, type Run, world } from "../core/world";
 import {
     type CardAnswer, type CardTraits, guidedRun, isGuided, isSameCard, notesOf, redCards, rollOf,
-    stepOf, verdictOf,
+    stepOf, unsafeLine, verdictOf,
 } from "../shoot/cards";
 import { noteFilmFacts } from "../shoot/film_facts";
 import { keyForNextCard } from "../shoot/other_kits";
@@ -71,11 +71,10 @@ export function notYet(title: Content, text?: Content) {
 
 /** Names the red cards, so that nobody takes another card's verdict for theirs. */
 export function redCardsStripe(except?: Run, tool?: Content) {
-    const names = redCards().filter((one) => !isSameCard(one, except))
-        .filter((one) => one.ended || one.run !== except?.run) // runningHead() names these.
-        .map(rollOf);
-    return names.length > 0 && make("div row stripe red", { id: "red-cards" }, icon("alert"),
-        make("b grow", {}, say(_("Do not format %s"), listed(names))), tool);
+    const cards = redCards().filter((one) => !isSameCard(one, except))
+        .filter((one) => one.ended || one.run !== except?.run); // runningHead() names these.
+    return cards.length > 0 && make("div row stripe red", { id: "red-cards" }, icon("alert"),
+        make("b grow", {}, unsafeLine(cards)), tool);
 }
 
 /** The form of a waiting card may be out of view, below the card that is shown. */

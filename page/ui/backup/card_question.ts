@@ -30,6 +30,14 @@ export function cardQuestion(answer: (reply: CardAnswer["reply"]) => unknown, is
             world.choosesDisks && localFolderButton(() => answer("local")))));
 }
 
+/** For a part of a card or disk, which can never be safe to format. */
+export function folderQuestion(answer: (reply: CardAnswer["reply"]) => unknown) {
+    return make("div stack card-question", {},
+        make("h2 title", { tabindex: -1 }, _("Where is this folder?")),
+        actions(button("stays", _("On this computer"), () => answer("local"), "large"),
+            button("folder", _("On a disk, card or phone"), () => answer("folder"), "large")));
+}
+
 /** The verdict rests on the answer, so Enter after the card's name must not give it. */
 export function questionForm(id: string, yes: () => unknown, ...content: Content[]) {
     const onkeydown = (event: KeyboardEvent) => {

@@ -10,7 +10,7 @@ import { listed, named, say } from "../core/text";
 import { type Run } from "../core/world";
 import {
     colourOf, confirmedSteps, guidedRun, hasMovedOn, isMakingProxies, isSameCard, rollOf, safeLine,
-    stepOf, verdictOf,
+    stepOf, unsafeLine, verdictOf,
 } from "../shoot/cards";
 import { eveningOf } from "../shoot/evening";
 import { adviceFor } from "./advice";
@@ -41,7 +41,7 @@ function stateText(one: Run) {
     if (answer === undefined)
         return waitingText(one);
     return colourOf(one) === "red"
-        ? [make("strong", {}, say(_("Do not format %s"), rollOf(one))), adviceFor(one, answer)[0]]
+        ? [make("strong", {}, unsafeLine([one])), adviceFor(one, answer)[0]]
         : safeLine(one);
 }
 

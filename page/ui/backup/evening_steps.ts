@@ -10,9 +10,11 @@ import { answerOf } from "../core/jobs";
 import { messageText } from "../core/messages";
 import { type Step } from "../core/offload";
 import { big, soft, warning, wrong } from "../core/parts";
-import { say } from "../core/text";
+import { APART, say } from "../core/text";
 import { type Run, world } from "../core/world";
-import { isMakingProxies, notesOf, rollOf, stepOf, verdictOf } from "../shoot/cards";
+import {
+    isFolder, isMakingProxies, notesOf, rollOf, stepOf, unsafeLine, verdictOf,
+} from "../shoot/cards";
 import { justFinishedCard, wholeRun } from "../shoot/evening";
 import { emptyReader, lockersFor, runningHead } from "./card_parts";
 import { pauseButton } from "./copying";
@@ -24,8 +26,10 @@ import { replyButton } from "./questions";
 function failedCardNote(one: Run) {
     const failed = justFinishedCard(one), answer = failed && verdictOf(failed);
     return answer && wrong([
-        say(_("%s is not backed up. Try it again, or put it aside with its tape on."),
-            rollOf(failed)), " ", (answer.reason_messages ?? []).slice(0, 1).map(messageText)]);
+        isFolder(failed) ? [unsafeLine([failed]), APART]
+            : [say(_("%s is not backed up. Try it again, or put it aside with its tape on."),
+                rollOf(failed)), " "],
+        (answer.reason_messages ?? []).slice(0, 1).map(messageText)]);
 }
 
 export function nextCardView(one: Run, step: Step) {

@@ -18,6 +18,7 @@ import { eraseButton } from "../erase/erase";
 import { packUpload } from "../parcels/send";
 import {
     colourOf, isCurrent, isFolder, isGuided, isMakingProxies, isSameCard, notesOf, offloads, rollOf,
+    unsafeLine,
 } from "../shoot/cards";
 import { cardCount } from "../shoot/disk_facts";
 import { otherKitTask } from "../shoot/other_kits";
@@ -40,7 +41,7 @@ function unsafeCardTasks({ shown, red, running, stopped }: Tonight, key?: Key) {
     return [...colourOf(shown.one) === "red" ? failureTasks(shown, key) : [],
         ...red.filter(({ one }) => !isSameCard(one, shown.one))
             .map(({ one, answer }): Task => ({ kind: "red", sign: ["x", "bad"],
-                title: say(_("Do not format %s"), rollOf(one)),
+                title: unsafeLine([one]),
                 text: [maskedIfLocked(one, () => adviceFor(one, answer)[0]),
                     !isCurrent(one) && [" ", howToFinish()]],
                 tool: showCardButton(one) || giveUpCardButton(one) })),

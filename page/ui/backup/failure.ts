@@ -14,7 +14,7 @@ import { say } from "../core/text";
 import { warningsOf } from "../core/warnings";
 import { type Run } from "../core/world";
 import { copyKey } from "../setup/finish";
-import { hasReason, isGuided, rollOf } from "../shoot/cards";
+import { hasReason, isFolder, isGuided, isTooLarge, rollOf } from "../shoot/cards";
 import { roomTask } from "../shoot/disk_tasks";
 import { unmountedDisks } from "../shoot/disk_trouble";
 import { FULL, isFull, keepersOfRun, refusalOf } from "../shoot/keeper_rows";
@@ -44,7 +44,8 @@ export function cures(one: Run, key: Key) {
     const copies = hasReason(one, "only-key", "key-memory") && !key.kit;
     return [copies && button("copy-key", _("Copy the key"), () => go(copyFirst), "main"),
         !one.pulled && button("again", _("Try again"), () => host.backup.retry(one, key),
-            copies || hasReason(one, "disks-full", "counterfeit") ? "" : "main")];
+            copies || (hasReason(one, "disks-full", "counterfeit") && !isLargeFolder(one)) ? ""
+                : "main")];
 }
 
 export function areDisksFull(one: Run) {
@@ -52,12 +53,17 @@ export function areDisksFull(one: Run) {
         keepersOfRun(one).some((to) => isFull(refusalOf(one, to)));
 }
 
+/** The disks that refuse it may be empty. */
+function isLargeFolder(one: Run) {
+    return isFolder(one) && isTooLarge(one);
+}
+
 export function failureTasks({ one, answer }: Finished, key?: Key) {
     const steps = adviceFor(one, answer).slice(1).filter(Boolean);
-    return [step("keep", say(_("Keep %s with you, with its tape on"), rollOf(one))),
+    return [!isFolder(one) && step("keep", say(_("Keep %s with you, with its tape on"), rollOf(one))),
         Boolean(one.pulled) && isGuided(one) && step("cure", _("Put the card in again.")),
         ...steps.map((text) => step("cure", text)),
-        key && areDisksFull(one) &&
+        key && areDisksFull(one) && !isLargeFolder(one) &&
             roomTask(key, rotationAfter(one, key), _("Continue on new disks"))];
 }
 
@@ -77,7 +83,7 @@ function reasonsPanel({ one, answer }: Finished) {
 /** Advice covers one reason at most, so all of the command's reasons are shown too. */
 export function failureFacts(card: Finished, key?: Key) {
     const { one, answer } = card, keepers = keepersOfRun(one);
-    const needsDisk = keepers.some((to) => refusalOf(one, to)) ||
+    const needsDisk = keepers.some((to) => refusalOf(one, to)) || isLargeFolder(one) ||
         hasReason(one, "keeper-lies", "keeper-lacks", "counterfeit") ||
         answer.reason_kinds?.[0] === "too-few";
     const repeated = warningsOf(one).filter(isFull).every((message) => repeatsFull(one, message));
@@ -85,6 +91,6 @@ export function failureFacts(card: Finished, key?: Key) {
         key && areDisksFull(one) && host.backup.diskSizes(),
         key && needsDisk &&
             actions(button("other-disk", _("Add or replace a disk"), () => goTo("keepers"))),
-        !hasReason(one, "locker-stolen") && reasonsPanel(card),
+        !hasReason(one, "locker-stolen") && !isLargeFolder(one) && reasonsPanel(card),
         runWarnings(one, ...repeated ? FULL : [])];
 }

@@ -23,7 +23,7 @@ import { type Run, world } from "../core/world";
 import { arrangeAlerts } from "../shoot/alerts";
 import {
     colourOf, confirmedSteps, isCurrent, isFolder, notesOf, offloads, rollOf, safeLine, timeOf,
-    verdictOf,
+    unsafeLine, verdictOf,
 } from "../shoot/cards";
 import { placePill, roomText, shortfallText } from "../shoot/disk_facts";
 import { keeperBars } from "../shoot/keeper_rows";
@@ -101,8 +101,7 @@ function currentRow(one: Run) {
             [facts(percent(shareDone(one)), timeLeft(progressOf(one))),
                 progressBar(shareDone(one), 1)], open);
     return colour === "red"
-        ? row(tile("x", "bad"), say(_("Do not format %s"), rollOf(one)), adviceFor(one, answer)[0],
-            open)
+        ? row(tile("x", "bad"), unsafeLine([one]), adviceFor(one, answer)[0], open)
         : row(colour === "green" ? tile("check") : tile("alert", "warn"), safeLine(one),
             conditionOf(one, answer), proxyPill(one, answer), open);
 }

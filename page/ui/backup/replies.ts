@@ -68,7 +68,8 @@ function routineReply(one: Run, step: Step): StepReply | false {
     case "connect":
         return !world.choosesDisks && plugs !== world.plugs && "yes";
     case "source": // An answer holds only for what the user saw with it.
-        return answer !== undefined && answer.reply !== "unsure" && answer.clips === step.clips &&
+        return answer !== undefined && answer.reply !== "unsure" &&
+            (answer.clips === step.clips || answer.files === step.files) &&
             (answer.sawNotices || !hasNotices(warningsOf(cardsOf(one).find((card) =>
                 card.name === step.roll) ?? one))) && answer.reply;
     case "one-drive":

@@ -18,7 +18,7 @@ import { sendAbroad } from "../parcels/send";
 import { shootingDaysAgo } from "../shoot/card_rows";
 import {
     colourOf, confirmedSteps, isBackingUp, isCurrent, isFolder, isGuided, isMakingProxies, notesOf,
-    offloads, rollOf, safeLine, timeOf,
+    offloads, rollOf, safeLine, timeOf, unsafeLine,
 } from "../shoot/cards";
 import { roomText } from "../shoot/disk_facts";
 import { wholeRun } from "../shoot/evening";
@@ -96,7 +96,7 @@ function resultBanner(tonight: Tonight) {
         .some(isToday);
     const isShownRed = colourOf(shown.one) === "red";
     const unsafe = [
-        red.length > 0 && [say(_("Do not format %s"), namesOf(red)),
+        red.length > 0 && [unsafeLine(red.map(({ one }) => one)),
             isShownRed && [red.length > 1 && [named(rollOf(shown.one)), APART],
                 adviceFor(shown.one, shown.answer)[0]]],
         stopped.length > 0 && [stoppedTitle(stopped), false],

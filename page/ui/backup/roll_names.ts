@@ -20,12 +20,17 @@ function followingName(name: string) {
 
 /**
  * A card that comes again keeps its name. If its clips have none, a card follows the last one of
- * its kind, unless that has failed: this may be the same card with more clips.
+ * its kind, unless that has failed: this may be the same card with more clips. A folder that has
+ * failed keeps its name although its files have changed.
+ * @param chosen the name of the card's top folder
  */
-export function proposedRollName({ kind, contents }: CardTraits, reel?: string) {
+export function proposedRollName({ kind, contents }: CardTraits, reel: string | undefined,
+    chosen: string) {
     const cards = offloads().reverse();
     const traitsOf = (one: Run) => notesOf(one).traits.get(rollOf(one));
-    const same = cards.find((one) => traitsOf(one)?.contents === contents);
+    const folder = cards.find((one) => traitsOf(one)?.folder === chosen);
+    const same = folder && verdictOf(folder) && colourOf(folder) === "red" ? folder
+        : cards.find((one) => traitsOf(one)?.contents === contents);
     const last = cards.find((one) => traitsOf(one)?.kind === kind);
     let name = last?.name ?? "";
     if (same || reel)

@@ -13,6 +13,7 @@ export const BACKUP_SENTENCES: Sentences = {
         [_("Overwriting this card did not finish, so footage can still be recovered from it. Formatting only hides that footage.")],
     "card-changed": () =>
         [_("The card was changed or replaced during the backup. Back it up again.")],
+    "card-file-changed": () => [_("%s was changed during the backup."), "file"],
     "card-gone": () => [_("The card is no longer connected. Put it in, and back it up again.")],
     "card-empty": () => [_("This folder has no files. Check that you chose the card.")],
     "card-too-large": () =>
@@ -29,8 +30,7 @@ export const BACKUP_SENTENCES: Sentences = {
         [_("The card has another partition that is not safe yet. Formatting erases that too. Back up both together, on Linux.")],
     "one-drive-unconfirmed": () =>
         [_("You did not confirm that the card is one drive. Formatting may erase another partition. Back it up on Linux.")],
-    "card-file-unreadable": () =>
-        [_("%s cannot be read reliably from the card. Try another reader."), "file"],
+    "card-file-unreadable": () => [_("%s cannot be read reliably."), "file"],
     "card-file-forbidden": () =>
         [_("This computer does not allow you to read %s on the card. Use another account or computer."), "file"],
     "try-another-reader": () => [_("Another reader may be able to read the card.")],

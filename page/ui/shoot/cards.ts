@@ -129,7 +129,8 @@ export function isCurrent(one: Run) {
 /** A card that was taken out still counts, until a later run has its name. */
 export function redCards() {
     return offloads().filter((one, i, all) => colourOf(one) === "red" &&
-        (isCurrent(one) || !all.slice(i + 1).some((later) => later.name === one.name)));
+        (isCurrent(one) ||
+            !(isDroppedFolder(one) || all.slice(i + 1).some((later) => later.name === one.name))));
 }
 
 export function rollOf(one: Run) {
@@ -146,7 +147,35 @@ export function timeOf(one: Run) {
 
 /** Whether the user of a guided offload said that the source is not a card. */
 export function isFolder(one: Run) {
-    return lastCopyStep(one)?.card === false;
+    return lastCopyStep(one)?.card === false ||
+        (colourOf(one) === "red" && !isPastQuestion(one) &&
+            notesOf(one).traits.get(rollOf(one))?.folder !== undefined);
+}
+
+/** The command may fail before it gets the form's answer. */
+function isPastQuestion(one: Run) {
+    return ![undefined, "connect", "source"].includes(lastCopyStep(one)?.step);
+}
+
+export function hasChangedFile(one: Run) {
+    const answer = verdictOf(one);
+    return [answer?.error_message, ...answer?.reason_messages ?? []]
+        .some((message) => hasKind(message, "card-file-changed"));
+}
+
+/** No later backup can finish it, and the command has saved nothing about it (PAGE-19). */
+export function isDroppedFolder(one: Run) {
+    return isFolder(one) && world.choosesDisks && (hasChangedFile(one) || isTooLarge(one));
+}
+
+export function isTooLarge(one: Run) {
+    return hasReason(one, "disks-full") || hasKind(verdictOf(one)?.error_message, "keeper-too-small");
+}
+
+/** Nobody would format a folder. */
+export function unsafeLine(cards: Run[]) {
+    return say(cards.every(isFolder) ? _("Not backed up: %s") : _("Do not format %s"),
+        listed(cards.map(rollOf)));
 }
 
 /** The verdict of a card that is not red. Show confirmedSteps() once beside such lines. */
@@ -178,6 +207,8 @@ export interface CardAnswer {
     reply: "yes" | "folder" | "local" | "unsure";
     roll: string;
     clips: number;
+    /** The form of a folder counts files instead. */
+    files?: number;
     sawNotices: boolean;
 }
 
@@ -187,6 +218,8 @@ export interface CardTraits {
     kind: string;
     /** The same only if this very card comes again. */
     contents: string;
+    /** Its own name, if the user said that it is not a card. */
+    folder?: string;
 }
 
 /** What the screens remember about a run, because its host reports only the newest lines. */

@@ -17,10 +17,13 @@ import { bytesOf } from "../core/paths";
 import { moment, question, within } from "../core/screen";
 import { session } from "../core/session";
 import { loadStatus } from "../core/status";
-import { clockTime, listed, say } from "../core/text";
+import { clockTime, say } from "../core/text";
 import { type Run } from "../core/world";
 import { dayName, shootingDaysAgo } from "./card_rows";
-import { giveUpCard, isBackingUp, isCurrent, redCards, rollOf, verdictOf } from "./cards";
+import {
+    giveUpCard, isBackingUp, isCurrent, isDroppedFolder, isFolder, redCards, rollOf, unsafeLine,
+    verdictOf,
+} from "./cards";
 import { cardCount } from "./disk_facts";
 import { hasNotice, type KeyStatus } from "./other_kits";
 import { type Task } from "./task_list";
@@ -81,7 +84,7 @@ function giveUpButton(does: string, warningText: () => Content,
 /** For a card that has a name on the screen. */
 export function giveUpCardButton(one: Run) {
     return one.ended && giveUpButton("give-up-" + rollOf(one),
-        () => say(_("Do not format %s"), rollOf(one)), (key) => forgetCard(one, key));
+        () => unsafeLine([one]), (key) => forgetCard(one, key));
 }
 
 function giveUpBackupButton(one: StoppedBackup) {
@@ -96,8 +99,8 @@ export function stoppedBackups(all: KeyStatus[]): StoppedBackup[] {
 
 /** A card that was refused before its copy is not among the unfinished ones. */
 function hasBegunRoll(one: Run) {
-    return Boolean(verdictOf(one)?.number || progressOf(one).all_bytes) ||
-        one.card?.step?.step === "pull-card";
+    return !isDroppedFolder(one) && (Boolean(verdictOf(one)?.number || progressOf(one).all_bytes) ||
+        one.card?.step?.step === "pull-card");
 }
 
 /** Oldest first. The newest ones are the red cards, which still have their names. */
@@ -134,12 +137,13 @@ export function showCardButton(one: Run): Content {
 export function redAlert(all: KeyStatus[]): { banner?: Banner, tasks: Task[] } {
     const named = redCards(), unnamed = withoutNamedCards(stoppedBackups(all));
     const tasks = [...named.map((one): Task => ({ kind: "red", sign: ["x", "bad"],
-        title: say(_("Do not format %s"), rollOf(one)),
+        title: unsafeLine([one]),
         tool: [showCardButton(one), giveUpCardButton(one)] })), ...unnamed.map(stoppedTask)];
-    const titles = [named.length > 0 && say(_("Do not format %s"), listed(named.map(rollOf))),
+    const titles = [named.length > 0 && unsafeLine(named),
         unnamed.length > 0 && stoppedTitle(unnamed)].filter(Boolean);
     return tasks.length === 0 ? { tasks } : { tasks: tasks.length > 1 ? tasks : [],
         banner: { colour: "red", title: titles[0],
-            lines: [titles[1], !isBackingUp() && howToFinish()],
+            lines: [titles[1],
+                !isBackingUp() && (unnamed.length > 0 || !named.every(isFolder)) && howToFinish()],
             tools: tasks.length === 1 && tasks[0].tool } };
 }
