@@ -6,10 +6,12 @@ that cannot be pulled out, and a stick that cannot be written. Prints TAP.
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
 import tempfile
+import time
 
 import app
 import app_scanner
@@ -180,6 +182,199 @@ def a_folder_on_the_laptop_is_kept_beside_a_card(page, top):
     days.restore_from([days.top / "taken/green"], folders)
 
 
+def project_folder(days, name="Project"):
+    """Its files were saved two hours ago."""
+    folder = days.top / name
+    for path, size in (".~lock.cut#", 50), ("Film.prproj", 900), (HIDDEN_NAME, 800), \
+            *((f"Media/take {n}.mov", 20_000) for n in range(9)):
+        (folder / path).parent.mkdir(parents=True, exist_ok=True)
+        (folder / path).write_bytes(os.urandom(size))
+        os.utime(folder / path, (then := time.time() - 7200, then))
+    return folder
+
+
+def choose_folder(page, folder):
+    page.list_folder(folder)
+    page.has("#roll")
+
+
+def save_again(path):
+    path.write_bytes(os.urandom(path.stat().st_size))
+
+
+def replace(path):
+    (new := path.with_name("new")).write_bytes(b"new")
+    new.rename(path)
+
+
+def finish_folders(page, days):
+    answer_step(page, "next-card", "no")
+    for disk in days.disks():
+        page.at("step-pull-disk")
+        with unplugged(disk):
+            page.at("step-return-disk")
+    answer_step(page, "claim")
+
+
+def the_form_shows_a_whole_folder_and_a_part_is_never_a_card(page, top):
+    """PAGE-2, PAGE-20"""
+    days = Days(top)
+    folder = project_folder(days)
+    (linked := folder / "Film.fcpbundle/Original Media").mkdir(parents=True)
+    (linked / "Mother.mov").symlink_to(days.top / "words")
+    (linked.parent / "Settings.plist").write_text("-")
+    page.open_kit(days, days.disks())
+    choose_folder(page, folder)
+    assert all(words in page.text("#card-names") for words in ("Film.prproj", "Files: 9", "180 kB"))
+    page.reads("Film.fcpbundle", "#hidden-links")
+    page.click(".subfolder:nth-child(2) > button")
+    page.reads("take 8.mov", "#card-names")
+    look(page, "folder")
+    page.click("back")
+    choose_folder(page, folder / "Media")
+    assert page.count("[data-does=yes]") == 0 and page.count("[data-does=stays]") == 1
+    look(page, "subfolder")
+    page.click("back")
+    choose_folder(page, days.camera_card("A002"))
+    assert page.count("[data-does=yes]") == 1 and page.count("#hidden-links, .subfolder") == 0
+    page.click("back")
+    for path in folder.rglob("take*"):
+        os.utime(path, (1e9, 1e9))  # As on FAT.
+    choose_folder(page, folder / "Media")
+    assert page.count("#hidden-links") == 0
+
+
+def a_saved_file_is_named_and_the_advice_ends_green(page, top):
+    """PAGE-19. The files change before the survey, before the copy, and before the second read."""
+    (days := Days(top)).swap()
+    folder = project_folder(days)
+    page.open_kit(days, days.disks())
+    choose_folder(page, folder)
+    (folder / "autosave.tmp").write_text("-")
+    name_card(page, folder, "Project", "stays")
+    page.reads("autosave.tmp", "#at-roll .wrong")
+    look(page, "folder-gained-a-file")
+    page.click("back")
+    for change, name, is_late in ((save_again, "Media/take 0.mov", False),
+                                  (replace, "Film.prproj", False), (save_again, HIDDEN_NAME, False),
+                                  (os.remove, "autosave.tmp", False),
+                                  (save_again, "Film.prproj", True),
+                                  (os.remove, ".~lock.cut#", True)):
+        choose_folder(page, folder)
+        if not is_late:
+            change(folder / name)
+        name_card(page, folder, "Project", "folder" if is_late else "stays")
+        if is_late:
+            page.at("step-pull-card")
+            change(folder / name)
+            answer_step(page, "pull-card", "stays")
+        page.reads(name, "#reasons")
+        page.reads("A file was changed", ".verdict.red")
+        assert not re.search("reader|tape|format", page.text()), page.text()
+        if change is replace:
+            look(page, "folder-changed")
+        page.click("again")
+    choose_folder(page, folder)
+    name_card(page, folder, "", "stays", clicks_steps=False)
+    finish_folders(page, days)
+    page.reads("Kept: Project", ".verdict.green")
+    assert kit_status(days)["unfinished"] == 0
+    page.updated_disks()
+    page.place("home")
+    page.settle()
+    assert page.count(".red") == 0, page.text()
+    page.click("switch-key")
+    page.click("other-key")
+    page.choose_folders(days.top / "KEY")
+    page.has("#at-home #card-table")
+    page.settle()
+    assert page.count(".red") == 0, page.text()
+    look(page, "home-after-changes")
+    days.restore_from([days.top / "taken/green"], [folder])
+
+
+def a_read_error_is_not_called_a_change(page, top):
+    """Only the reads fail, also those of a file that a handle hides."""
+    days = Days(top)
+    card = days.camera_card("A002")
+    for name in HIDDEN_NAME, "take.wav":
+        (card / name).write_bytes(os.urandom(900))
+    damage = app_scanner.rule("arrayBuffer", r"\.wav$", times=10000, ms=5000)
+    page.open_kit(days, days.disks(),
+                  f"{app_scanner.SCRIPT}; scannerRules = [{json.dumps(damage)}]")
+    choose_folder(page, card)
+    name_card(page, card, "")
+    page.reads("The card cannot be read", ".verdict.red")
+    page.reads("another reader", "#tasks")
+    assert "changed" not in page.text() and not page.filled()
+
+
+def folders_and_cards_come_in_any_order(page, top):
+    """A folder is first. Another changes, and is tried again under its name in the same evening."""
+    (days := Days(top)).swap()
+    cards = [days.camera_card(name) for name in ("A002", "A003")]
+    folders = [project_folder(days, name) for name in ("SCRIPT", "EDIT")]
+    page.open_kit(days, days.disks())
+    for folder, card in zip(folders, cards):
+        if folder.name == "EDIT":
+            choose_folder(page, folder)
+            save_again(folder / HIDDEN_NAME)
+            name_card(page, folder, "EDIT", "stays")
+            page.reads(HIDDEN_NAME, "#at-step-next-card .wrong")
+            look(page, "folder-changed-in-evening")
+        choose_folder(page, folder)
+        name_card(page, folder, folder.name, "stays", clicks_steps=False)
+        page.at("step-next-card")
+        copy_card(page, card)
+    finish_folders(page, days)
+    for card in cards:
+        page.reads(card.name, "#at-step-return-card .order")
+        page.list_folder(put_back(card))
+    page.reads("Safe to format: A002, A003", ".verdict.green")
+    page.reads("Kept: SCRIPT, EDIT", ".verdict.green")
+    assert kit_status(days)["unfinished"] == 0
+
+
+def a_changed_stick_is_named_when_it_returns(page, top):
+    days = Days(top)
+    stick = project_folder(days)
+    page.open_kit(days, days.disks())
+    choose_folder(page, stick)
+    name_card(page, stick, "Project", "folder", clicks_steps=False)
+    page.at("step-pull-card")
+    save_again(stick / "Film.prproj")
+    with unplugged(stick):
+        finish_folders(page, days)
+        page.at("step-return-card")
+    page.list_folder(stick)
+    page.reads("Film.prproj was changed", "#at-step-return-card")
+    look(page, "stick-changed")
+
+
+def a_folder_larger_than_the_disks_is_refused_and_a_part_fits(page, top):
+    """SHOOT-10"""
+    (days := Days(top)).swap()
+    folder = project_folder(days)
+    with open(folder / "interview.mov", "wb") as large:
+        large.truncate(5 << 30)
+    page.open_kit(days, days.disks())
+    page.updated_disks()
+    page.state_sizes("4 GB")
+    shards = sorted(days.top.glob("set/*/*/f/*/*"))
+    choose_folder(page, folder)
+    name_card(page, folder, "Project", "stays")
+    page.reads("no room for this folder", ".verdict.red")
+    page.settle()
+    look(page, "folder-too-large")
+    assert sorted(days.top.glob("set/*/*/f/*/*")) == shards and "full" not in page.text()
+    page.click("again")
+    choose_folder(page, folder / "Media")
+    assert page.count("[data-does=yes]") == 0
+    name_card(page, folder / "Media", "Media", "stays", clicks_steps=False)
+    finish_folders(page, days)
+    page.reads("Kept: Media", ".verdict.green")
+
+
 def a_card_that_gained_a_hidden_name_is_not_safe(page, top):
     """PAGE-7, and PAGE-15: a "no" repeats the disks."""
     (days := Days(top)).swap()
@@ -262,11 +457,17 @@ def main():
             giving_up_a_card_keeps_another_of_the_same_name,
             one_disk_gets_a_copy_and_the_same_roll_is_finished_later,
             a_folder_on_the_laptop_is_kept_beside_a_card,
+            the_form_shows_a_whole_folder_and_a_part_is_never_a_card,
+            a_saved_file_is_named_and_the_advice_ends_green, a_read_error_is_not_called_a_change,
+            folders_and_cards_come_in_any_order, a_changed_stick_is_named_when_it_returns,
+            a_folder_larger_than_the_disks_is_refused_and_a_part_fits,
             a_card_that_gained_a_hidden_name_is_not_safe,
             the_kit_remembers_the_language_and_the_proxy_clips,
             a_stick_that_cannot_be_written_opens_and_restores,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
-        ], page, pathlib.Path(top), short=[three_cards_and_a_returned_disk_need_one_passphrase])
+        ], page, pathlib.Path(top), short=[
+            three_cards_and_a_returned_disk_need_one_passphrase,
+            the_form_shows_a_whole_folder_and_a_part_is_never_a_card])
 
 
 if __name__ == "__main__":
