@@ -123,9 +123,11 @@ function isFolderReply(reply: CardAnswer["reply"]) {
 }
 
 function contentsView(card: Folder, shown: Survey) {
-    return shown.isCard ? cardListing(card) : [cardListing(card, shown.contents),
-        subfolderHint(shown.contents),
-        linksNote(mayShowNames(card) ? shown.libraries : [], shown.mayHaveLinks)];
+    const { isCard, contents, libraries } = shown;
+    // A folder of loose clips looks like a recorder's card.
+    return [isCard ? cardListing(card) : [cardListing(card, contents), subfolderHint(contents)],
+        (!isCard || contents.folders.size === 0) &&
+            linksNote(mayShowNames(card) ? libraries : [], shown.mayHaveLinks)];
 }
 
 /** @param key none for a further card of the running backup */

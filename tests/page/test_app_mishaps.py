@@ -233,6 +233,7 @@ def the_form_shows_a_whole_folder_and_a_part_is_never_a_card(page, top):
     page.click("back")
     choose_folder(page, folder / "Media")
     assert page.count("[data-does=yes]") == 0 and page.count("[data-does=stays]") == 1
+    page.has("#hidden-links")
     look(page, "subfolder")
     page.click("back")
     choose_folder(page, days.camera_card("A002"))
@@ -290,7 +291,8 @@ def a_saved_file_is_named_and_the_advice_ends_green(page, top):
     page.settle()
     assert page.count(".red") == 0, page.text()
     look(page, "home-after-changes")
-    days.restore_from([days.top / "taken/green"], [folder])
+    # The two backups that failed in their second read have left complete rolls of that name.
+    days.restore_from([days.top / "taken/green"], [folder.rename(days.top / "Project~3")])
 
 
 def a_read_error_is_not_called_a_change(page, top):
@@ -304,7 +306,7 @@ def a_read_error_is_not_called_a_change(page, top):
                   f"{app_scanner.SCRIPT}; scannerRules = [{json.dumps(damage)}]")
     choose_folder(page, card)
     name_card(page, card, "")
-    page.reads("The card cannot be read", ".verdict.red")
+    page.reads(f"{HIDDEN_NAME} cannot be read", "#reasons")
     page.reads("another reader", "#tasks")
     assert "changed" not in page.text() and not page.filled()
 

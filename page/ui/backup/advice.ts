@@ -10,7 +10,7 @@ import { session } from "../core/session";
 import { APART, listed, named, say } from "../core/text";
 import { type Run, world } from "../core/world";
 import {
-    hasBegunUpdate, hasChangedFile, hasReason, isFolder, isGuided, isTooLarge,
+    hasBegunUpdate, hasChangedFile, hasFailureOfKind, hasReason, isFolder, isGuided, isTooLarge,
 } from "../shoot/cards";
 import { awayWords, remedyFor } from "../shoot/disk_trouble";
 import { isFull, keepersOfRun, refusalOf } from "../shoot/keeper_rows";
@@ -52,7 +52,8 @@ function folderAdvice(one: Run): Advice | false {
     if (isTooLarge(one))
         return [_("The disks have no room for this folder."),
             _("To store less, click “Try again”, and choose a folder inside it.")];
-    return hasReason(one, "card-differs", "card-read") && [_("A file cannot be read."),
+    return (hasReason(one, "card-differs", "card-read") ||
+        hasFailureOfKind(one, "card-file-unreadable")) && [_("A file cannot be read."),
         _("Close the programs that use this folder, and check its disk's cable. Then click “Try again”.")];
 }
 
@@ -99,7 +100,9 @@ function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][]
         [["lost-clip"], [_("A take may be lost: some clips are empty or missing."),
             _("Play these clips in the camera, or try another reader. Then back up again."),
             _("If they are not needed, click “Try again”, and tick the box that says so.")]],
-        [["left-out"], [_("Some files of the card were not copied. They are named below.")]],
+        [["left-out"], [_("Some files of the card were not copied. They are named below."),
+            hasFailureOfKind(one, "card-file-unreadable") &&
+                _("Try another reader, then another cable.")]],
         [["lists"], [_("The card does not match its own checksum manifest (MHL).")]],
         [["beside", "partition"], [_("This may be only a part of the card.")]],
         [["keeper-lies", "keeper-lacks"], [_("A disk has lost or changed data."),

@@ -13,7 +13,7 @@ import { big, soft, warning, wrong } from "../core/parts";
 import { APART, say } from "../core/text";
 import { type Run, world } from "../core/world";
 import {
-    isFolder, isMakingProxies, notesOf, rollOf, stepOf, unsafeLine, verdictOf,
+    hasChangedFile, isFolder, isMakingProxies, notesOf, rollOf, stepOf, unsafeLine, verdictOf,
 } from "../shoot/cards";
 import { justFinishedCard, wholeRun } from "../shoot/evening";
 import { emptyReader, lockersFor, runningHead } from "./card_parts";
@@ -25,11 +25,13 @@ import { replyButton } from "./questions";
 /** A card that has failed gets no step for pulling it out. */
 function failedCardNote(one: Run) {
     const failed = justFinishedCard(one), answer = failed && verdictOf(failed);
+    const reason = answer?.reason_messages?.[0] ?? answer?.error_message;
     return answer && wrong([
         isFolder(failed) ? [unsafeLine([failed]), APART]
             : [say(_("%s is not backed up. Try it again, or put it aside with its tape on."),
                 rollOf(failed)), " "],
-        (answer.reason_messages ?? []).slice(0, 1).map(messageText)]);
+        reason && messageText(reason), isFolder(failed) && hasChangedFile(failed) &&
+            [" ", _("Close the program that uses it, and choose the folder again.")]]);
 }
 
 export function nextCardView(one: Run, step: Step) {

@@ -116,6 +116,7 @@ function remarksByCard({ red, safe, film }: Tonight, isUnderDetails: boolean) {
     for (const card of [...red, ...safe].filter(({ one }) => isCurrent(one))) {
         const remarks = (card.answer.remark_messages ?? []).filter((message) =>
             !hasKind(message, ...EXPLAINED_REMARKS, ...TRASH_REMARKS, ...settled) &&
+            !(isFolder(card.one) && hasKind(message, "try-another-reader")) &&
             (isUnderDetails || !hasKind(message, ...QUIET_REMARKS)));
         const lines = make("div", {}, maskedIfLocked(card.one,
             () => isUnderDetails ? messageList(remarks) : messageLines(remarks)));

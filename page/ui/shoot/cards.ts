@@ -158,9 +158,13 @@ function isPastQuestion(one: Run) {
 }
 
 export function hasChangedFile(one: Run) {
+    return hasFailureOfKind(one, "card-file-changed");
+}
+
+export function hasFailureOfKind(one: Run, kind: string) {
     const answer = verdictOf(one);
     return [answer?.error_message, ...answer?.reason_messages ?? []]
-        .some((message) => hasKind(message, "card-file-changed"));
+        .some((message) => hasKind(message, kind));
 }
 
 /** No later backup can finish it, and the command has saved nothing about it (PAGE-19). */
@@ -169,7 +173,7 @@ export function isDroppedFolder(one: Run) {
 }
 
 export function isTooLarge(one: Run) {
-    return hasReason(one, "disks-full") || hasKind(verdictOf(one)?.error_message, "keeper-too-small");
+    return hasReason(one, "disks-full") || hasFailureOfKind(one, "keeper-too-small");
 }
 
 /** Nobody would format a folder. */
