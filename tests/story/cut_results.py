@@ -64,6 +64,7 @@ ARCHIVE = {
     "OLD1": {f"{OLD}/C0001.MP4": movie(11 * HOUR * 25), f"{OLD}/C0002.MP4": b"old",
              f"2019/Protest/A001/{CARD}/C0001.MP4": movie(15 * HOUR * 25),
              f"edit/A002/{CARD}/C0003.MP4": b"copied", "Footage/Video/x.mov": b"generic",
+             "2019/Mother/v.mov": b"mother",
              "Night/y.mov": b"night", "2019/Omid/y.mov": b"omid", "same/z.mov": b"z1",
              f"{HALF_SPACE}/w.mov": b"w1", "Why: not?/w.mov": b"w2", "Other/w.mov": b"w3",
              f"{HALF_SPACE}.mov": b"half", "Take 1: door?.mov": b"take", "aux.mov": b"aux"},
@@ -244,6 +245,10 @@ def a_folder_counts_like_a_roll() -> None:
             (f"/x/A002/{CARD}/C0003.MP4", "", b"copied"),
             ("/Users/Ana/Footage/Video/x.mov", "several", b"generic", b"x"),
             ("/Users/Omid/2019/Night/y.mov", "several", b"night", b"omid"),
+            (f"/Volumes/Protest/edit/A002/{CARD}/C0002.MP4", "several", b"old", b"new"),
+            ("/Grey/2019/Father/v.mov", "similar", b"mother"),
+            ("/Grey/Night/v.mov", "similar", b"mother"),
+            ("/Grey/2019/Mother/v.mov", "", b"mother"), ("/Grey/Sorted/v.mov", "", b"mother"),
             ("/Grey/same/z.mov", "several", b"z1", b"z2"),
             ("/OLD2/same/z.mov", "", b"z2")):
         expect_archived(mlt([path]), reason, *contents)

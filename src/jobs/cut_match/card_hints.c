@@ -127,6 +127,7 @@ static void measure_tail(const char *hints, size_t folder_bytes, const char *rol
          same++)
         ret->tail += stored[len - 1 - same] == '/' ? 1 : 0;
     ret->is_whole = same >= strlen(folders);
+    ret->is_as_restored = same == len;
 }
 
 struct sl_card_agreement sl_card_hints_compare(const char *hints, size_t folder_bytes,
@@ -249,6 +250,31 @@ bool sl_card_hints_name_other_folder(const char *hints, const char *roll, const 
                 (are_sibling_folders(hint, own) ||
                  (is_camera_folder(hints, hint) && is_camera_folder(folders, own))))
                 return true;
+    }
+    return false;
+}
+
+static bool is_named_by_person(const char *name)
+{
+    return !is_folder_common_to_all_cards(name, strcspn(name, "/"));
+}
+
+bool sl_card_hints_leave_stored_path(const char *hints, const char *folders,
+                                     const struct sl_name_index *stored)
+{
+    bool lacks_folder = false, is_below_parent = false;
+
+    for (const char *own = folders + 1; folders[0] != '\0' && strchr(own, '/') != NULL;
+         own = strchr(own, '/') + 1)
+        lacks_folder |= is_named_by_person(own) && !has_folder(hints, own);
+    for (const char *hint = hints + 1, *end; lacks_folder && (end = strchr(hint, '/')) != NULL;
+         hint = end + 1) {
+        const struct sl_view name = { (const uint8_t *)hint, (size_t)(end - hint) };
+        const bool is_own = has_folder(folders, hint);
+        if (is_named_by_person(hint) && !is_own &&
+            (is_below_parent || sl_name_index_has(stored, 0, name)))
+            return true;
+        is_below_parent = is_own && is_named_by_person(hint);
     }
     return false;
 }

@@ -27,6 +27,7 @@ struct sl_card_agreement {
     uint64_t alike;  /* as `named`, or one name has the other as a label: "day1_a001" and "a001" */
     unsigned tail;   /* so many of its last folders, and then its roll, end the cut's folders */
     bool is_whole;   /* the tail has all of its folders */
+    bool is_as_restored; /* and its roll too, as a restore writes them */
     bool names_roll;
 };
 /* The first `folder_bytes` of the hints are the cut's folders, and the rest is its reel. */
@@ -37,6 +38,10 @@ struct sl_card_agreement sl_card_hints_compare(const char *hints, size_t folder_
  * "100canon", or "cam_b" for "cam_a". `roll` and `key` are the stored clip's. */
 bool sl_card_hints_name_other_folder(const char *hints, const char *roll, const char *folders,
                                      const char *key);
+/* Returns whether the hints lack one of `folders`, and have another in the same parent, or one of
+ * those in `stored`: "2019/father" for "2019/mother". */
+bool sl_card_hints_leave_stored_path(const char *hints, const char *folders,
+                                     const struct sl_name_index *stored);
 
 enum sl_other_card {
     SL_OTHER_CARD_NO,

@@ -34,10 +34,13 @@ static void compare_candidates_with_path(struct sl_clip_match *m)
     }
 }
 
-/* Returns whether all folders of `a` end the cut's path, and fewer of `b` do. */
+/* Returns whether all folders of `a` end the cut's path, and fewer of `b` do; or as many, if the
+ * path also has the roll of `a` where a restore puts it. */
 static bool has_longer_whole_path(const struct sl_clip_candidate *a,
                                   const struct sl_clip_candidate *b)
 {
+    if (a->agreement.is_as_restored && !b->agreement.is_whole)
+        return a->agreement.tail >= b->agreement.tail;
     return a->agreement.is_whole && a->agreement.tail > b->agreement.tail;
 }
 
@@ -138,6 +141,9 @@ static bool is_in_other_camera_folder(const struct sl_clip_match *m,
     (void)sl_name_index_get_name(&m->index->rows, c->row, key);
     (void)sl_clip_index_copy_text(m->index, c->file.folder, folder);
     if (sl_notices_is_in_trash(folder) && !sl_notices_is_in_trash(m->hints))
+        return true;
+    if (!sl_clip_match_is_name_unique(key) &&
+        sl_card_hints_leave_stored_path(m->hints, folder, &m->index->folders))
         return true;
     return sl_card_hints_name_other_folder(
         m->hints, sl_clip_index_copy_text(m->index, c->file.card, card), folder, key);
