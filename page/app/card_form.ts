@@ -20,7 +20,7 @@ import { type Back, BACK, draw, type View, within } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
 import { noAlias, say } from "../ui/core/text";
 import { type Disk } from "../ui/core/world";
-import { SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
+import { PERSONAL_FILE, SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
 import { type CardAnswer, type CardTraits } from "../ui/shoot/cards";
 import {
     cardListing, completeCard, findReaderOf, mayShowNames, noteChosenCard,
@@ -49,8 +49,6 @@ interface Survey {
     mayHaveLinks: boolean;
 }
 
-/** No camera writes these. */
-const PERSONAL_FILE = /\.(pdf|docx?|odt|rtf|pages|xlsx?|pptx?|fdx|prproj|drp|avp|fcpxml|zip)$/i;
 /** A camera has one or two top folders with clips. A recorder may have more, but with fewer files. */
 const CARD_FOLDERS_MAX = 2, RECORDER_FILES_MAX = 500;
 

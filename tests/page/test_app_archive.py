@@ -52,6 +52,11 @@ class Archive(Production):
         self.dated(["old/Sky/IMG_0061.JPG"], 2021, 3, 2)
         for n in range(60):  # Photographs come at uneven times.
             self.dated([f"old/Photos/IMG_{n:04}.JPG"], 2022, 1, 1, second=n * 200 + n % 3 * 70)
+        self.dated([f"old/Photos/Copied/IMG_{n:04}.JPG" for n in range(60)], 2022, 1, 2)
+        self.dated([f"tapes/{name}" for name in (
+            "20190507_FATHER/20190507_1.MP4", "TAPE001/C0001.MP4", "Export/Film.mp4",
+            "Export/Sub/Film.mp4", "Take/ZOOM0001/ZOOM0001_Tr1.WAV", "Take/SCRIPT/Script.pdf")],
+            2023, 1, 1)
         self.dated([f"card/{name}" for name in SONY], 2026, 2, 3)
         self.dated([f"office/{name}" for name in
                     ("Script.docx", "Poster.jpg", "Releases/Consent.pdf", ".DS_Store")], 2026, 2, 4)
@@ -62,7 +67,7 @@ class Archive(Production):
         self.shoot("small/Talk/Cam B/Proxy/C0001.MOV", 192)
         self.shoot("talk/Gone/Proxy/C0002.MP4", 64)
         for folder, roll in (("old", "OLD1"), ("card", "A007"), ("office", "Office"),
-                             ("talk", "Talks"), ("small", "Talks-proxies")):
+                             ("tapes", "Tapes"), ("talk", "Talks"), ("small", "Talks-proxies")):
             self.offload(folder, roll)
 
     def dated(self, paths, *day, step=0, second=0) -> None:
@@ -115,7 +120,7 @@ def a_search_finds_paths_and_dates(user: AppUser, film: Archive) -> None:
             ("2025-12-07", 40), ("12/2025", 40), ("December 2025", 40), ("dec 7th, 2025", 40),
             ("۱۴۰۴/۹/۱۶", 40), ("2025-11", 0), ("8/12/2025", 0), ("7 May", 4), ("17 may", 1),
             ("mother 17 may", 1), ("c0001 2019-05-07", 1), ("2021-03-01", 1), ("sky 0030", 1),
-            ("script", 1), ("A007 mother", 0)):
+            ("script.docx", 1), ("A007 mother", 0)):
         assert search(user, text) == count, (text, titles(user))
 
 
@@ -128,6 +133,10 @@ def a_card_opens_as_clips_and_a_project_as_files(user: AppUser, film: Archive) -
     user.click(tile("Script.docx"))
     user.look("archive-document")
     user.size(1366, 1600)
+    enter(user, "Tapes")
+    assert user.run("[...document.querySelectorAll('.folder-path')].map((h) => h.textContent)") == [
+        "Tapes" + path for path in ("20190507_FATHER", "Export", "ExportSub", "Take", "TakeSCRIPT",
+                                    "TAPE001")]
     enter(user, "OLD1", "Cards")
     assert sorted(titles(user)) == sorted(["DSC00001.JPG", "C0001.MP4"] * 2 + [
         clip.split("/")[-1] for clip, _ in PROXY_PAIRS.values()]), titles(user)
@@ -153,7 +162,7 @@ def a_clip_plays_only_its_own_proxy(user: AppUser, film: Archive) -> None:
 def a_timelapse_is_one_tile_and_ticked_files_are_saved(user: AppUser, film: Archive) -> None:
     """From two rolls. The photograph after the timelapse stays out."""
     old = {"OLD1/" + path: content for path, content in files_in(film.top / "old").items()}
-    assert search(user, "photos img") == 60
+    assert search(user, "photos img") == 120
     enter(user, "OLD1", "Sky")
     assert titles(user) == ["IMG_0001.JPG", "IMG_0061.JPG"]
     tick(user, "IMG_0001.JPG")
@@ -187,7 +196,8 @@ def main() -> int:
             a_card_opens_as_clips_and_a_project_as_files, a_clip_plays_only_its_own_proxy,
             a_timelapse_is_one_tile_and_ticked_files_are_saved,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]
-        return run_cases("app", cases, user, Archive(pathlib.Path(top)))
+        return run_cases("app", cases, user, Archive(pathlib.Path(top)),
+                         short=cases[:3] + cases[-2:])
 
 
 if __name__ == "__main__":

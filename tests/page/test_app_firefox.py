@@ -33,7 +33,7 @@ def a_clip_plays_and_is_downloaded_whole_and_in_pieces(film: Production) -> None
     out = film.folder("downloads")
     with User(**{"browser.download.dir": str(out), "media.autoplay.default": 0}) as user:
         user.open_footage(film)
-        user.click("[data-does=clip]:nth-child(1)")
+        user.click(".clip-line > :nth-child(1) > .clip")
         until(lambda: user.run(f"{VIDEO}?.currentTime > 0 && {VIDEO}.videoWidth === 320"))
         user.click("save-roll-A001")
         user.has("#at-use-chrome")
@@ -44,7 +44,7 @@ def a_clip_plays_and_is_downloaded_whole_and_in_pieces(film: Production) -> None
             user.click("reports-off")
         user.click("read")
         user.run("clipLimits.pieceBytes = 1e6")
-        user.click("[data-does=clip]:nth-child(2)")
+        user.click(".clip-line > :nth-child(2) > .clip")
         user.click("save-clip")
         user.click("continue")
         pieces = [out / f"{large.name}.00{number}" for number in (1, 2)]

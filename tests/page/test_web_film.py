@@ -144,11 +144,11 @@ def a_clip_that_no_browser_plays(laptop: Laptop) -> None:
     shoot(laptop, "CLIP/" + ODD, 1, "-c:v", "prores")
     window = the_film(laptop)
     assert window.count("[data-does=clip]") == 2
-    window.click("[data-does=clip]:nth-child(1)")
+    window.click(".clip-line > :nth-child(1) > .clip")
     window.reads("The browser cannot play this clip.")
     assert window.count("main img") == 0 and ODD in window.text()
     window.look("unplayed")
-    window.click("[data-does=clip]:nth-child(2)")
+    window.click(".clip-line > :nth-child(2) > .clip")
     window.reads("Playing the proxy clip")
     plays(window, 0.2)
     [earlier] = laptop.place.glob("film-*")

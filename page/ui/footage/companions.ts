@@ -11,8 +11,7 @@ const COMPANION_FOLDER = /\/(proxy|proxies|sub|thmbnl)$/;
 const DATED_NAME = /(\d\D*){10}/; // So many digits hold a date, and two clips do not share them.
 
 function isProxy(file: Clip) {
-    return file.kind === "video" &&
-        (file.video?.isProxy || /\/sub\/[^/]*$|_proxy\.\w+$/i.test(inRoll(file)));
+    return file.kind === "video" && (file.video?.isProxy || /_proxy\.\w+$/i.test(file.name));
 }
 
 function placeOf(file: StoredFile) {

@@ -14,3 +14,6 @@ export const VIDEO_FILE = endingIn(SL_EXTENSIONS_VIDEO);
 export const PROXY_FILE = endingIn(SL_EXTENSIONS_PROXY);
 export const SOUND_FILE = endingIn(SL_EXTENSIONS_SOUND);
 export const FRAME_FILE = new RegExp(`\\d{5}\\.(${SL_EXTENSIONS_FRAME})$`, "i");
+/** No camera writes these. */
+export const PERSONAL_FILE =
+    /\.(pdf|docx?|odt|rtf|pages|xlsx?|pptx?|fdx|prproj|drp|avp|fcpxml|zip)$/i;

@@ -4,6 +4,7 @@
 // folders that a person has named appear. Those that a camera has made are opened in place.
 
 import { nameOf } from "../core/paths";
+import { PERSONAL_FILE } from "./extensions";
 import { folderOf } from "./reader";
 import { type Clip } from "./rolls";
 import { joinSequences } from "./sequences";
@@ -11,9 +12,8 @@ import { joinSequences } from "./sequences";
 /** People also call their folders "Private" or "Clips", but seldom in capitals. */
 const CAMERA_FOLDER = new RegExp("^(DCIM|dcim|PRIVATE|XDROOT|BPAV|M4ROOT|MP_ROOT|PANA_GRP|" +
     "CANONMXF|AVCHD|CONTENTS|XFVC|CRM|SD_VIDEO|VIDEO_TS|CLIP|STILL|STEREO|MULTI|FOLDER\\d\\d)$");
-/** Such as 100CANON, ZOOM0001 or A001R1AB, but neither A002 nor TEHRAN2019. */
-const NUMBERED_FOLDER =
-    /^(?!.*(?:^|\D)(?:1[349]|20)\d\d(?:\D|$))(?=.*[A-Z])(?=.*\d{3})[A-Z\d_.]{6,}$/;
+/** Such as ZOOM0001 or A001R1AB, but neither A002 nor 20190507_MOTHER. */
+const NUMBERED_FOLDER = /^(?!(1[349]|20)\d\d)(?=.*[A-Z])(?=.*\d{3})[A-Z\d_.]{6,}$/;
 const IN_CAPITALS = /^[A-Z\d_.]+$/;
 
 export interface Listing {
@@ -34,6 +34,7 @@ export interface Folder {
     files: number;
     clips: number;
     usualFiles: number;
+    hasDocuments: boolean;
 }
 
 export function isClip(file: Clip) {
@@ -44,21 +45,24 @@ function clipsBelow({ usual }: Folder): Clip[] {
     return [...usual.files.filter(isClip), ...usual.folders.flatMap(clipsBelow)];
 }
 
-function isMadeByCamera({ name, path, usual }: Folder) {
-    return CAMERA_FOLDER.test(name) || (usual.folders.every((one) => one.clips === 0) &&
-        (NUMBERED_FOLDER.test(name) || usual.files.some((file) => file.path === path)));
+/** A camera that makes a folder for each reel or take names the files after it. */
+function isMadeByCamera({ name, path, usual, hasDocuments }: Folder) {
+    const isNamedAfterIt = (clip: Clip) => clip.path === path ||
+        (NUMBERED_FOLDER.test(name) && clip.name.startsWith(name.slice(0, 4)));
+    return !hasDocuments && (CAMERA_FOLDER.test(name) ||
+        (usual.folders.every((one) => one.clips === 0) && usual.files.some(isNamedAfterIt)));
 }
 
-/** On a card, the folders in capitals that have no clips are the camera's too. */
-function usualListing({ name, all, parent }: Folder): Listing {
+/** On a card, the folders in capitals that have neither clips nor documents are the camera's too. */
+function usualListing({ name, all, parent, hasDocuments }: Folder): Listing {
     const files = joinSequences(all.files.filter((file) => !file.isExtra));
     const folders = all.folders.filter((one) => one.usualFiles > 0);
     const withClips = folders.filter((one) => one.clips > 0);
-    const isInside = parent !== undefined && CAMERA_FOLDER.test(name);
+    const isInside = parent !== undefined && CAMERA_FOLDER.test(name) && !hasDocuments;
     if (withClips.length === 0 || !(isInside || withClips.every(isMadeByCamera)))
         return { folders, files };
     return { files: [...files, ...withClips.flatMap(clipsBelow)], folders: folders.filter((one) =>
-        one.clips === 0 && !isInside && !IN_CAPITALS.test(one.name)) };
+        one.clips === 0 && !isInside && (one.hasDocuments || !IN_CAPITALS.test(one.name))) };
 }
 
 function summarise(folder: Folder, collator: Intl.Collator) {
@@ -68,6 +72,8 @@ function summarise(folder: Folder, collator: Intl.Collator) {
     for (const list of [all.folders, all.files])
         list.sort((a, b) => collator.compare(a.name, b.name));
     all.folders.forEach((one) => summarise(one, collator));
+    folder.hasDocuments = all.files.some((one) => PERSONAL_FILE.test(one.name)) ||
+        all.folders.some((one) => one.hasDocuments);
     const usual = folder.usual = usualListing(folder);
     folder.bytes = sum(all.files, (one) => one.bytes) + sum(all.folders, (one) => one.bytes);
     folder.files = all.files.length + sum(all.folders, (one) => one.files);
@@ -84,7 +90,8 @@ export function folderTree(roll: string, files: Clip[]) {
             return known;
         const parent = path === roll ? undefined : folderAt(folderOf(path));
         const folder: Folder = { path, name: nameOf(path), parent, bytes: 0, files: 0, clips: 0,
-            usualFiles: 0, all: { folders: [], files: [] }, usual: { folders: [], files: [] } };
+            usualFiles: 0, hasDocuments: false,
+            all: { folders: [], files: [] }, usual: { folders: [], files: [] } };
         parent?.all.folders.push(folder);
         folders.set(path, folder);
         return folder;

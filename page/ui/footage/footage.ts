@@ -100,7 +100,7 @@ function filterBar(library: Library) {
     }, scope ? named(lockers.includes(scope) ? lockerContents(nameOf(scope)) : nameOf(scope))
         : _("All rolls"))), lockerButtons(library, "pill"),
     make("span library-switches", {}, library.query.trim() === "" && button("all-files",
-        library.allFiles ? _("Hide the camera's files") : _("Show all files"),
+        library.allFiles ? _("Show fewer files") : _("Show all files"),
         () => narrowTo(library, { scope: library.scope, allFiles: !library.allFiles }), "link"),
     pictureSwitch(library)));
 }

@@ -224,7 +224,7 @@ function wasSaved(one: Run, answer: Restored) {
                 : one.errand === "restore-proxies" ? _("They are verified, and saved here:")
                     : _("Every byte matches the original card. It is saved here:")),
         make("p paper", { dir: "ltr" },
-            named(host.footage.shownPath(answer.dest ?? answer.out ?? ""))),
+            named(host.footage.shownPath(answer.dest?.replace(/\/\.$/, "") ?? answer.out ?? ""))),
         kept > 0 && small(say(_("Files that were already there: %s."), kept))];
 }
 

@@ -7,7 +7,8 @@ import { FRAME_FILE } from "./extensions";
 import { folderOf } from "./reader";
 import { type Clip } from "./rolls";
 
-const TIMELAPSE_FRAMES_MIN = 50;
+const TIMELAPSE_FRAMES_MIN = 50, UNTIMED_PHOTOS_MIN = 300;
+const PHOTO_NAME = /^(?!G\d)\w{4}\d{4}\./; // G0010001 is a GoPro's series.
 const NUMBER_STEP_MAX = 5; // People delete a spoiled frame.
 const NUMBERED = /^(.*\D|)(\d{1,15})(\D*\.\w+)$/;
 
@@ -30,6 +31,14 @@ function continuesRun(run: { file: Clip, number: number }[], file: Clip, number:
     return Math.abs(interval - before) <= 2 + Math.abs(before) / 4;
 }
 
+/** Copying can give all photographs one time, and then only their number or folder tells. */
+function isTimelapse(frames: Clip[]) {
+    const [{ name, path, modified }] = frames;
+    const isTimed = Math.abs(frames[frames.length - 1].modified - modified) >= frames.length / 2;
+    return frames.length >= (isTimed || !PHOTO_NAME.test(name) || /lapse/i.test(path)
+        ? TIMELAPSE_FRAMES_MIN : UNTIMED_PHOTOS_MIN);
+}
+
 /** Photographs are numbered too, but only a timelapse has so many at even intervals. */
 function timelapses(stills: Clip[]): Clip[] {
     const series = new Map<string, { file: Clip, number: number }[]>();
@@ -46,8 +55,8 @@ function timelapses(stills: Clip[]): Clip[] {
                 runs[runs.length - 1].push(frame);
             else
                 runs.push([frame]);
-        return runs.filter((run) => run.length >= TIMELAPSE_FRAMES_MIN)
-            .map((run) => ({ ...run[0].file, frames: run.map(({ file }) => file) }));
+        return runs.map((run) => run.map(({ file }) => file)).filter(isTimelapse)
+            .map((files) => ({ ...files[0], frames: files }));
     });
 }
 
