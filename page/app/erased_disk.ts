@@ -15,16 +15,18 @@ import { type ListedKeeper } from "../ui/core/status";
 import { named } from "../ui/core/text";
 import { markLost } from "../ui/keepers/keeper";
 import { isServer } from "../ui/keepers/rows";
+import { keeperListJob } from "./renamed_keepers";
 
+/** A handle hides some Persian names, so a disk with a renamed folder may also look empty. */
 export function erasedDiskQuestion(yes: () => unknown) {
     return make("div box stack", { id: "erased" },
-        big(_("Is it one of the film's disks? Then it was erased, and must no longer be counted.")),
+        big(_("Is it one of the film's disks? If nobody renamed its folder, it was erased and must no longer be counted.")),
         actions(button("erased", _("Yes, it is one of the film's disks"), yes)));
 }
 
 export async function askWhichDiskWasErased(key: Key) {
     moment();
-    const answer = await run("keeper-list", {}, key);
+    const answer = await run(keeperListJob(key), {}, key);
     const away = answer.keepers?.filter((one) => one.away && !one.lost && !isServer(one));
     const keeper = await question<ListedKeeper | Back>("erased-disk", (done) => [
         heading(_("Which disk was erased?")),

@@ -192,7 +192,7 @@ export async function askKeepers(always?: boolean): Promise<true | Back> {
         (disk.found.renamed.length > 0
             ? say(_("%s has a keeper's folder that was renamed."), disk.name)
             : [say(_("No keeper was found in %s."), disk.name), " ",
-                _("A keeper is a folder whose name has 32 letters and digits. Choose it, or its disk.")]),
+                _("A keeper is a folder whose name has 32 letters and digits. If somebody renamed it, choose the folder itself, not its disk.")]),
     onRefusal: (disk) => {
         mayBeErased = !useful(disk) && disk.found.renamed.length === 0;
         advise([disk]);

@@ -15,6 +15,11 @@ import { removeFolder, setFolder } from "./runner";
 
 const mounts = { made: 0 };
 
+/** `keeper list` refuses a kit. A kit's `status` has the same keepers and warnings. */
+export function keeperListJob(key: Key) {
+    return key.kit ? "status" : "keeper-list";
+}
+
 /** The program looks at the top of each disk, so each folder gets a disk of its own. */
 async function listKeepersBeside(renamed: Found[], key: Key) {
     const names = renamed.map(({ tree }) => {
@@ -23,7 +28,7 @@ async function listKeepersBeside(renamed: Found[], key: Key) {
         return name;
     });
     // Unlike run(), this also ends if the user leaves, so the folders never stay mounted.
-    return begin("keeper-list", {}, key).then((begun) => ending(begun))
+    return begin(keeperListJob(key), {}, key).then((begun) => ending(begun))
         .finally(() => names.forEach(removeFolder));
 }
 
@@ -36,6 +41,7 @@ export async function adviceOnRenamed(renamed: Found[], key?: Key): Promise<View
     return () => make("div box stack", { id: "renamed" },
         messages.size > 0 ? [...messages.values()].map((one) => big(messageText(one)))
         : !answer ? big(_("Open the film with a key to learn the name that the folder needs."))
-        : answer.keepers ? big(_("The renamed folder is not one that this film lacks."))
+        : answer.keepers
+            ? big(_("The renamed folder belongs to another film, or is a copy of a disk that you have already chosen."))
         : problemOf(answer));
 }

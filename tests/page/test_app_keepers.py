@@ -218,21 +218,46 @@ def an_erased_disk_stops_counting(top):
 
 
 def a_renamed_folder_is_told_its_name(top):
+    """With a kit too, and also if the browser hides the new name, which has a half space."""
     world = World(top / "renamed", FILM)
-    folder, = (one for one in (world.top / "c").iterdir() if one.is_dir())
-    renamed = folder.rename(folder.with_name("Film backup"))
+    make_kit(world)
+    disk = world.top / "c"
+    folder, = (one for one in disk.iterdir() if one.is_dir())
+    renamed = folder.rename(disk / "Film backup")
     with AppUser() as page:
-        open_keepers(page, world, "home", disks="ab")
-        page.click("connect")
-        for chosen in renamed.parent, renamed:
-            page.choose_folders(chosen)
+        page.click("open-film")
+        page.choose_folders(world.top / "stick", disk)
+        page.reads(folder.name, "#renamed")
+        page.look("renamed-first-keeper")
+    for key, connect in ("stick", "connect-c"), ("home", "connect"):
+        with AppUser() as page:
+            open_keepers(page, world, key, disks="ab")
+            page.click(connect)
+            for chosen in disk, renamed:
+                page.choose_folders(chosen)
+                page.reads(folder.name, "#renamed")
+                assert page.count("#renamed .big") == 1 and not page.count("#erased")
+            page.look("renamed-keeper-" + key)
+            hidden = renamed.rename(disk / "نسخه\u200cها")
+            page.choose_folders(disk)
+            page.reads("If somebody renamed it, choose the folder itself", ".wrong")
+            page.reads("If nobody renamed its folder", "#erased")
+            page.look("hidden-keeper-" + key)
+            page.click("erased")
+            page.has("[data-does=erased-c]")
+            page.click("back")
+            page.choose_folders(hidden)
             page.reads(folder.name, "#renamed")
-            assert page.count("#renamed .big") == 1 and not page.count("#erased")
-        page.look("renamed-keeper")
-        renamed.rename(folder)
-        page.choose_folders(folder.parent)
-        page.has("ul.folders li:nth-child(3)")
-        assert not page.count("#renamed")
+            assert not page.count("#erased")
+            hidden.rename(folder)
+            page.choose_folders(disk)
+            page.has("ul.folders li[data-keepers='1']", 3)
+            assert not page.count("#renamed")
+            page.choose_folders(shutil.copytree(folder, world.top / f"copy for {key}"))
+            page.reads("is a copy of a disk that you have already chosen", "#renamed")
+            page.click("continue")
+            page.reads("Plugged in", "[data-keeper=c]")
+        folder.rename(renamed)
 
 
 def a_kit_sends_its_spool_and_shows_no_names(top):
