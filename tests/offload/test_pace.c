@@ -229,6 +229,21 @@ static void browser__gives_only_general_advice(void)
     CHECK(strstr(desk.warning, "copying is slow: 9 MB/s") != NULL);
 }
 
+static void browser__does_not_blame_the_reader_for_small_files(void)
+{
+    begin(true);
+    for (unsigned s = 0; s < 300; s++) {
+        desk.o.done_files += 150;
+        copy_in_browser(1, 1);
+    }
+    CHECK_EQ(desk.warnings, 0);
+    for (unsigned s = 0; s < 60; s++) {
+        desk.o.done_files++;
+        copy_in_browser(9, 1);
+    }
+    CHECK_EQ(desk.warnings, 1);
+}
+
 static void browser__does_not_blame_the_reader_for_slow_closes(void)
 {
     for (int slow_closes = 0; slow_closes <= 1; slow_closes++) {
@@ -252,6 +267,7 @@ int main(void)
         CASE(keeper__is_named_alone_and_not_again_for_the_next_card),
         CASE(keeper__on_a_shared_disk_or_a_server_is_not_named),
         CASE(browser__gives_only_general_advice),
+        CASE(browser__does_not_blame_the_reader_for_small_files),
         CASE(browser__does_not_blame_the_reader_for_slow_closes),
     };
     const int rc = check_run(cases, sizeof cases / sizeof *cases);

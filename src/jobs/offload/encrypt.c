@@ -62,7 +62,7 @@ sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeli
     for (size_t i = 0; i < o->parity_count; i++)
         parity[i] = buffer->parity + SL_SLICE_BYTES * i;
     assign_slices_to_slots(o, buffer);
-    sl_offload_count_pack_read(o, buffer);
+    sl_offload_set_newest_pack(o, buffer);
     for (size_t i = 0; i < o->slot_count; i++)
         shards[i] = shard_output_for_slot(o, buffer, i);
     /* With lazy parity, this call also test-decodes the k shards that check.c would otherwise

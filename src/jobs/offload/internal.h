@@ -503,9 +503,11 @@ void sl_offload_report_progress(struct offload *o);
 /* Returns whether progress should be reported, because it changed or the interval has passed.
  * `mutex` must be locked. */
 bool sl_offload_is_progress_due(const struct offload *o);
-/* These update the progress counters when a pack has been read, when the upload queues release its
+/* Progress names the last file in this pack. */
+void sl_offload_set_newest_pack(struct offload *o, struct pack_buffer *buffer);
+/* These update the progress counters after each read, when the upload queues release a pack's
  * memory (`mutex` must be locked), and when the parts of an earlier run are resumed. */
-void sl_offload_count_pack_read(struct offload *o, struct pack_buffer *buffer);
+void sl_offload_count_piece_read(struct offload *o, size_t bytes);
 void sl_offload_count_pack_sent(struct offload *o, const struct pack_buffer *buffer);
 void sl_offload_set_progress_on_resume(struct offload *o);
 /* Counts bytes read from a reused file. */

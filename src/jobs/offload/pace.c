@@ -13,6 +13,7 @@
 
 #include "base/message.h"
 #include "offload/internal.h"
+#include "offload/unplug.h"
 
 #define SECOND UINT64_C(1000000000)
 #define MB     UINT64_C(1000000)
@@ -46,6 +47,7 @@ struct pace {
     uint64_t counted_until_ns;
     struct sl_meter writes[SL_KEEPERS_MAX];
     struct device_pace card, keepers[SL_KEEPERS_MAX], browser;
+    uint64_t files_at_start; /* of the browser's current interval */
 };
 
 sl_rc sl_pace_new(struct offload *o, struct sl_err *err)
@@ -280,14 +282,21 @@ static void warn_if_browser_is_slow(struct offload *o)
 
     if (o->card == NULL) /* The card was closed for unplugging, so the copy is complete. */
         return;
+    if (o->unplug != NULL && o->unplug->is_local) /* It has no reader or cable to try. */
+        return;
     sl_mutex_lock(o->mutex);
     const struct sl_meter now = { o->done_bytes, o->shown_ns };
+    const uint64_t files = o->done_files;
     sl_mutex_unlock(o->mutex);
     /* The first interval starts now, after the questions and the bytes of an earlier run. */
     if (browser->start.ns == 0)
         browser->start = now;
     if (!finish_interval(browser, now, BROWSER_INTERVAL_NS, &interval))
         return;
+    /* With small files, the time goes into opening them, and no device is to blame. */
+    if (interval.bytes < (files - o->pace->files_at_start) * SL_METER_BYTES_MIN)
+        interval.bytes = 0;
+    o->pace->files_at_start = files;
     record_interval(browser, interval, SLOW_BROWSER_BYTES_S);
     /* The intervals take half a minute, so only the rest of the card counts as work. */
     if (mark_if_slow(browser, total > now.bytes ? total - now.bytes : 0))

@@ -58,10 +58,16 @@ static void get_current_file_name(const struct offload *o, char ret[SL_PATH_MAX 
     ret[ranges->at[i - 1].path_bytes] = '\0';
 }
 
-void sl_offload_count_pack_read(struct offload *o, struct pack_buffer *buffer)
+void sl_offload_count_piece_read(struct offload *o, size_t bytes)
 {
     sl_mutex_lock(o->mutex);
-    o->read_bytes += buffer->content_bytes;
+    o->read_bytes += bytes;
+    sl_mutex_unlock(o->mutex);
+}
+
+void sl_offload_set_newest_pack(struct offload *o, struct pack_buffer *buffer)
+{
+    sl_mutex_lock(o->mutex);
     o->newest_buffer = buffer;
     sl_mutex_unlock(o->mutex);
 }
@@ -103,7 +109,7 @@ bool sl_offload_is_progress_due(const struct offload *o)
             now - o->shown_ns >= SL_PROGRESS_INTERVAL_MS * UINT64_C(1000000));
 }
 
-/* The byte counts are capped at the card's size, because packs also hold manifests. Empty files are
+/* The byte counts are capped at what was read, because packs also hold manifests. Empty files are
  * counted when the last byte is done. */
 static void fill_progress(const struct offload *o, struct sl_progress *p,
                           struct sl_progress_keeper keepers[SL_KEEPERS_MAX])
@@ -112,18 +118,18 @@ static void fill_progress(const struct offload *o, struct sl_progress *p,
 
     p->all_bytes = total;
     p->all_files = o->identity.totals.files;
-    p->done_bytes = min_u64(o->done_bytes, total);
+    p->read_bytes = min_u64(o->read_bytes, total);
+    p->done_bytes = min_u64(o->done_bytes, p->read_bytes);
     /* The counter includes generated files, so keep it below the total until all bytes are done. */
     uint64_t all_but_one = p->all_files > 0 ? p->all_files - 1 : 0;
     p->done_files = p->done_bytes == total ? p->all_files : min_u64(o->done_files, all_but_one);
-    p->read_bytes = min_u64(o->read_bytes, total);
-    p->checked_bytes = min_u64(o->checked_bytes, total);
+    p->checked_bytes = min_u64(o->checked_bytes, p->read_bytes);
     for (size_t i = 0; i < o->slot_count; i++) {
         const struct sl_upload_status *queue = sl_uploader_queue_status(o->uploader, i);
         uint64_t backlog =
             min_u64(shard_bytes_to_card_bytes(o, queue->pending_bytes), o->checked_bytes);
-        keepers[i] = sl_upload_status_to_progress(
-            queue, o->slots[i].info->alias, min_u64(o->checked_bytes - backlog, total), total);
+        uint64_t stored = min_u64(o->checked_bytes - backlog, p->checked_bytes);
+        keepers[i] = sl_upload_status_to_progress(queue, o->slots[i].info->alias, stored, total);
         /* PAGE-6: after the steps of a guided offload, only its read-back counts. */
         if (o->unplug != NULL && o->unplug->finished)
             keepers[i].unverified = o->unplug->slots[i].read_back != SL_COPY_VERIFIED;

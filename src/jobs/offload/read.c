@@ -258,6 +258,7 @@ static sl_rc read_piece_into_pack(struct offload *o, struct sl_err *err)
         r->line, &(struct sl_extent){
                      .pack = r->buffer->pack->header.number, .offset = offset, .bytes = got });
     r->file_offset += got;
+    sl_offload_count_piece_read(o, got);
     return SL_OK;
 }
 
