@@ -22,15 +22,15 @@ import { sessionState } from "../ui/core/session";
 import { named, say } from "../ui/core/text";
 import { type Run } from "../ui/core/world";
 import {
-    diskReportRun, guidedRun, hasReason, isCurrent, isFolder, isTooLarge, notesOf, offloads, rollOf,
-    stepOf,
+    diskReportRun, guidedRun, hasReason, isCurrent, isFolder, notesOf, offloads, rollOf, stepOf,
 } from "../ui/shoot/cards";
 import { wholeRun } from "../ui/shoot/evening";
 import { type BackupHost } from "../ui/shoot/host";
 import {
     cardListing, forgetCard, holdCard, keepLocalFolder, mountReturnedCard,
 } from "./backup_card";
-import { cardForm, expectSubfolder } from "./card_form";
+import { cardChooser } from "./card_chooser";
+import { cardForm } from "./card_form";
 import { converterProblem } from "./converter_workers";
 import { diskSizeForm } from "./disk_size_form";
 import { folderChooser } from "./folder_screens";
@@ -43,14 +43,13 @@ import { watchUnplugging } from "./step_watch";
 function newChoosers() {
     return {
         journey: stage.journey,
-        card: folderChooser({ list: true }, (card) =>
-            goTo("backup", (key) => startCard(card, key))),
-        nextCard: folderChooser({ list: true }, takeNextCard),
+        card: cardChooser((card) => goTo("backup", (key) => startCard(card, key))),
+        nextCard: cardChooser(takeNextCard),
         /** A file by which the card that has returned differs from its first list. */
         changedFile: undefined as string | undefined,
         /** Once the next card is chosen. */
         nextRoll: undefined as View | undefined,
-        returnedCard: folderChooser({ list: true }, takeReturnedCard),
+        returnedCard: cardChooser(takeReturnedCard),
         disk: folderChooser({ write: true, refuse: (disk) => disk.keepers === 0 &&
             say(_("No keeper was found in %s."), disk.name) }, takeDisk),
     };
@@ -178,8 +177,6 @@ function close(one: Run) {
 function retry(one: Run) {
     const { proposed, restart } = choosing();
     Object.assign(proposed, { roll: one.name, traits: notesOf(one).traits.get(rollOf(one)) });
-    if (isTooLarge(one))
-        expectSubfolder();
     supersede(one);
     showCard();
     if (restart?.roll === rollOf(one) && hasReason(one, "locker-stolen"))

@@ -17,7 +17,6 @@ import { begin, ending } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
 import { small, soft, tile, wrong } from "../ui/core/parts";
 import { type Back, BACK, draw, type View, within } from "../ui/core/screen";
-import { sessionState } from "../ui/core/session";
 import { noAlias, say } from "../ui/core/text";
 import { type Disk } from "../ui/core/world";
 import { PERSONAL_FILE, SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
@@ -26,6 +25,7 @@ import {
     cardListing, completeCard, findReaderOf, mayShowNames, noteChosenCard,
 } from "./backup_card";
 import { hasClipName } from "./card_files";
+import { isPartOfEarlierFolder, noteSubfolders } from "./card_subfolders";
 import {
     allFolders, type Contents, contentsFacts, contentsOf, subfolderHint,
 } from "./folder_listing";
@@ -43,7 +43,7 @@ interface Survey {
     contents: Contents;
     /** Its form shows only the clips. */
     isCard: boolean;
-    /** It is inside a folder whose form the user has left. */
+    /** It is inside a folder that was chosen earlier, and is not backed up. */
     isPart: boolean;
     libraries: string[];
     mayHaveLinks: boolean;
@@ -51,28 +51,6 @@ interface Survey {
 
 /** A camera has one or two top folders with clips. A recorder may have more, but with fewer files. */
 const CARD_FOLDERS_MAX = 2, RECORDER_FILES_MAX = 500;
-
-/** The subfolders on the last form, and those of which the user may now choose one. */
-const subfolders = sessionState(() => ({ shown: [] as string[], expected: new Set<string>() }));
-
-function markOf({ name, count, bytes }: Contents) {
-    return [name, count, bytes].join("/");
-}
-
-/** Only then is a likeness a sign: a folder that was backed up may hold a copy of the next card. */
-export function expectSubfolder() {
-    const { shown, expected } = subfolders();
-    shown.forEach((mark) => expected.add(mark));
-}
-
-/** A browser does not say where a folder is, so its name and its size must do. */
-function isExpectedSubfolder(contents: Contents) {
-    const state = subfolders();
-    state.shown = allFolders(contents).slice(1).map(markOf);
-    if (!state.expected.has(markOf(contents)))
-        state.expected.clear();
-    return state.expected.size > 0;
-}
 
 /** An old disk may have a camera's folder among its own. */
 function isPlainCard(found: Description, files: File[], { folders, count }: Contents) {
@@ -88,9 +66,10 @@ async function survey(card: Folder): Promise<Survey> {
     // If this fails, the offload counts the clips, and the question is asked again with its count.
     const { plugged = [] } = await begin("describe-card", { disk: card.path }).then(ending);
     const found = plugged[0] ?? {}, libraries = librariesIn(contents);
+    noteSubfolders(contents);
     return { found, contents, libraries, mayHaveLinks: mayHaveLinks(files),
         isCard: libraries.length === 0 && isPlainCard(found, files, contents),
-        isPart: isExpectedSubfolder(contents) };
+        isPart: isPartOfEarlierFolder(contents) };
 }
 
 function traitsOf(card: Folder, found: Description): CardTraits {
@@ -172,14 +151,12 @@ export function cardForm(card: Folder, key: Key | undefined, locker: string | un
             contentsView(card, shown), cardNotices(found.notice_messages),
             lostClipsChoice(found, identity), proxyChoice(card.path, identity, hasClips),
             wrong(problem()),
-            (isPart ? folderQuestion : cardQuestion)((reply) => answer(reply, shown)),
+            isPart ? folderQuestion((reply) => answer(reply, shown))
+                : cardQuestion((reply) => answer(reply, shown), isCard),
             small(busy ? _("Looking into the folder.")
                 : !reader && _("The browser then asks for the same card once more.")));
     };
-    const leave = () => {
-        expectSubfolder();
-        done(BACK);
-    };
     return () => [make("section card waiting first", { "aria-busy": String(busy || !surveyed) },
-        surveyed ? filled(surveyed) : soft(_("Looking into the folder."))), back(leave)];
+        surveyed ? filled(surveyed) : soft(_("Looking into the folder."))),
+    back(() => done(BACK))];
 }

@@ -22,17 +22,29 @@ export interface Contents {
 }
 
 export const NAMES_SHOWN = 500;
-const FILES_BETWEEN_PAUSES = 1000;
+const WORK_MS_MAX = 50;
 const byName = new Intl.Collator(undefined, { numeric: true });
 
 function emptyContents(name: string): Contents {
     return { name, count: 0, bytes: 0, folders: new Map(), files: [] };
 }
 
+/** Not a timer, because a hidden page gets only one each second. */
+function pause() {
+    const { port1, port2 } = new MessageChannel();
+    port2.postMessage(undefined);
+    return new Promise((resume) => { port1.onmessage = resume; }).then(() => port1.close());
+}
+
 /** The browser blocks the page while it gets a file's size from the disk, so this pauses. */
 export async function contentsOf(name: string, files: File[]) {
     const top = emptyContents(name);
+    let pauseAt = 0;
     for (const file of files) {
+        if (performance.now() >= pauseAt) {
+            await pause();
+            pauseAt = performance.now() + WORK_MS_MAX;
+        }
         const path = [top];
         for (const step of pathOnCard(file).split("/").slice(0, -1)) {
             const { folders } = path[path.length - 1];
@@ -45,8 +57,6 @@ export async function contentsOf(name: string, files: File[]) {
             folder.count++;
             folder.bytes += file.size;
         }
-        if (top.count % FILES_BETWEEN_PAUSES === 0)
-            await new Promise((resume) => { setTimeout(resume); });
     }
     return top;
 }

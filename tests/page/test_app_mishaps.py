@@ -224,6 +224,11 @@ def the_form_shows_a_whole_folder_and_a_part_is_never_a_card(page, top):
     (linked / "Mother.mov").symlink_to(days.top / "words")
     (linked.parent / "Settings.plist").write_text("-")
     page.open_kit(days, days.disks())
+    page.has("#folder-list")
+    for event, is_busy in ("click", True), ("cancel", False):  # The dialog opens and closes.
+        page.run(f"part('folder-list').dispatchEvent(new Event('{event}', {{bubbles: true}}))")
+        page.settle()
+        assert ("Looking into the folder" in page.text()) == is_busy
     choose_folder(page, folder)
     assert all(words in page.text("#card-names") for words in ("Film.prproj", "Files: 9", "180 kB"))
     page.reads("Film.fcpbundle", "#hidden-links")
@@ -377,6 +382,59 @@ def a_folder_larger_than_the_disks_is_refused_and_a_part_fits(page, top):
     page.reads("Kept: Media", ".verdict.green")
 
 
+def a_part_of_a_refused_next_folder_is_never_a_card(page, top):
+    """Also after the lock, and after the form of another card."""
+    (days := Days(top)).swap()
+    folder = project_folder(days)
+    with open(folder / "interview.mov", "wb") as large:
+        large.truncate(5 << 30)
+    page.open_kit(days, days.disks())
+    page.updated_disks()
+    page.state_sizes("4 GB")
+    copy_card(page, days.camera_card("A002"))
+    choose_folder(page, folder)
+    name_card(page, folder, "Project", "stays")
+    page.at("step-next-card")
+    page.reads("Not backed up", "#at-step-next-card .wrong")
+    refusal = page.text("#at-step-next-card .wrong")
+    page.run("host.post('/lock', {}).then(poll)")
+    page.at("locked")
+    for source, is_card in (folder / "Media", 0), (days.camera_card("A003"), 1), \
+            (folder / "Media", 0):
+        choose_folder(page, source)
+        assert page.count("[data-does=yes]") == is_card, page.text()
+        page.click("back")
+    assert "a folder inside it" in refusal and "card" not in refusal, refusal
+    page.reads("Do not format yet: A002.", "#not-yet")
+
+
+def small_files_are_progress_and_a_real_stall_is_named(page, top):
+    """The files fill less than one pack. Each read takes 0.1 s, and one takes 14 s."""
+    (days := Days(top)).swap()
+    (folder := days.top / "Letters").mkdir()
+    for n in range(160):
+        (folder / f"{n:03}.txt").write_bytes(os.urandom(2000))
+    slow_reads = """{
+        const read = Blob.prototype.arrayBuffer;
+        Blob.prototype.arrayBuffer = async function () {
+            const bytes = await read.call(this), ms = {2000: 100, 2001: 14000}[bytes.byteLength];
+            if (ms)
+                await new Promise((go) => setTimeout(go, ms));
+            return bytes;
+        };
+    }"""
+    (folder / "stuck.txt").write_bytes(os.urandom(2001))
+    page.open_kit(days, days.disks(),
+                  f"part('engine-worker').firstChild.insertData(0, {json.dumps(slow_reads)})")
+    page.updated_disks()
+    choose_folder(page, folder)
+    name_card(page, folder, "Letters", "stays", clicks_steps=False)
+    page.has("#at-copying")
+    page.reads("not responding")
+    assert "320 kB of 322 kB" in (stalled := page.text()), stalled
+    assert not re.search("slow|reader|format|the card is", stalled), stalled
+
+
 def a_card_that_gained_a_hidden_name_is_not_safe(page, top):
     """PAGE-7, and PAGE-15: a "no" repeats the disks."""
     (days := Days(top)).swap()
@@ -463,6 +521,8 @@ def main():
             a_saved_file_is_named_and_the_advice_ends_green, a_read_error_is_not_called_a_change,
             folders_and_cards_come_in_any_order, a_changed_stick_is_named_when_it_returns,
             a_folder_larger_than_the_disks_is_refused_and_a_part_fits,
+            a_part_of_a_refused_next_folder_is_never_a_card,
+            small_files_are_progress_and_a_real_stall_is_named,
             a_card_that_gained_a_hidden_name_is_not_safe,
             the_kit_remembers_the_language_and_the_proxy_clips,
             a_stick_that_cannot_be_written_opens_and_restores,

@@ -21,8 +21,8 @@ import { alias, amount, facts, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Disk, type Run, world } from "../core/world";
 import {
-    type CardAnswer, type CardTraits, guidedRun, isGuided, isSameCard, notesOf, redCards, rollOf,
-    stepOf, unsafeLine, verdictOf,
+    type CardAnswer, type CardTraits, guidedRun, isFolder, isGuided, isSameCard, notesOf, redCards,
+    rollOf, stepOf, unsafeLine, verdictOf,
 } from "../shoot/cards";
 import { noteFilmFacts } from "../shoot/film_facts";
 import { keyForNextCard } from "../shoot/other_kits";
@@ -69,6 +69,10 @@ export function notYet(title: Content, text?: Content) {
         make("p grow", {}, make("b", {}, title), " ", text));
 }
 
+export function notYetTitle(one: Run) {
+    return isFolder(one) ? _("The backup is not finished yet.") : _("Do not format this card yet.");
+}
+
 /** Names the red cards, so that nobody takes another card's verdict for theirs. */
 export function redCardsStripe(except?: Run, tool?: Content) {
     const cards = redCards().filter((one) => !isSameCard(one, except))
@@ -90,7 +94,7 @@ export function runningHead(one: Run, step: number, tool: Content, text?: Conten
         return eveningHead(one, tool, text);
     return [pageHead(say(_("Backing up %s"), rollOf(one)), runFacts(one), waitingCount(one),
         chimeSwitch(), tool),
-    step > 0 && notYet(_("Do not format this card yet."), text), backupSteps(step)];
+    step > 0 && notYet(notYetTitle(one), text), backupSteps(step)];
 }
 
 export interface RollChoice {

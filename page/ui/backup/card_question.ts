@@ -25,7 +25,7 @@ export function cardQuestion(answer: (reply: CardAnswer["reply"]) => unknown, is
             { type: "submit", "data-does": "yes" }, _("Yes, back up")),
         button("not-both", _("No, or I am not sure"), () => answer("unsure"), "large"),
         make("div col other-sources", {},
-            button("folder", _("It is a phone or a USB stick, not a camera card"),
+            button("folder", _("It is a phone, disk or USB stick, not a camera card"),
                 () => answer("folder"), "link"),
             world.choosesDisks && localFolderButton(() => answer("local")))));
 }

@@ -13,7 +13,7 @@ import { isSlow, keepInFrontNote, timeLeft } from "../core/progress";
 import { amount, named, percent, say } from "../core/text";
 import { warningsOf } from "../core/warnings";
 import { type Run } from "../core/world";
-import { isGuided, notesOf, rollOf, stepOf } from "../shoot/cards";
+import { isFolder, isGuided, notesOf, rollOf, stepOf } from "../shoot/cards";
 import { keeperBars } from "../shoot/keeper_rows";
 import { cardNotices, cardPicture, redCardsStripe, runningHead, runWarnings } from "./card_parts";
 import { otherCardNote } from "./evening_steps";
@@ -80,8 +80,9 @@ export function copyingView(one: Run) {
         ? _("Safelight reads everything back. You can walk away.")
         : _("Leave everything plugged in.")),
     redCardsStripe(one), otherCardNote(one),
-    stalled && warning(_("A keeper or the card is not responding. It may be in sleep mode."), " ",
-        _("Leave everything plugged in. Safelight keeps trying.")),
+    stalled && warning(isFolder(one) ? _("A disk is not responding. It may be in sleep mode.")
+        : _("A keeper or the card is not responding. It may be in sleep mode."), " ",
+    _("Leave everything plugged in. Safelight keeps trying.")),
     at.task === "reread" &&
         soft(_("This card was started before. First it is compared with what was copied.")),
     at.task === "update-read-back" &&

@@ -9,12 +9,12 @@ import { pageHead, small } from "../core/parts";
 import { listed, named, say } from "../core/text";
 import { type Run } from "../core/world";
 import {
-    colourOf, confirmedSteps, guidedRun, hasMovedOn, isMakingProxies, isSameCard, rollOf, safeLine,
-    stepOf, unsafeLine, verdictOf,
+    colourOf, confirmedSteps, guidedRun, hasMovedOn, isFolder, isMakingProxies, isSameCard, rollOf,
+    safeLine, stepOf, unsafeLine, verdictOf,
 } from "../shoot/cards";
 import { eveningOf } from "../shoot/evening";
 import { adviceFor } from "./advice";
-import { notYet, runFacts } from "./card_parts";
+import { notYet, notYetTitle, runFacts } from "./card_parts";
 import { chimeSwitch } from "./chime";
 
 /** Whether the screen is about this very card, and not about the disks or the next card. */
@@ -54,10 +54,12 @@ function cardTile(one: Run) {
 
 /** The top of the screen during an evening. The list takes the place of the step bar. */
 export function eveningHead(one: Run, tool: Content, text?: Content) {
-    const unsafe = eveningOf(one).filter((card) => colourOf(card) === "red").map(rollOf);
+    const unsafe = eveningOf(one).filter((card) => colourOf(card) === "red");
+    const cards = unsafe.filter((card) => !isFolder(card)).map(rollOf);
     return [pageHead(isActive(one) ? say(_("Backing up %s"), rollOf(one)) : _("Tonight's cards"),
         isActive(one) && runFacts(one), chimeSwitch(), tool),
-    unsafe.length > 0 && notYet(say(_("Do not format yet: %s."), listed(unsafe)), text),
+    unsafe.length > 0 && notYet(cards.length > 0 ? say(_("Do not format yet: %s."), listed(cards))
+        : notYetTitle(unsafe[0]), text),
     make("ul", { id: "evening", "aria-label": _("Tonight's cards") }, eveningOf(one).map(cardTile)),
     confirmedSteps(eveningOf(one)) && small(confirmedSteps(eveningOf(one)))];
 }

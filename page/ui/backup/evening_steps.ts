@@ -13,7 +13,8 @@ import { big, soft, warning, wrong } from "../core/parts";
 import { APART, say } from "../core/text";
 import { type Run, world } from "../core/world";
 import {
-    hasChangedFile, isFolder, isMakingProxies, notesOf, rollOf, stepOf, unsafeLine, verdictOf,
+    hasChangedFile, isFolder, isMakingProxies, isTooLarge, notesOf, rollOf, stepOf, unsafeLine,
+    verdictOf,
 } from "../shoot/cards";
 import { justFinishedCard, wholeRun } from "../shoot/evening";
 import { emptyReader, lockersFor, runningHead } from "./card_parts";
@@ -26,6 +27,9 @@ import { replyButton } from "./questions";
 function failedCardNote(one: Run) {
     const failed = justFinishedCard(one), answer = failed && verdictOf(failed);
     const reason = answer?.reason_messages?.[0] ?? answer?.error_message;
+    if (answer && isFolder(failed) && isTooLarge(failed))
+        return wrong([unsafeLine([failed]), APART, _("The disks have no room for this folder."),
+            " ", _("To store less, choose a folder inside it.")]);
     return answer && wrong([
         isFolder(failed) ? [unsafeLine([failed]), APART]
             : [say(_("%s is not backed up. Try it again, or put it aside with its tape on."),

@@ -27,6 +27,7 @@ import { step, type Task } from "../shoot/task_list";
 import { diskTasks, keysInUse, otherKits, rotationAfter } from "../shoot/tasks_of_kits";
 import { isUpdating } from "../shoot/update";
 import { adviceFor } from "./advice";
+import { notYetTitle } from "./card_parts";
 import { shareDone } from "./copying";
 import { areDisksFull, failureTasks } from "./failure";
 import { resumeProxiesTask } from "./proxies";
@@ -48,7 +49,7 @@ function unsafeCardTasks({ shown, red, running, stopped }: Tonight, key?: Key) {
         ...stopped.map(stoppedTask),
         ...running.map((one) => ({ tool: showCardButton(one),
             ...step("running", say(_("Backing up %s"), rollOf(one)),
-                _("Do not format this card yet."), progressBar(shareDone(one), 1)) }))];
+                notYetTitle(one), progressBar(shareDone(one), 1)) }))];
 }
 
 /** A kit does not know whether its user works alone, so the question names no team. */

@@ -88,7 +88,7 @@ function currentQuestion(one: Run, step: Step) {
                 step.again ? "main large" : "large")),
         actions(replyButton(one, "no", _("It is only a part of the card. Copy it anyway"), "no",
             "link"), replyButton(one, "folder",
-            _("It is a phone or a USB stick, not a camera card"), "folder", "link"),
+            _("It is a phone, disk or USB stick, not a camera card"), "folder", "link"),
         world.choosesDisks && localFolderButton(() => replyToStep(one, "local")))];
 }
 

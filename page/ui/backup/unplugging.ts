@@ -43,7 +43,7 @@ function instructionFor(one: Run, step: Step): Instruction {
     switch (step.step) {
     case "pull-card":
         return { title: step.card ? _("Eject the card, and pull it out")
-            : _("Eject the phone or stick, and pull it out"),
+            : _("Eject the phone, disk or stick, and pull it out"),
         text: step.more
             ? say(_("Its tape must say %s: if not, correct the tape. Leave the reader empty until you are asked for a card."),
                 rollOf(one))
@@ -65,7 +65,7 @@ function instructionFor(one: Run, step: Step): Instruction {
                 : _("If its cable is still in, pull it out first. Safelight continues when the disk is back.") };
     default:
         return { title: step.card ? _("Put the same card in again, and choose it")
-            : _("Plug the phone or stick in again, and choose the same folder"),
+            : _("Plug the phone, disk or stick in again, and choose the same folder"),
         problem: _("That is another card or folder, or its files have changed.") };
     }
 }

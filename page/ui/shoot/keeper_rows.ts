@@ -71,10 +71,18 @@ function isComplete(keeper: KeeperProgress) {
         keeper.waiting_bytes === 0;
 }
 
+/** While small files are read, a keeper may have nothing to store for a long time. */
+function isSlowKeeper(one: Run, keeper: KeeperProgress) {
+    const { task, checked_bytes: ready = 0 } = progressOf(one);
+    const hasWork = !isComplete(keeper) &&
+        (task !== "offload" || keeper.done_bytes < ready || keeper.waiting_bytes > 0);
+    return isSlow(one.run + "/" + keeper.name, hasWork ? keeper.done_bytes : NaN);
+}
+
 export function keeperBars(one: Run) {
     return keepersOfRun(one).map((keeper) => {
         const { name, done_bytes: done, all_bytes: all } = keeper, refusal = refusalOf(one, keeper);
-        const slow = !isComplete(keeper) && isSlow(one.run + "/" + name, done);
+        const slow = isSlowKeeper(one, keeper);
         return make("div row keeper-bar", { "data-keeper": name }, keeperTile(one, keeper),
             make("div grow", {}, progressRow(named(name), done, all, problemPill(one, keeper) ||
                 facts(slow && _("slow"), all > 0 && percent(done / all))),
