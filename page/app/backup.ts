@@ -51,7 +51,8 @@ function newChoosers() {
         nextRoll: undefined as View | undefined,
         returnedCard: cardChooser(takeReturnedCard),
         disk: folderChooser({ write: true, refuse: (disk) => disk.keepers === 0 &&
-            say(_("No keeper was found in %s."), disk.name) }, takeDisk),
+            say(disk.found.renamed.length > 0 ? _("%s has a keeper's folder that was renamed.")
+                : _("No keeper was found in %s."), disk.name) }, takeDisk),
     };
 }
 

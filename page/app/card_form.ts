@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The one screen before each card: its name, its contents, and the question about it (PAGE-2, PAGE-8).
+// The screen before each card: its name, its contents, and the question about it (PAGE-2, PAGE-8).
 
 import { make } from "../common/dom";
 import { _ } from "../common/language";
@@ -49,7 +49,7 @@ interface Survey {
     mayHaveLinks: boolean;
 }
 
-/** A camera has one or two top folders with clips. A recorder may have more, but with fewer files. */
+/** A camera has one or two top folders with clips. A recorder may have more, but few files. */
 const CARD_FOLDERS_MAX = 2, RECORDER_FILES_MAX = 500;
 
 /** An old disk may have a camera's folder among its own. */
@@ -89,7 +89,8 @@ function rollChoice(card: Folder, shown: Survey, to: RollChoice,
     // Files that only the handle has shown were not in the list that the user has answered for.
     const stands = reply === "unsure" || card.unlisted?.unreadable.length === 0;
     return { ...to,
-        traits: { ...traitsOf(card, found), folder: isFolderReply(reply) ? card.chosen : undefined },
+        traits: { ...traitsOf(card, found),
+            folder: isFolderReply(reply) ? card.chosen : undefined },
         answer: stands ? { reply, roll: to.roll, clips: clipsOf(found),
             files: isCard ? undefined : contents.count,
             sawNotices: hasNotices(found.notice_messages) } : undefined };

@@ -176,16 +176,17 @@ export async function askKeepers(always?: boolean): Promise<true | Back> {
         disk.keepers + disk.homes.length + disk.kits.length > 0;
     const { key } = session;
     let mayBeErased = false, advice: View | undefined;
-    const advise = async (disks: Folder[]) => {
+    const advise = (disks: Folder[]) => {
         const renamed = disks.flatMap((disk) => disk.found.renamed);
         const waiting = () =>
             make("div", { "aria-busy": "true" }, soft(_("Looking into the folder.")));
         advice = renamed.length > 0 ? waiting : undefined;
         draw();
-        const answer = advice && await adviceOnRenamed(renamed, key);
-        if (advice === waiting) // Otherwise the user has chosen another folder meanwhile.
-            advice = answer;
-        draw();
+        return advice && adviceOnRenamed(renamed, key).then((answer) => {
+            if (advice === waiting) // Otherwise the user has chosen another folder meanwhile.
+                advice = answer;
+            draw();
+        });
     };
     // A kit is for backups. One prompt for writing then replaces two, and a screen between them.
     const chooser = folderChooser({ write: key?.kit, refuse: (disk) => !useful(disk) &&

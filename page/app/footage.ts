@@ -90,7 +90,7 @@ export function fetchProgress(begun?: Begun) {
     return progressRow(_("Decrypting"), at.done_bytes ?? 0, at.all_bytes ?? 0, timeLeft(at));
 }
 
-/** If the browser refuses a name, the restore has respelled it or added its hash (other_names.c). */
+/** A restore respells a name that the browser refuses, or adds its hash (other_names.c). */
 function savedEntry<T>(folder: FileSystemDirectoryHandle, name: string,
     get: (name: string) => Promise<T>) {
     const letters = (text: string) => text.replace(/[\p{C}\p{Z}\x22*:<>?|]/gu, "");

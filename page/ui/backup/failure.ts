@@ -60,7 +60,8 @@ function isLargeFolder(one: Run) {
 
 export function failureTasks({ one, answer }: Finished, key?: Key) {
     const steps = adviceFor(one, answer).slice(1).filter(Boolean);
-    return [!isFolder(one) && step("keep", say(_("Keep %s with you, with its tape on"), rollOf(one))),
+    return [!isFolder(one) &&
+            step("keep", say(_("Keep %s with you, with its tape on"), rollOf(one))),
         Boolean(one.pulled) && isGuided(one) && step("cure", _("Put the card in again.")),
         ...steps.map((text) => step("cure", text)),
         key && areDisksFull(one) && !isLargeFolder(one) &&

@@ -53,7 +53,7 @@ function isMadeByCamera({ name, path, usual, hasDocuments }: Folder) {
         (usual.folders.every((one) => one.clips === 0) && usual.files.some(isNamedAfterIt)));
 }
 
-/** On a card, the folders in capitals that have neither clips nor documents are the camera's too. */
+/** On a card, the folders in capitals without clips or documents are the camera's too. */
 function usualListing({ name, all, parent, hasDocuments }: Folder): Listing {
     const files = joinSequences(all.files.filter((file) => !file.isExtra));
     const folders = all.folders.filter((one) => one.usualFiles > 0);

@@ -12,7 +12,7 @@ export function searchable(text: string) {
     return text.normalize("NFC").toLowerCase()
         .replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) => String(digit.charCodeAt(0) % 16))
         .replace(/[\u064a\u0649]/g, "\u06cc").replace(/\u0643/g, "\u06a9")
-        .replace(/[\u200c-\u200f\u061c\u0654]/g, "");
+        .replace(/[\u200c-\u200f\u061c]|\u0654/g, "");
 }
 
 export function wordsOf(text: string) {
