@@ -86,9 +86,9 @@ export const KEEPERS_SENTENCES: Sentences = {
     "keeper-away-at-revocation": () =>
         [_("%s is not connected. Work by %s that only this keeper has will be unconfirmed."), "keeper", "name"],
     "keeper-renamed": () =>
-        [_("%1$s is the renamed folder of %2$s. To use it, give it this name: %3$s"), "file", "keeper", "wanted"],
+        [_("%s is the renamed folder of %s. To use it, give it this name: %s"), "file", "keeper", "wanted"],
     "keeper-perhaps-renamed": () =>
-        [_("If %1$s is the renamed folder of %2$s, give it this name: %3$s"), "file", "keeper", "wanted"],
+        [_("If %s is the renamed folder of %s, give it this name: %s"), "file", "keeper", "wanted"],
     "wrong-keeper-folder": () =>
         [_("This folder does not have that keeper's data. Choose another disk.")],
     "place-taken": () => [_("This place already holds a keeper or your key. Choose another disk.")],

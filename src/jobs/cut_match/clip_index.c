@@ -105,7 +105,8 @@ void sl_clip_index_unmark_folders(const struct sl_clip_index *index, char folder
             continue;
         const size_t len = strlen(stored);
         memmove(at + len, end, strlen(end) + 1);
-        memcpy(at, stored, len);
+        memcpy(at, stored, len + 1);
+        at[len] = '/';
     }
 }
 

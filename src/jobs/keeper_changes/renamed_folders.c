@@ -81,6 +81,7 @@ static bool examine_entries(struct search *s, int dir, const struct sl_os_entry 
 {
     s->subfolder = entry->name;
     visit_folder(s, dir, entry->name, O_NOFOLLOW, examine_entry);
+    s->subfolder = NULL;
     return needs_more_entries(s);
 }
 

@@ -428,7 +428,7 @@ static void order_terms(struct name_search *search)
             term->is_path && search->states[i].clip == NULL && !sl_find_has_wildcards(term->text);
         search->order[is_exact ? search->exact_count++ : --others] = term;
     }
-    qsort((void *)search->order, search->exact_count, sizeof *search->order, compare_term_texts);
+    qsort((void *)search->order, search->exact_count, sizeof(void *), compare_term_texts);
 }
 
 static sl_rc search_rolls(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
@@ -464,7 +464,7 @@ sl_rc sl_find_files_by_name(struct sl *sl, const struct sl_production *prod, str
     search.variants = calloc(count, sizeof *search.variants);
     search.states = calloc(count, sizeof *search.states);
     search.revisit = calloc(sl_journal_total_roll_count(j) + 1, sizeof *search.revisit);
-    search.order = (const struct sl_find_term **)calloc(count, sizeof *search.order);
+    search.order = (const struct sl_find_term **)calloc(count, sizeof(void *));
     sl_rc rc = search.variants != NULL && search.states != NULL && search.revisit != NULL &&
                        search.order != NULL
                    ? search_rolls(sl, prod, j, &search, err)
