@@ -29,7 +29,6 @@ import { type BackupHost } from "../ui/shoot/host";
 import {
     cardListing, forgetCard, holdCard, keepLocalFolder, mountReturnedCard,
 } from "./backup_card";
-import { cardChooser } from "./card_chooser";
 import { cardForm } from "./card_form";
 import { converterProblem } from "./converter_workers";
 import { diskSizeForm } from "./disk_size_form";
@@ -43,13 +42,14 @@ import { watchUnplugging } from "./step_watch";
 function newChoosers() {
     return {
         journey: stage.journey,
-        card: cardChooser((card) => goTo("backup", (key) => startCard(card, key))),
-        nextCard: cardChooser(takeNextCard),
+        card: folderChooser({ list: true }, (card) =>
+            goTo("backup", (key) => startCard(card, key))),
+        nextCard: folderChooser({ list: true }, takeNextCard),
         /** A file by which the card that has returned differs from its first list. */
         changedFile: undefined as string | undefined,
         /** Once the next card is chosen. */
         nextRoll: undefined as View | undefined,
-        returnedCard: cardChooser(takeReturnedCard),
+        returnedCard: folderChooser({ list: true }, takeReturnedCard),
         disk: folderChooser({ write: true, refuse: (disk) => disk.keepers === 0 &&
             say(disk.found.renamed.length > 0 ? _("%s has a keeper's folder that was renamed.")
                 : _("No keeper was found in %s."), disk.name) }, takeDisk),

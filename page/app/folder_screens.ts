@@ -113,11 +113,18 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
             else
                 await take({ handle });
     };
+    // Chromium blocks the page while it lists a large folder, before any event reports the choice.
+    let isListing = false;
+    const noteListing = (isOpen: boolean) => {
+        isListing = isOpen;
+        draw();
+    };
     const pick = () => byList ? part("folder-list").click() : window
         .showDirectoryPicker({ mode: how.write || how.prefersWriting ? "readwrite" : "read" }).then(
             (handle) => dropped([handle]),
             (why: Error) => why.name !== "AbortError" && unreadable());
     const listed = async (event: { target: HTMLInputElement }) => {
+        isListing = false;
         const all = [...event.target.files ?? []];
         event.target.value = ""; // a browser would keep the paths with its session
         const files = how.list ? await within(withoutSystemFiles(all)) : all;
@@ -129,7 +136,9 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
         return [wrong(problem()), belowProblem, make("div drop", { "aria-busy": String(busy > 0) },
             button("choose-folder", words, pick, kind),
             byList && make("input", { id: "folder-list", type: "file", webkitdirectory: "",
-                hidden: "", autocomplete: "off", onchange: listed }),
+                hidden: "", autocomplete: "off", onchange: listed,
+                onclick: () => noteListing(true), oncancel: () => noteListing(false) }),
+            isListing && soft(_("Looking into the folder.")),
             soft(busy > 0 ? _("Looking into the folder.")
                 : byList ? _("The browser may ask whether to “upload” the files. Nothing is sent.")
                     : _("Or drag the folder or disk onto this page.")))];

@@ -11,7 +11,7 @@ export type Attributes =
     Record<string, string | number | boolean | undefined | ((event: never) => unknown)>;
 
 const EVENTS = ["onclick", "onsubmit", "onchange", "oninput", "onkeydown", "onscroll", "ontoggle",
-    "onload", "onerror", "onloadedmetadata"];
+    "onload", "onerror", "onloadedmetadata", "oncancel"];
 
 function setAttribute(element: Element, name: string, value: string) {
     if (name === "style") // The content security policy forbids the attribute itself.

@@ -227,7 +227,10 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
     with Assistant(desk, "red", "green") as page:
         assert "blue\nElsewhere" in page.text("#backup-keepers") and page.count("#too-few") == 1
         page.show_card("A001")
-        assert ODD_NAMES[0] in page.text("#card-names") and page.count(".wrong") == 0
+        # It has a person's own folders, so its form shows them.
+        page.run("document.querySelectorAll('.subfolder > button').forEach((one) => one.click())")
+        assert all(name in page.text("#card-names") for name in ODD_NAMES[0].split("/"))
+        assert page.count(".wrong") == 0
         page.reads("not copied: 4", "#system-files")
         touch_system_files(card, *SYSTEM_FILES[1:])
         name_card(page, card, "A001")
