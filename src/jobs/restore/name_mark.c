@@ -16,6 +16,7 @@ void sl_name_mark_of(struct sl_view name, char ret[SL_NAME_MARK_BYTES + 1])
     sl_sha256_of(name, hash);
     ret[0] = '~';
     sl_hex_encode((struct sl_view){ hash, HASH_BYTES }, ret + 1);
+    ret[SL_NAME_MARK_BYTES] = '\0';
 }
 
 const char *sl_name_mark_find(struct sl_view name)
