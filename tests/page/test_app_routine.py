@@ -324,7 +324,7 @@ def main():
             a_failed_card_stays_on_home_after_it_was_put_aside,
             a_kit_does_not_vouch_for_a_locked_kit_beside_it, home_folds_the_old_days_of_150_cards,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
-        ], page, pathlib.Path(top), short=[a_good_evening, a_forgotten_swap, a_dead_disk])
+        ], page, pathlib.Path(top), short=[a_good_evening, a_forgotten_swap])
 
 
 if __name__ == "__main__":
