@@ -1,3 +1,3 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-unit_tests = ['dates', 'tar']
-fuzzers = ['export', 'tar']
+unit_tests = ['dates']
+fuzzers = ['export']

@@ -34,5 +34,6 @@ sources = files(
   'timestamp.c',
   'tls_pin.c',
   'verification_code.c',
+  'wiped_buffer.c',
   'word_list.c',
 )

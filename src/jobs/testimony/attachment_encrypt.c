@@ -28,7 +28,7 @@ static void encryptor_clear(struct encryptor *enc)
     sl_stream_in_clear(&enc->in);
     sl_fd_clear(&enc->out);
     sl_age_writer_free(enc->writer);
-    sl_testimony_wiped_buf_clear(&enc->chunk);
+    sl_wiped_buf_clear(&enc->chunk);
     sl_buf_clear(&enc->ciphertext);
 }
 #define AUTO_ENCRYPTOR __attribute__((cleanup(encryptor_clear))) struct encryptor
@@ -51,7 +51,7 @@ static sl_rc start_encryption(const struct sl_age_recipient *recipient, struct e
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
     struct sl_age_key key = { 0 };
 
-    SL_TRY(sl_testimony_wiped_buf_new(CHUNK_BYTES, &enc->chunk, err));
+    SL_TRY(sl_wiped_buf_new(CHUNK_BYTES, &enc->chunk, err));
     enc->ciphertext = sl_buf_upto(CHUNK_BYTES + SL_AGE_STREAM_SLACK);
     SL_TRY(sl_age_header_create_with_new_key(recipient, 1, &header, &key, err));
     sl_rc rc = sl_age_writer_new(sl_buf_view(&header), &key, false, &enc->writer, err);

@@ -33,7 +33,7 @@ static void attachment_fetch_clear(struct attachment_fetch *fetch)
 {
     sl_sha256_free(fetch->hash);
     sl_age_reader_free(fetch->reader);
-    sl_testimony_wiped_buf_clear(&fetch->plain);
+    sl_wiped_buf_clear(&fetch->plain);
 }
 #define AUTO_ATTACHMENT_FETCH                                                                      \
     __attribute__((cleanup(attachment_fetch_clear))) struct attachment_fetch

@@ -35,7 +35,7 @@ sl_rc sl_testimony_draft_new(struct sl *sl, const struct sl_vault *v, int locker
     sl_id_generate(&id);
     sl_hex_encode((struct sl_view){ id.bytes, sizeof id.bytes }, draft.id);
     (void)snprintf(draft.about, sizeof draft.about, "%s", about != NULL ? about : "");
-    SL_TRY(sl_testimony_wiped_buf_new(SL_TESTIMONY_TEXT_MAX, &draft.text, err));
+    SL_TRY(sl_wiped_buf_new(SL_TESTIMONY_TEXT_MAX, &draft.text, err));
     *ret = draft;
     return SL_OK;
 }
@@ -49,7 +49,7 @@ void sl_testimony_draft_clear(struct sl_testimony_draft *draft)
     if (draft->files != NULL)
         sl_wipe(draft->files, draft->file_capacity * sizeof *draft->files);
     free(draft->files);
-    sl_testimony_wiped_buf_clear(&draft->text);
+    sl_wiped_buf_clear(&draft->text);
     sl_age_scan_clear(&draft->mail);
     *draft = (struct sl_testimony_draft){ 0 };
 }
@@ -139,7 +139,7 @@ sl_rc sl_testimony_hash_attachment(struct sl_testimony_draft *draft,
     size_t got = 1;
 
     SL_TRY(sl_sha256_new(&hash, err));
-    SL_TRY(sl_testimony_wiped_buf_new(CHUNK_BYTES, &chunk, err));
+    SL_TRY(sl_wiped_buf_new(CHUNK_BYTES, &chunk, err));
     SL_TRY(sl_stream_in_open(draft->sl, file->path, &in, err));
     if (in.may_block)
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"), _("'%s' is not a regular file"),
@@ -232,7 +232,7 @@ static sl_rc append_clean_text(struct sl_testimony_draft *draft, struct sl_view 
     struct sl_text_removed_chars removed;
     SL_AUTO_WIPED cleaned = { 0 };
 
-    SL_TRY(sl_testimony_wiped_buf_new(SL_TEXT_OUTPUT_MAX(text.len) + 4, &cleaned, err));
+    SL_TRY(sl_wiped_buf_new(SL_TEXT_OUTPUT_MAX(text.len) + 4, &cleaned, err));
     SL_TRY(sl_text_normalise_prose(text, &cleaned, &removed, err));
     size_t separator_len = draft->text.len > 0 && cleaned.len > 0 ? 2 : 0;
     if (cleaned.len + separator_len + draft->text.len > SL_TESTIMONY_TEXT_MAX)
@@ -279,8 +279,8 @@ sl_rc sl_testimony_read_text(struct sl *sl, const char *path, char ret[SL_TESTIM
     SL_AUTO_CLEAR(testimony_draft) draft = { .sl = sl };
     SL_AUTO_WIPED file = { 0 };
 
-    SL_TRY(sl_testimony_wiped_buf_new(TEXT_READ_MAX, &file, err));
-    SL_TRY(sl_testimony_wiped_buf_new(SL_TESTIMONY_TEXT_MAX, &draft.text, err));
+    SL_TRY(sl_wiped_buf_new(TEXT_READ_MAX, &file, err));
+    SL_TRY(sl_wiped_buf_new(SL_TESTIMONY_TEXT_MAX, &draft.text, err));
     SL_TRY(sl_file_read(sl, path, _("text"), &file, err));
     SL_TRY(append_clean_text(&draft, sl_buf_view(&file), sl_printable(path).text, err));
     memcpy(ret, draft.text.at, draft.text.len);
@@ -304,7 +304,7 @@ static sl_rc add_standard_input(struct sl_testimony_draft *draft, struct sl_err 
 {
     SL_AUTO_WIPED input = { 0 };
 
-    SL_TRY(sl_testimony_wiped_buf_new(TEXT_READ_MAX, &input, err));
+    SL_TRY(sl_wiped_buf_new(TEXT_READ_MAX, &input, err));
     SL_TRY(sl_file_read(draft->sl, "-", _("typed text"), &input, err));
     const size_t first = draft->mail.count; /* "-" may be given twice. */
     SL_TRY(sl_age_scan_list(sl_buf_view(&input), &draft->mail, err));
@@ -326,7 +326,7 @@ sl_rc sl_testimony_draft_add_input(struct sl_testimony_draft *draft, const char 
         return add_standard_input(draft, err);
     if (!has_text_extension(path))
         return attach_file(draft, path, err);
-    SL_TRY(sl_testimony_wiped_buf_new(TEXT_READ_MAX, &text, err));
+    SL_TRY(sl_wiped_buf_new(TEXT_READ_MAX, &text, err));
     sl_rc rc = sl_file_read(draft->sl, path, _("text"), &text, &cause);
     if (rc == SL_OK)
         rc = append_clean_text(draft, sl_buf_view(&text), sl_printable(path).text, &cause);

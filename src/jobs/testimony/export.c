@@ -342,7 +342,7 @@ static sl_rc write_text_with_proof(struct exporter *e, struct sl_export_output *
     SL_AUTO_WIPED text = { 0 };
     char path[40];
 
-    SL_TRY(sl_testimony_wiped_buf_new(SL_TESTIMONY_TEXT, &text, err));
+    SL_TRY(sl_wiped_buf_new(SL_TESTIMONY_TEXT, &text, err));
     SL_TRY(sl_buf_put(&text, sl_view_of(e->job->court ? line->text : line->review.summary), err));
     if (text.len == 0)
         return SL_OK;

@@ -40,7 +40,7 @@ static sl_rc write_salted_body_file(struct sl_export_proofs *proofs,
     SL_AUTO_WIPED bytes = { 0 };
     char path[SL_ATTACHMENT_NAME_TEXT + 32];
 
-    SL_TRY(sl_testimony_wiped_buf_new(sizeof hashes->text_salt + item->body.len, &bytes, err));
+    SL_TRY(sl_wiped_buf_new(sizeof hashes->text_salt + item->body.len, &bytes, err));
     SL_TRY(
         sl_buf_put(&bytes, (struct sl_view){ hashes->text_salt, sizeof hashes->text_salt }, err));
     SL_TRY(sl_buf_put(&bytes, sl_buf_view(&item->body), err));
@@ -59,8 +59,8 @@ struct decrypted_entry {
 
 static void decrypted_entry_clear(struct decrypted_entry *full)
 {
-    sl_testimony_wiped_buf_clear(&full->plain);
-    sl_testimony_wiped_buf_clear(&full->salted);
+    sl_wiped_buf_clear(&full->plain);
+    sl_wiped_buf_clear(&full->salted);
     sl_wipe(full, sizeof *full);
 }
 #define AUTO_DECRYPTED_ENTRY __attribute__((cleanup(decrypted_entry_clear))) struct decrypted_entry
@@ -77,13 +77,13 @@ static sl_rc write_entry_proof(struct sl_export_proofs *proofs,
     AUTO_DECRYPTED_ENTRY full = { 0 };
     char path[SL_ATTACHMENT_NAME_TEXT + 32];
 
-    SL_TRY(sl_testimony_wiped_buf_new(SL_STORED_ENTRY_BYTES, &full.plain, err));
-    SL_TRY(sl_testimony_wiped_buf_new(SL_STORED_ENTRY_BYTES, &full.salted, err));
+    SL_TRY(sl_wiped_buf_new(SL_STORED_ENTRY_BYTES, &full.plain, err));
+    SL_TRY(sl_wiped_buf_new(SL_STORED_ENTRY_BYTES, &full.salted, err));
     SL_TRY(sl_journal_fetch_full_entry(proofs->record->journal, item->entry, &full.plain,
                                        &full.stored, &full.record, &full.session, err));
     SL_TRY(sl_age_decrypt(full.stored.body, &identity, 1, &full.salted, err));
-    SL_TRY(sl_testimony_wiped_buf_new(
-        (size_t)2 * SL_SALT_BYTES + SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES, &bytes, err));
+    SL_TRY(sl_wiped_buf_new((size_t)2 * SL_SALT_BYTES + SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES,
+                            &bytes, err));
     SL_TRY(
         sl_buf_put(&bytes, (struct sl_view){ hashes->entry_salt, sizeof hashes->entry_salt }, err));
     SL_TRY(sl_buf_put(&bytes, (struct sl_view){ full.salted.at, SL_SALT_BYTES }, err));
@@ -204,7 +204,7 @@ static sl_rc write_timestamp_page(struct sl_export_output *output,
     SL_AUTO_WIPED text = { 0 };
     char path[40];
 
-    SL_TRY(sl_testimony_wiped_buf_new(SL_TIMESTAMP_PAGE_BYTES, &text, err));
+    SL_TRY(sl_wiped_buf_new(SL_TIMESTAMP_PAGE_BYTES, &text, err));
     sl_timestamp_page_text(&page->data, text.at);
     text.len = SL_TIMESTAMP_PAGE_BYTES;
     (void)snprintf(path, sizeof path, "dates/%zu/page.txt", number);

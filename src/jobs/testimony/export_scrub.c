@@ -96,7 +96,7 @@ static sl_rc write_copy_to_export(struct scrubber *s, struct sl_export_output *o
 {
     SL_AUTO_WIPED chunk = { 0 };
 
-    SL_TRY(sl_testimony_wiped_buf_new(CHUNK_BYTES, &chunk, err));
+    SL_TRY(sl_wiped_buf_new(CHUNK_BYTES, &chunk, err));
     SL_TRY(sl_export_output_begin_file(output, path, s->copy_bytes, err));
     for (uint64_t offset = 0; offset < s->copy_bytes; offset += chunk.len) {
         ssize_t got = sl_os_pread_all(s->copy.os, s->copy.fd, chunk.at, CHUNK_BYTES, (off_t)offset);

@@ -12,8 +12,8 @@
 #include "base/message.h"
 #include "crypto/age_stream.h"
 #include "crypto/armor.h"
+#include "format/tar_reader.h"
 #include "testimony/internal.h"
-#include "testimony/tar_reader.h"
 #include "text/container.h"
 #include "text/text.h"
 #include "user_files/incoming.h"
@@ -39,19 +39,23 @@ struct extractor {
 static void extractor_clear(struct extractor *extractor)
 {
     sl_fd_clear(&extractor->file);
-    sl_testimony_wiped_buf_clear(&extractor->text);
+    sl_wiped_buf_clear(&extractor->text);
 }
 
-static sl_rc begin_extracting_to_ram(void *ctx, const char *name, uint64_t bytes,
+static sl_rc begin_extracting_to_ram(void *ctx, const struct sl_tar_member *member,
                                      struct sl_err *err)
 {
     struct extractor *extractor = ctx;
+    const char *name = member->path;
+    const uint64_t bytes = member->bytes;
 
+    if (member->type != SL_TAR_FILE)
+        return SL_OK;
     extractor->has_files = true;
     extractor->in_text =
         strcmp(name, TEXT_NAME) == 0 && extractor->text.at == NULL && bytes <= TEXT_BYTES_MAX;
     if (extractor->in_text)
-        return sl_testimony_wiped_buf_new((size_t)bytes + 1, &extractor->text, err);
+        return sl_wiped_buf_new((size_t)bytes + 1, &extractor->text, err);
     extractor->offset = 0;
     return sl_testimony_new_ram_attachment(extractor->draft, name, &extractor->file.fd, err);
 }
@@ -110,7 +114,7 @@ struct importer {
 static void importer_clear(struct importer *importer)
 {
     sl_age_reader_free(importer->reader);
-    sl_testimony_wiped_buf_clear(&importer->plaintext);
+    sl_wiped_buf_clear(&importer->plaintext);
     extractor_clear(&importer->extractor);
 }
 #define AUTO_IMPORTER __attribute__((cleanup(importer_clear))) struct importer
@@ -125,7 +129,7 @@ static sl_rc importer_init(struct sl_testimony_draft *draft, struct importer *im
     importer->extractor.tar.sink =
         (struct sl_tar_reader_sink){ &importer->extractor, begin_extracting_to_ram,
                                      store_extracted_bytes, add_extracted_file_to_draft };
-    SL_TRY(sl_testimony_wiped_buf_new(PLAINTEXT_BYTES, &importer->plaintext, err));
+    SL_TRY(sl_wiped_buf_new(PLAINTEXT_BYTES, &importer->plaintext, err));
     return sl_age_reader_new(&key_provider, &importer->reader, err);
 }
 
@@ -205,7 +209,7 @@ static sl_rc read_start(const struct sl_stream_in *in, size_t limit, struct sl_b
 {
     const size_t len = in->bytes < limit ? (size_t)in->bytes : limit;
 
-    SL_TRY(sl_testimony_wiped_buf_new(len + 1, ret, err));
+    SL_TRY(sl_wiped_buf_new(len + 1, ret, err));
     const ssize_t got = sl_os_pread_all(in->os, in->fd, ret->at, len, 0);
     if (got < 0)
         return sl_fail_errno(err, _("cannot read '%s'"), in->display_name.text);
@@ -256,7 +260,7 @@ sl_rc sl_testimony_is_encrypted_file(struct sl *sl, const char *path, bool *ret,
     SL_TRY(read_start(&in, START_BYTES, &text, err));
     const bool is_message = may_be_message(sl_buf_view(&text), in.bytes);
     if (is_message) {
-        sl_testimony_wiped_buf_clear(&text);
+        sl_wiped_buf_clear(&text);
         SL_TRY(read_start(&in, SL_ARMOR_TEXT_INPUT_MAX, &text, err));
         SL_TRY(sl_age_scan_list(sl_buf_view(&text), &scan, err));
     }

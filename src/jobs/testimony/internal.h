@@ -9,6 +9,7 @@
 
 #include "base/own.h"
 #include "crypto/derive.h"
+#include "crypto/wiped_buffer.h"
 #include "format/review.h"
 #include "journal/decisions.h"
 #include "production/production.h"
@@ -18,14 +19,6 @@
 #define SL_ID_DIGITS_MIN        6u   /* minimum digits of an id that select a testimony */
 #define SL_ATTACHMENT_NAME_TEXT 24u  /* "123.jpeg" with NUL */
 #define SL_ATTACHMENTS_MAX      256u /* maximum attachments of one testimony */
-
-/* ---- Buffers that are wiped ---- */
-
-/* Allocate all `bytes` at once, because growing would leave copies behind. SL_E_SYSTEM: out of
- * memory. */
-sl_rc sl_testimony_wiped_buf_new(size_t bytes, struct sl_buf *ret, struct sl_err *err);
-void sl_testimony_wiped_buf_clear(struct sl_buf *b);
-#define SL_AUTO_WIPED __attribute__((cleanup(sl_testimony_wiped_buf_clear))) struct sl_buf
 
 /* ---- A draft: a testimony that is being prepared ---- */
 

@@ -31,7 +31,6 @@ sources = files(
   'review_history.c',
   'review_write.c',
   'submit.c',
-  'tar_reader.c',
   'timestamp_authorities.c',
   'timestamp_request.c',
   'timestamp_roots.c',
@@ -40,6 +39,5 @@ sources = files(
   'verify_folder.c',
   'verify_format.c',
   'verify_timestamps.c',
-  'wiped_buffer.c',
   'witness_page.c',
 ) + [check_c]

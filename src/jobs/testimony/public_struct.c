@@ -15,7 +15,7 @@
 
 void sl_testimony_view_clear(struct sl_testimony_view *view)
 {
-    sl_testimony_wiped_buf_clear(&view->strings);
+    sl_wiped_buf_clear(&view->strings);
     free(view->files);
     *view = (struct sl_testimony_view){ 0 };
 }
@@ -112,7 +112,7 @@ sl_rc sl_testimony_convert_to_api_struct(const struct sl_testimony_record *recor
         &record->timestamps, &hashes, SL_BY_TEXT_HASH | SL_BY_ENTRY_HASH);
     ret->files = calloc(testimony->file_count + 1, sizeof *ret->files);
     SL_TRY(sl_check_alloc(ret->files, err));
-    SL_TRY(sl_testimony_wiped_buf_new(string_buffer_size(testimony), &ret->strings, err));
+    SL_TRY(sl_wiped_buf_new(string_buffer_size(testimony), &ret->strings, err));
     describe_attachments(record, testimony, ret);
     SL_TRY(sl_journal_io_status(record->journal, err));
     ret->line = (struct sl_testimony_line){

@@ -15,7 +15,7 @@
 void sl_testimony_entries_clear(struct sl_testimony_entries *all)
 {
     for (size_t i = 0; i < all->count; i++)
-        sl_testimony_wiped_buf_clear(&all->at[i].body);
+        sl_wiped_buf_clear(&all->at[i].body);
     free(all->at);
     free(all->locked);
     sl_journal_entries_clear(&all->journal_entries);
@@ -84,10 +84,10 @@ static sl_rc decrypt_testimony_entry(struct sl_production *prod, struct sl_journ
     SL_AUTO_WIPED body = { 0 };
     const struct sl_age_identity *identity = NULL;
 
-    SL_TRY(sl_testimony_wiped_buf_new(SL_STORED_ENTRY_BYTES, &scratch, err));
+    SL_TRY(sl_wiped_buf_new(SL_STORED_ENTRY_BYTES, &scratch, err));
     SL_TRY(sl_journal_decrypt_body_get_key(j, e, &scratch, &identity, err));
     /* Keep only a copy of the exact size: most texts are short, and there may be many. */
-    SL_TRY(sl_testimony_wiped_buf_new(scratch.len + 1, &body, err));
+    SL_TRY(sl_wiped_buf_new(scratch.len + 1, &body, err));
     SL_TRY(sl_buf_put(&body, sl_buf_view(&scratch), err));
     SL_TRY(sl_testimony_read(sl_buf_view(&body), &ret->content, err));
     SL_TRY(compute_testimony_fingerprint(identity, e, ret->fingerprint, err));

@@ -29,10 +29,10 @@ static sl_rc encode_testimony_body(const struct sl_testimony_field *fields, size
 {
     SL_AUTO_WIPED encoded_fields = { 0 };
 
-    SL_TRY(sl_testimony_wiped_buf_new(SL_TESTIMONY_FIELDS_BYTES_MAX + 1, &encoded_fields, err));
+    SL_TRY(sl_wiped_buf_new(SL_TESTIMONY_FIELDS_BYTES_MAX + 1, &encoded_fields, err));
     SL_TRY(sl_testimony_encode_fields(fields, count, &encoded_fields, err));
     const struct sl_testimony content = { sl_buf_view(&encoded_fields), text };
-    SL_TRY(sl_testimony_wiped_buf_new(SL_TESTIMONY_BYTES_MAX, ret, err));
+    SL_TRY(sl_wiped_buf_new(SL_TESTIMONY_BYTES_MAX, ret, err));
     return sl_testimony_write(&content, ret, err);
 }
 

@@ -102,6 +102,9 @@ uint64_t sl_manifest_uncompressed_bytes(const struct sl_manifest_writer *w); /* 
 sl_rc sl_manifest_compress(struct sl_manifest_writer *w, struct sl_buf *out, struct sl_err *err);
 
 /* ---- reading ---- */
+/* A path must be relative, and no component may be empty, "." or ".." (MANIFEST-7). */
+bool sl_manifest_path_is_safe(struct sl_view in);
+
 /* Decompresses a part's manifest and calls `each` for every line, after these checks:
  *   - The path is relative, and has no NUL, no leading or trailing '/', and no "", "." or ".."
  *     component (except the folder "." itself).

@@ -24,9 +24,10 @@ static bool is_safe_path_component(const uint8_t *at, size_t len)
     return len > 0 && !(len == 1 && at[0] == '.') && !(len == 2 && memcmp(at, "..", 2) == 0);
 }
 
-/* A path must be relative, and no component may be empty, "." or ".." (MANIFEST-7). */
-static bool is_safe_relative_path(const uint8_t *path, size_t len)
+bool sl_manifest_path_is_safe(struct sl_view in)
 {
+    const uint8_t *path = in.at;
+    const size_t len = in.len;
     size_t begin = 0;
 
     if (len == 0 || len > SL_PATH_MAX || memchr(path, 0, len) != NULL)
@@ -46,7 +47,7 @@ static sl_rc validate_path(const struct sl_manifest_line *l, struct sl_err *err)
     bool is_root = l->type == SL_MANIFEST_FOLDER && l->path_bytes == 1 && l->path[0] == '.';
 
     /* The path "." is allowed only for the card's root folder (MANIFEST-7). */
-    if (!is_root && !is_safe_relative_path(l->path, l->path_bytes))
+    if (!is_root && !sl_manifest_path_is_safe((struct sl_view){ l->path, l->path_bytes }))
         return sl_fail(
             err, SL_E_BROKEN,
             _("in a roll's file list, a path must be relative and at most %u bytes long"),

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Writes ustar headers, and a pax header for any name, size or time that ustar cannot represent.
- * Reads the name and the size from a header.
+ * Reads a single header; tar_reader.c reads an archive.
  */
 #include "format/tar.h"
 
@@ -167,22 +167,55 @@ static uint64_t compute_header_checksum(struct sl_view block)
     return sum;
 }
 
+static enum sl_tar_type type_of_flag(uint8_t flag)
+{
+    switch (flag) {
+    case '\0':
+    case '0': return SL_TAR_FILE;
+    case '5': return SL_TAR_FOLDER;
+    case 'x': return SL_TAR_PAX;
+    case 'L': return SL_TAR_LONG_NAME;
+    case 'g':
+    case 'K': return SL_TAR_IGNORED;
+    default: return SL_TAR_OTHER;
+    }
+}
+
+/* GNU tar writes a size of 8 GiB or more in binary, after a byte with its highest bit set. */
+static bool parse_size_field(struct sl_view in, uint64_t *ret)
+{
+    if (in.len != 12 || memcmp(in.at, "\200\0\0\0", 4) != 0)
+        return parse_octal_field(in, ret);
+    *ret = 0;
+    for (size_t i = 4; i < in.len; i++)
+        *ret = *ret << 8 | in.at[i];
+    return true;
+}
+
 bool sl_tar_header_decode(struct sl_view block, struct sl_tar_header *ret)
 {
     struct sl_cur c = sl_cur_over(block);
     struct sl_tar_header header = { 0 };
-    uint64_t sum = 0;
+    uint64_t sum = 0, mode = 0, mtime = 0;
 
     sl_cur_copy(&c, (uint8_t *)header.name, sizeof header.name - 1);
-    (void)sl_cur_take(&c, 24); /* Skip the mode, the user and the group. */
-    bool valid = parse_octal_field(sl_cur_take(&c, 12), &header.bytes);
-    (void)sl_cur_take(&c, 12); /* Skip the modification time. */
+    (void)parse_octal_field(sl_cur_take(&c, 8), &mode);
+    (void)sl_cur_take(&c, 16); /* Skip the user and the group. */
+    bool valid = parse_size_field(sl_cur_take(&c, 12), &header.bytes);
+    (void)parse_octal_field(sl_cur_take(&c, 12), &mtime);
     valid &= parse_octal_field(sl_cur_take(&c, CHECKSUM_BYTES), &sum) &&
              sum == compute_header_checksum(block);
-    const uint8_t type = sl_cur_u8(&c);
+    header.type = type_of_flag(sl_cur_u8(&c));
+    (void)sl_cur_take(&c, NAME_BYTES); /* Skip the target of a link. */
+    const struct sl_view magic = sl_cur_take(&c, 6);
+    (void)sl_cur_take(&c, 82); /* Skip the version, the owner's names and the device. */
+    /* GNU tar has another magic, and other fields here. */
+    if (!c.failed && memcmp(magic.at, "ustar", 6) == 0)
+        sl_cur_copy(&c, (uint8_t *)header.prefix, sizeof header.prefix - 1);
     if (c.failed || !valid)
         return false;
-    header.is_file = type == '0' || type == '\0';
+    header.mode = (uint32_t)mode & 07777u;
+    header.mtime_s = (int64_t)mtime;
     *ret = header;
     return true;
 }

@@ -26,10 +26,21 @@ size_t sl_tar_padding(uint64_t bytes);
 
 #define SL_TAR_NAME_TEXT 101u /* with NUL */
 
+enum sl_tar_type {
+    SL_TAR_FILE,
+    SL_TAR_FOLDER,
+    SL_TAR_OTHER,     /* a link, a device, or an unknown type */
+    SL_TAR_PAX,       /* records about the next member */
+    SL_TAR_LONG_NAME, /* GNU tar: the path of the next member */
+    SL_TAR_IGNORED,   /* records about the whole archive, or the long target of a link */
+};
+
 struct sl_tar_header {
-    char name[SL_TAR_NAME_TEXT];
+    char name[SL_TAR_NAME_TEXT], prefix[156]; /* the path is PREFIX/NAME, or NAME */
+    enum sl_tar_type type;
+    uint32_t mode;
+    int64_t mtime_s;
     uint64_t bytes;
-    bool is_file; /* false for folders and links, and for the extra headers of pax and GNU tar */
 };
 
 /* Returns false if the block is not a header. */

@@ -187,7 +187,7 @@ static sl_rc index_next_tar_member(struct sl_parcel_reader *reader, const char *
         reader->is_tar_cut_short = header.bytes > tar_bytes - reader->start;
         reader->file_bytes = reader->is_tar_cut_short ? tar_bytes - reader->start : header.bytes;
         reader->next_position = reader->start + header.bytes + sl_tar_padding(header.bytes);
-        if (header.is_file)
+        if (header.type == SL_TAR_FILE)
             SL_TRY(index_parcel(reader, path, &is_nested, err));
     } while (reader->type == SL_PARCEL_FILE_OTHER || reader->type == SL_PARCEL_FILE_BLANK);
     return SL_OK;

@@ -76,8 +76,8 @@ sl_rc sl_deposit_file_extract(struct sl_view input, struct sl_buf *ret, struct s
 
 static struct sl_view read_member(struct sl_cur *c, struct sl_tar_header *header)
 {
-    c->failed |= !sl_tar_header_decode(sl_cur_take(c, SL_TAR_BLOCK), header) || !header->is_file ||
-                 header->bytes > SL_DEPOSIT_FILE_MAX;
+    c->failed |= !sl_tar_header_decode(sl_cur_take(c, SL_TAR_BLOCK), header) ||
+                 header->type != SL_TAR_FILE || header->bytes > SL_DEPOSIT_FILE_MAX;
     if (c->failed)
         return sl_view_of("");
     const struct sl_view content = sl_cur_take(c, (size_t)header->bytes);

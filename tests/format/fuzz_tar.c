@@ -4,24 +4,25 @@
  * went in.
  */
 #include <stdlib.h>
+#include <string.h>
 
+#include "format/tar_reader.h"
 #include "fuzz/fuzz.h"
-#include "testimony/tar_reader.h"
 
 struct seen {
     uint64_t announced, got;
     bool open;
 };
 
-static sl_rc begin(void *who, const char *name, uint64_t bytes, struct sl_err *err)
+static sl_rc begin(void *who, const struct sl_tar_member *member, struct sl_err *err)
 {
     struct seen *s = who;
 
-    (void)name;
     (void)err;
-    if (s->open)
+    if (s->open || strlen(member->path) > SL_PATH_MAX || member->bytes > SL_FILE_BYTES_MAX ||
+        member->type > SL_TAR_OTHER || member->offset % SL_TAR_BLOCK != 0)
         abort();
-    *s = (struct seen){ .announced = bytes, .open = true };
+    *s = (struct seen){ .announced = member->bytes, .open = member->type == SL_TAR_FILE };
     return SL_OK;
 }
 

@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Buffers for testimony: allocated at their full size, and wiped when they are freed.
+ * Allocates and wipes buffers for plaintext.
  */
+#include "crypto/wiped_buffer.h"
+
 #include <stdlib.h>
 
 #include "base/message.h"
-#include "testimony/internal.h"
+#include "crypto/secret.h"
 
-sl_rc sl_testimony_wiped_buf_new(size_t bytes, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_wiped_buf_new(size_t bytes, struct sl_buf *ret, struct sl_err *err)
 {
     struct sl_buf b = { .at = malloc(bytes), .cap = bytes, .limit = bytes };
 
@@ -16,7 +18,7 @@ sl_rc sl_testimony_wiped_buf_new(size_t bytes, struct sl_buf *ret, struct sl_err
     return SL_OK;
 }
 
-void sl_testimony_wiped_buf_clear(struct sl_buf *b)
+void sl_wiped_buf_clear(struct sl_buf *b)
 {
     if (b->at != NULL)
         sl_wipe(b->at, b->cap);
