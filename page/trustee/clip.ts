@@ -6,7 +6,7 @@
 import { part, textOf } from "../common/basics";
 import { make } from "../common/dom";
 import { _ } from "../common/language";
-import { askBytes } from "../common/wasm";
+import { ask, askBytes } from "../common/wasm";
 import { actions, button } from "../ui/core/controls";
 import { progressBar, warning } from "../ui/core/parts";
 import {
@@ -21,45 +21,39 @@ import { paragraph, step, title } from "./screens";
 
 const SLICE = 1 << 21;
 
-/** The first bytes of each format, and its extension. */
-const FORMATS: [RegExp, string][] = [
-    [/^....ftypqt/s, ".mov"], [/^....ftyp/s, ".mp4"], [/^.E\xdf\xa3.*webm/s, ".webm"],
-    [/^.E\xdf\xa3/s, ".mkv"], [/^RIFF....WAVE/s, ".wav"], [/^..\+4/s, ".mxf"],
-    [/^.{257}ustar/s, ".tar"],
-];
-
-/** Returns the plaintext that is ready. */
+/** Returns the plaintext that is ready, and the other results. */
 function feed(name: "begin" | "chunk" | "end", bytes: Uint8Array) {
     const result = new Map(askBytes(`page_decrypt_clip_${name}`, new Map([[0, bytes]])));
     const code = result.get("wrong");
     if (code)
         throw new Problem(textOf(code));
-    return new Blob([result.get("plain") ?? ""]);
+    return { plain: new Blob([result.get("plain") ?? ""]),
+        text: (key: string) => textOf(result.get(key) ?? new Uint8Array()) };
 }
 
 async function decrypt(file: File) {
     let offset = 0;
     show("opening", () => [title("lock", _("Decrypting the file.")), progressBar(offset, file.size),
         paragraph(_("The file is decrypted, and all of it is checked, before anything is shown."))]);
-    const pieces = [feed("begin", new TextEncoder().encode(String(file.size)))];
+    const pieces = [feed("begin", new TextEncoder().encode(String(file.size))).plain];
     for (; offset < file.size; offset += SLICE) {
         draw();
-        pieces.push(feed("chunk", await readBytes(file.slice(offset, offset + SLICE))));
+        pieces.push(feed("chunk", await readBytes(file.slice(offset, offset + SLICE))).plain);
     }
-    const clip = new Blob([...pieces, feed("end", new Uint8Array())]);
+    const { plain, text } = feed("end", new Uint8Array()), clip = new Blob([...pieces, plain]);
     // A browser that has no space for a Blob reports that only when the Blob is read.
     await readBytes(clip.slice(-1)).catch(() => Promise.reject(new Problem("memory")));
-    return clip;
+    const start = Number(text("only-offset"));
+    return text("only-name") === "" ? { clip, name: await nameOf(file, clip) }
+        : { clip: clip.slice(start, start + Number(text("only-bytes"))), name: text("only-name") };
 }
 
 /** The name of the encrypted file, with an extension that other programs recognise. */
 async function nameOf(file: File, clip: Blob) {
     const name = file.name.replace(/(.)\.age$/i, "$1") || "clip";
-    const beginning = new TextDecoder("latin1").decode(await readBytes(clip.slice(0, 512)));
-    const [, extension = ""] = FORMATS.find(([pattern]) => pattern.test(beginning)) ?? [];
-    // An archive is unpacked only if it has the right extension.
-    return name.endsWith(extension) || (/.\./.test(name) && extension !== ".tar") ? name
-        : name + extension;
+    const [[, extension]] = ask("page_clip_extension",
+        new Map([[0, new TextEncoder().encode(name)], [1, await readBytes(clip.slice(0, 512))]]));
+    return name + extension;
 }
 
 let isPrivate = !mayWriteBlobsToDisk();
@@ -77,7 +71,7 @@ function askPrivateWindow() {
 export async function openClip(file: File) {
     if (!isPrivate)
         await askPrivateWindow();
-    const clip = await decrypt(file), name = await nameOf(file, clip);
+    const { clip, name } = await decrypt(file);
     let remark = name.endsWith(".tar") ? "folder" : "";
     const setRemark = (code: string) => {
         remark = code;

@@ -65,9 +65,11 @@ const SENTENCES: Record<string, () => string> = {
     "not-clip": () => _("This is not an encrypted clip. Choose the file that they sent you, unchanged."),
     "no-clip": () => _("This file is for the Safelight app, so this page leaves it encrypted. Ask the sender for the app.") +
         " " + compareReceivedApp(),
+    "one-of-several": () => _("This file is one of several pieces. Open them in the Safelight app, with the same key file. Ask the sender for the app.") +
+        " " + compareReceivedApp(),
     "clip-locked": () => _("This file has a passphrase of its own. Is it your key file? Choose the clip that they sent you."),
     "clip-for-another": () => _("This clip is for somebody else: your key cannot decrypt it. Ask for one that is encrypted for your contact file."),
-    "clip-too-large": () => _("This clip is too large for a browser. Ask for a shorter or smaller copy, or decrypt it with the program called age."),
+    "clip-too-large": () => _("This file is too large for this page. Open it in the Safelight app, with the same key file. Ask the sender for the app."),
     "clip-changed": () => _("This file was cut off or changed on its way, so none of it is shown. Ask them to send it again."),
     "unreadable": () => _("The file cannot be read. Is its disk or USB stick still connected? Choose it again."),
     "folder": () => _("This is a folder. Save it, then double-click the saved file to unpack it. If it contains a file index.html, read that first."),

@@ -36,6 +36,8 @@ async function openInvitation(kind: FileKind, bytes: Uint8Array) {
 export async function openReceived(file: File) {
     if (file.name && file.size === 0) // A file on a disk that was removed has this size too.
         throw new Problem("unreadable");
+    if (/[-_ ]\d+[-_ ]of[-_ ](?!1\b)\d+.*\.age$/.test(file.name))
+        throw new Problem("one-of-several");
     const bytes = await readBeginning(file);
     const { kind } = await call("page_classify_file", bytes);
     if (kind === "text" && !file.name)
