@@ -164,6 +164,8 @@ $page maker testimony page --locker camera --out tell.html
 0 nobody passphrase suggest
 0 nobody passphrase test --passphrase-file words
 0 nobody encrypt -r $recipient -o text.age text.txt
+0 nobody encrypt --pieces sent --to cards/ed.card --reply-to cards/ed.card text.txt
+0 ed decrypt --extract opened sent
 0 ed decrypt -i homes/ed/identity.txt -o plain.txt text.age
 2 nobody keep invite --root srv/root --address 127.0.0.1:1
 2 nobody keep renew --root srv/root first

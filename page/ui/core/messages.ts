@@ -9,6 +9,7 @@ import { BACKUP_SENTENCES } from "../messages/backup";
 import { FOOTAGE_SENTENCES } from "../messages/footage";
 import { KEEPERS_SENTENCES } from "../messages/keepers";
 import { PEOPLE_SENTENCES } from "../messages/people";
+import { PIECES_SENTENCES } from "../messages/pieces";
 import { PUBLISH_SENTENCES } from "../messages/publish";
 import { SYSTEM_SENTENCES } from "../messages/system";
 import { type Answer } from "./answers";
@@ -32,7 +33,7 @@ export interface Message {
 export type Sentences = Record<string, (() => [string, ...string[]]) | undefined>;
 
 const SENTENCES: Sentences = { ...BACKUP_SENTENCES, ...FOOTAGE_SENTENCES, ...KEEPERS_SENTENCES,
-    ...PEOPLE_SENTENCES, ...PUBLISH_SENTENCES, ...SYSTEM_SENTENCES };
+    ...PEOPLE_SENTENCES, ...PIECES_SENTENCES, ...PUBLISH_SENTENCES, ...SYSTEM_SENTENCES };
 
 /** Further messages of one kind are folded, so that they cannot bury another kind. */
 const SHOWN_OF_A_KIND = 4;

@@ -83,8 +83,8 @@ static size_t parse_plugin_name(struct sl_view text, char ret[PLUGIN_NAME_BYTES]
 
 /* ---- Reading recipients (age public keys) ---- */
 
-static sl_rc add_recipient(struct sl_age_keys_recipients *recipients, struct sl_view text,
-                           struct sl_err *err)
+sl_rc sl_age_keys_add_recipient(struct sl_age_keys_recipients *recipients, struct sl_view text,
+                                struct sl_err *err)
 {
     char plugin[PLUGIN_NAME_BYTES];
 
@@ -147,7 +147,8 @@ static sl_rc add_recipients_from_file(const struct sl *sl, const char *path,
     struct sl_view rest = sl_buf_view(&plain);
     while (next_line(&rest, &line)) {
         line_number++;
-        sl_rc rc = is_empty_or_comment(line) ? SL_OK : add_recipient(recipients, line, err);
+        sl_rc rc =
+            is_empty_or_comment(line) ? SL_OK : sl_age_keys_add_recipient(recipients, line, err);
         SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), line_number, in.display_name.text));
     }
     if (recipients->count == old_count)
@@ -165,7 +166,7 @@ sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_encrypt *
     SL_TRY(sl_check_alloc(ret->list, err));
     for (size_t i = 0; i < job->recipient_count; i++) {
         const char *text = job->recipients[i];
-        SL_TRY(add_recipient(ret, sl_view_of(text), err));
+        SL_TRY(sl_age_keys_add_recipient(ret, sl_view_of(text), err));
     }
     for (size_t i = 0; i < job->recipient_file_count; i++)
         SL_TRY(add_recipients_from_file(sl, job->recipient_files[i], out, ret, err));

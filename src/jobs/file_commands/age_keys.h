@@ -23,6 +23,9 @@ void sl_age_keys_recipients_clear(struct sl_age_keys_recipients *recipients);
 sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_encrypt *job,
                                   const struct sl_stream_out *out,
                                   struct sl_age_keys_recipients *ret, struct sl_err *err);
+/* Adds one more, as text. */
+sl_rc sl_age_keys_add_recipient(struct sl_age_keys_recipients *recipients, struct sl_view text,
+                                struct sl_err *err);
 
 struct sl_age_keys_identities {
     size_t count;

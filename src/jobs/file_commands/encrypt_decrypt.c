@@ -4,15 +4,15 @@
  * and `age -d`. Data is streamed in one pass through user_files/stream.h and crypto/age_stream.h,
  * in constant memory.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/fields.h"
 #include "base/message.h"
 #include "crypto/age_stream.h"
+#include "crypto/wiped_buffer.h"
 #include "file_commands/age_keys.h"
+#include "file_commands/encryption.h"
 #include "home/passphrase.h"
-#include "members/new_passphrase.h"
 #include "text/age_scan.h"
 #include "text/text.h"
 #include "user_files/incoming.h"
@@ -96,23 +96,6 @@ static sl_rc read_next_chunk(struct file_stream *stream, uint8_t *chunk, size_t 
 
 /* ---- Encrypting a file in the age format ---- */
 
-static sl_rc create_age_header(const struct sl *sl, const struct sl_encrypt *job,
-                               const struct sl_stream_out *out, struct sl_buf *header,
-                               struct sl_age_key *key, struct sl_err *err)
-{
-    SL_AUTO_CLEAR(age_keys_recipients) recipients = { 0 };
-    SL_AUTO_FREE(secret) *passphrase = NULL;
-
-    if (!job->passphrase) {
-        SL_TRY(sl_age_keys_read_recipients(sl, job, out, &recipients, err));
-        return sl_age_header_create_with_new_key(recipients.list, recipients.count, header, key,
-                                                 err);
-    }
-    SL_TRY(sl_new_passphrase_ask_for_file(sl, &job->from, &passphrase, err));
-    return sl_age_header_create_scrypt(sl_secret_expose(passphrase), SL_AGE_WORK_DEFAULT, header,
-                                       key, err);
-}
-
 static sl_rc encrypt_stream(struct file_stream *stream, struct sl_age_writer *writer,
                             uint8_t *chunk, struct sl_err *err)
 {
@@ -130,59 +113,28 @@ static sl_rc encrypt_stream(struct file_stream *stream, struct sl_age_writer *wr
     return sl_stream_out_commit(stream->out, err);
 }
 
-/* The buffer holds plaintext and is wiped after use. It is allocated at full size, because growing
- * it would leave copies in freed memory. */
-static struct sl_buf wiped_buffer_new(size_t bytes)
-{
-    struct sl_buf b = { .at = malloc(bytes), .limit = bytes };
-
-    b.cap = b.at == NULL ? 0 : bytes;
-    return b;
-}
-
-static void wiped_buffer_clear(struct sl_buf *b)
-{
-    if (b->at != NULL)
-        sl_wipe(b->at, b->cap);
-    sl_buf_clear(b);
-}
-#define AUTO_WIPED_BUFFER __attribute__((cleanup(wiped_buffer_clear))) struct sl_buf
-
 /* Encrypts a file in the age format. */
 sl_rc sl_encrypt_file(struct sl *sl, const struct sl_encrypt *job, struct sl_err *err)
 {
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
-    SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
     SL_AUTO_FREE(age_writer) *writer = NULL;
-    AUTO_WIPED_BUFFER chunk = wiped_buffer_new(INPUT_BYTES), output = wiped_buffer_new(BUFFER_MAX);
-    struct sl_age_key key = { 0 };
-    bool has_recipients = job->recipient_count > 0 || job->recipient_file_count > 0;
+    SL_AUTO_WIPED chunk = { 0 }, output = { 0 };
+    size_t header_bytes = 0;
 
-    if (chunk.at == NULL || output.at == NULL)
-        return sl_fail_memory(err);
-    if (job->passphrase && has_recipients)
-        return sl_fail(err, SL_E_USAGE,
-                       _("a file can be encrypted with a passphrase or for recipients' public "
-                         "keys, but not both"));
-    if (!job->passphrase && !has_recipients)
-        return sl_fail(err, SL_E_USAGE,
-                       _("no recipient is given, so nobody could decrypt the file\n"
-                         "  give one with -r or -R, or encrypt with a passphrase with -p"));
+    SL_TRY(sl_wiped_buf_new(INPUT_BYTES, &chunk, err));
+    SL_TRY(sl_wiped_buf_new(BUFFER_MAX, &output, err));
+    SL_TRY(sl_encryption_check_recipients(job, err));
     SL_TRY(check_stdin_used_once(job->in, job->recipient_files, job->recipient_file_count,
                                  &job->from, err));
     SL_TRY(prepare_output(sl, job->out, job->force, &out, err));
     SL_TRY(sl_stream_in_open(sl, job->in, &in, err));
     SL_TRY(sl_stream_out_check_not_input(&out, &in, err));
-    sl_rc rc = create_age_header(sl, job, &out, &header, &key, err);
-    if (rc == SL_OK)
-        rc = sl_age_writer_new(sl_buf_view(&header), &key, job->armor, &writer, err);
-    sl_secret_free(key.bytes);
-    SL_TRY(rc);
+    SL_TRY(sl_encryption_start(sl, job, &out, &writer, &header_bytes, err));
     struct file_stream stream = {
         .sl = sl, .task = "seal", .in = &in, .out = &out, .output = &output
     };
-    rc = encrypt_stream(&stream, writer, chunk.at, err);
+    const sl_rc rc = encrypt_stream(&stream, writer, chunk.at, err);
     return rc == SL_OK ? rc : sl_note(err, rc, _("encrypting '%s'"), in.display_name.text);
 }
 
@@ -400,11 +352,11 @@ sl_rc sl_decrypt_file(struct sl *sl, const struct sl_decrypt *job, struct sl_err
 {
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
-    AUTO_WIPED_BUFFER chunk = wiped_buffer_new(INPUT_BYTES), output = wiped_buffer_new(BUFFER_MAX);
+    SL_AUTO_WIPED chunk = { 0 }, output = { 0 };
     struct unlock_state state = { .sl = sl, .job = job, .out = &out };
 
-    if (chunk.at == NULL || output.at == NULL)
-        return sl_fail_memory(err);
+    SL_TRY(sl_wiped_buf_new(INPUT_BYTES, &chunk, err));
+    SL_TRY(sl_wiped_buf_new(BUFFER_MAX, &output, err));
     SL_TRY(check_stdin_used_once(job->in, job->identity_files, job->identity_file_count, &job->from,
                                  err));
     SL_TRY(sl_private_path_check(sl, job->out, err));

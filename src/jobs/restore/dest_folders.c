@@ -27,7 +27,7 @@ struct folder_metadata {
 static_assert(sizeof(struct folder_metadata) <= SL_EXTERNAL_SORT_ITEM_MAX,
               "an item fits the external sort");
 
-static sl_rc fail_create_folder(const char *path, struct sl_err *err)
+sl_rc sl_restore_fail_create_folder(const char *path, struct sl_err *err)
 {
     char text[DISPLAY_PATH_TEXT];
 
@@ -83,11 +83,11 @@ sl_rc sl_restore_create_folder(struct restore *r, const struct plan_line *l, con
             return sl_restore_fail_case_collision(r, path, err);
         if (parent_fd < 0 ||
             (r->os->mkdirat(r->os->self, parent_fd, name, OWNER_BITS) != 0 && errno != EEXIST))
-            return fail_create_folder(path, err);
+            return sl_restore_fail_create_folder(path, err);
         SL_AUTO_FD dir = { r->os,
                            sl_restore_open_beneath(r, parent_fd, name, O_RDONLY | O_DIRECTORY) };
         if (dir.fd < 0 || sl_restore_give_owner_access(r, dir.fd) != 0)
-            return fail_create_folder(path, err);
+            return sl_restore_fail_create_folder(path, err);
     }
     return remember_folder_metadata(r, l, path, err);
 }

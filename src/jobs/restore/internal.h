@@ -458,6 +458,8 @@ sl_rc sl_restore_dest_check_space(struct restore *r, struct sl_err *err);
 /* dest_folders.c */
 sl_rc sl_restore_create_folder(struct restore *r, const struct plan_line *l, const char *path,
                                struct sl_err *err);
+/* Describes errno. */
+sl_rc sl_restore_fail_create_folder(const char *path, struct sl_err *err);
 int sl_restore_give_owner_access(const struct restore *r, int fd);
 sl_rc sl_restore_apply_folder_metadata(struct restore *r, struct sl_err *err);
 

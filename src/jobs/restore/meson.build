@@ -13,6 +13,7 @@ sources = files(
   'holders.c',
   'keeper_reports.c',
   'list_files.c',
+  'unpack.c',
   'verify_files.c',
   'memory.c',
   'mhl_conflict.c',

@@ -11,6 +11,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/amount.h"
 #include "base/fields.h"
 #include "base/message.h"
 #include "base/path_probe.h"
@@ -410,4 +411,59 @@ sl_rc sl_file_absolute_path(struct sl *sl, const char *path, char *ret, size_t c
                          "  give the folder as a path that begins with /"),
                        sl_printable(path).text);
     return SL_OK;
+}
+
+/* Returns the last name of a path, which may end with slashes. */
+static struct sl_view last_name_of(const char *path)
+{
+    size_t end = strlen(path), start = 0;
+
+    while (end > 0 && path[end - 1] == '/')
+        end--;
+    for (start = end; start > 0 && path[start - 1] != '/';)
+        start--;
+    return (struct sl_view){ (const uint8_t *)path + start, end - start };
+}
+
+sl_rc sl_file_last_name(struct sl *sl, const char *path, char *ret, size_t capacity,
+                        struct sl_err *err)
+{
+    char full[SL_PATH_MAX + 1];
+    struct sl_view name = last_name_of(path);
+
+    if ((sl_view_is(name, ".") || sl_view_is(name, "..")) &&
+        sl_user_path_resolve(sl_context_os(sl), path, full, sizeof full))
+        name = last_name_of(full);
+    if (name.len == 0 || name.len >= capacity || sl_view_is(name, ".") || sl_view_is(name, ".."))
+        return sl_fail(err, SL_E_USAGE, _("'%s' does not end with the name of a file or folder"),
+                       sl_printable(path).text);
+    (void)snprintf(ret, capacity, "%.*s", (int)name.len, (const char *)name.at);
+    return SL_OK;
+}
+
+void sl_file_parent_folder(const char *path, char ret[SL_PATH_MAX + 1])
+{
+    const struct sl_view name = last_name_of(path);
+    const int len = (int)((const char *)name.at - path);
+
+    if (sl_view_is(name, ".") || sl_view_is(name, ".."))
+        (void)snprintf(ret, SL_PATH_MAX + 1, "%s/..", path);
+    else
+        (void)snprintf(ret, SL_PATH_MAX + 1, "%.*s", len > 0 ? len : 1, len > 0 ? path : ".");
+}
+
+sl_rc sl_file_require_free_space(const struct sl *sl, const char *folder, uint64_t bytes,
+                                 struct sl_err *err)
+{
+    const struct sl_os *os = sl_context_os(sl);
+    SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, folder, O_RDONLY | O_DIRECTORY, 0, 0) };
+    struct sl_os_space space;
+
+    if (dir.fd < 0 || os->space(os->self, dir.fd, &space) != 0 || bytes <= space.free_bytes)
+        return SL_OK;
+    return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disk-full"),
+                      _("only %s is free at '%s', but the files need %s\n"
+                        "  free some space, or choose another disk"),
+                      sl_amount_format_bytes(space.free_bytes).text, sl_printable(folder).text,
+                      sl_amount_format_bytes(bytes).text);
 }

@@ -79,6 +79,15 @@ sl_rc sl_file_extract_encrypted_identity(struct sl_view file, struct sl_buf *ret
 sl_rc sl_file_absolute_path(struct sl *sl, const char *path, char *ret, size_t capacity,
                             struct sl_err *err);
 
+/* Copies the last name of a path; for "." and "..", that of the folder that they mean. */
+sl_rc sl_file_last_name(struct sl *sl, const char *path, char *ret, size_t capacity,
+                        struct sl_err *err);
+/* Copies a path without its last name; "." if it has only one. */
+void sl_file_parent_folder(const char *path, char ret[SL_PATH_MAX + 1]);
+/* Returns SL_E_SYSTEM if the disk of `folder` is known to have less than `bytes` free. */
+sl_rc sl_file_require_free_space(const struct sl *sl, const char *folder, uint64_t bytes,
+                                 struct sl_err *err);
+
 /* Finds whether `folder` is `outer` or is inside it, comparing inodes instead of paths. The answer
  * is no if either does not exist, or if this user may not reach one from the other. */
 sl_rc sl_file_is_within_folder(const struct sl_os *os, const char *folder, const char *outer,

@@ -67,7 +67,7 @@ sl_rc sl_stream_in_open(const struct sl *sl, const char *path, struct sl_stream_
     if (S_ISDIR(st.st_mode))
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"),
                           _("'%s' is a folder, not a file\n"
-                            "  pack it into one file first, for example with tar"),
+                            "  give a file; `safelight encrypt --pieces` takes folders"),
                           in.display_name.text);
     in.may_block = !S_ISREG(st.st_mode);
     in.bytes = S_ISREG(st.st_mode) ? (uint64_t)st.st_size : 0;

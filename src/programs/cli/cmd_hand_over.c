@@ -24,8 +24,8 @@ const char *sl_cmd_hand_over_help(void)
              "restored, so no unencrypted copy is written to disk. FILE appears only after\n"
              "every byte has been verified against the original from the card. It is an age\n"
              "file, and only the owner of the contact file CONTACT can decrypt it. The page\n"
-             "safelight.html shows or saves it. If it is too large for a browser, use\n"
-             "`age -d -i KEYS FILE`.\n"
+             "safelight.html shows or saves it, up to 1 GB. The app and `decrypt --extract`\n"
+             "open any size.\n"
              "\n"
              "More than one file becomes a tar archive, which a double click unpacks. If it is\n"
              "too large for a browser, it is split into more files (FILE-2 and so on), each of\n"
@@ -84,9 +84,7 @@ static void print_hand_over_result(struct sl_cli *c, const struct sl_hand_over *
                    "sure that you recognise their voice."));
     if (!result->page_decrypts)
         sl_cli_print_wrapped(
-            &c->out,
-            _("A browser can decrypt at most %s. This clip needs a computer with the program age:\n"
-              "  age -d -i KEYS -o CLIP FILE\n"),
+            &c->out, _("safelight.html can decrypt at most %s, so the recipient needs the app.\n"),
             sl_amount_format_bytes(SL_PAGE_CLIP_MAX).text);
 }
 
