@@ -8,7 +8,7 @@
 
 const char *sl_cmd_decrypt_help(void)
 {
-    return _("decrypt a file, or open the pieces that you were sent (age)\n"
+    return _("decrypt a file, or open pieces that you were sent (age)\n"
              "\n"
              "usage: safelight decrypt [-i IDENTITY]... [-o OUT] [IN]\n"
              "       safelight decrypt --extract DIR [-i IDENTITY]... [--dry-run] PATH...\n"

@@ -11,7 +11,7 @@
 
 const char *sl_cmd_encrypt_help(void)
 {
-    return _("encrypt files or folders for a person, or with a passphrase (age)\n"
+    return _("encrypt a file, or files and folders for a person (age)\n"
              "\n"
              "usage: safelight encrypt -r RECIPIENT... | -R FILE... | -p [-a] [-o OUT] [IN]\n"
              "       safelight encrypt --pieces DIR --to CONTACT [OPTIONS] PATH...\n"
