@@ -213,6 +213,22 @@ def saves_a_folder(reza: Director) -> Iterator[str]:
         file.unlink()
 
 
+def plays_the_only_file_of_a_piece(reza: Director) -> Iterator[str]:
+    """The sender's contact file does not count. Several pieces need the app."""
+    send = ("encrypt", "--to", "reza.card", "--reply-to", "reza.card", "card/C0002.webm")
+    reza.run("nobody", *send, "--pieces", "one")
+    reza.begin()
+    if wrong := reza.gives(reza.top / "one/one-1-of-1.age") or reza.watches():
+        yield wrong
+    if not reza.saves(downloads(reza.person.browser), "C0002.webm",
+                      (reza.top / "card/C0002.webm").read_bytes()):
+        yield "was saved as something else"
+    reza.run("nobody", *send, "--pieces", "some", "--piece-size", "100k")
+    reza.begin()
+    if (said := reza.gives(max((reza.top / "some").iterdir()))) != "one-of-several":
+        yield f"the last piece: {said}"
+
+
 def opens_what_age_sealed(reza: Director) -> Iterator[str]:
     """As bytes, and as text; of lengths at which a chunk or a slice ends."""
     folder = downloads(reza.person.browser)
@@ -403,6 +419,8 @@ def main() -> int:
                         "asks_before_it_plays_and_saves_only_offline":
                             lambda: asks_before_it_plays_and_saves_only_offline(reza),
                         **steps,
+                        "plays_the_only_file_of_a_piece":
+                            lambda: plays_the_only_file_of_a_piece(reza),
                         "opens_what_age_sealed": lambda: opens_what_age_sealed(reza),
                         "says_what_cannot_be_shown": lambda: says_what_cannot_be_shown(reza),
                         "shows_nothing_of_what_is_wrong":
