@@ -41,13 +41,13 @@ class Page(NamedTuple):
     says: list[str]  # the C, besides its own, whose sentences people read there
 
 
-APP, TRUSTEE, VERIFIER = "app.html", "safelight.html", "voice.html"
+APP, TRUSTEE, VERIFIER, WITNESS = "app.html", "safelight.html", "voice.html", "tell.html"
 SMALL_STYLE = "style/small_pages.css"
 PAGES = {
     VERIFIER: Page("voice", "page_verify_letter", "voice/voice.ts", SMALL_STYLE,
                    ["src/common/base/*.c", "src/common/text/*.c", "src/trust/signing/*.c"]),
     TRUSTEE: Page("trustee", "page_suggest_passphrase", "trustee/main.ts", SMALL_STYLE, []),
-    "tell.html": Page("tell", "page_encrypt_begin", "tell/tell.ts", SMALL_STYLE, []),
+    WITNESS: Page("tell", "page_encrypt_begin", "tell/tell.ts", SMALL_STYLE, []),
     "letter.html": Page("letter", "page_read_letter", "letter/letter.ts", SMALL_STYLE, []),
     APP: Page("app", "", "app/main.ts", "style/safelight.css", []),
 }
@@ -215,7 +215,7 @@ def main() -> None:
     parser.add_argument("--quick", action="store_true")
     given = parser.parse_args()
     sources, out, names = given.sources.resolve(), given.out.resolve(), given.only or list(PAGES)
-    inside_app = [TRUSTEE, VERIFIER] if APP in names else []
+    inside_app = [TRUSTEE, VERIFIER, WITNESS] if APP in names else []
     small = [name for name in PAGES if name != APP and name in names + inside_app]
 
     tools = Toolchain(sources, out / "work")
@@ -233,7 +233,7 @@ def main() -> None:
                 cwd=tools.work)
             print(out / name)
     if app:
-        app.embed_verification_page((out / VERIFIER).read_bytes())
+        app.embed_texts(out)
         words = catalogue(PAGES[APP], given.po.resolve(), tools.work)
         library = sources / "mediabunny"  # Without it, the app makes no proxies.
         page = app_page(words, app.module(given.quick), (out / TRUSTEE).read_bytes(),

@@ -6,12 +6,12 @@
  */
 #include "base/message.h"
 #include "cli/cmd.h"
-#include "cli/testimony.h"
 #include "context/context.h"
 #include "crypto/secret.h"
 #include "media/sandbox.h"
 #include "no_servers.h"
 #include "signing/browser_pages.h"
+#include "testimony/internal.h"
 
 /* ---- commands that do not work in a browser ---- */
 
@@ -38,26 +38,57 @@ UNAVAILABLE_COMMAND(mount)
 UNAVAILABLE_COMMAND(rehearse)
 UNAVAILABLE_COMMAND(web)
 
-const char *sl_cmd_testimony_help(void)
+/* ---- testimony: timestamps need OpenSSL, and copies without metadata need FFmpeg ---- */
+
+const bool sl_timestamp_can_verify = false;
+
+static sl_rc fail_needs_linux(const char *what, struct sl_err *err)
 {
-    return "only 'testimony add' works in a browser: use the installed program\n";
+    return sl_fail_as(err, SL_E_REFUSED, SL_CODE("not-in-browser"),
+                      "%s does not work in a browser: it needs Safelight on Linux", what);
 }
 
-/* The other subcommands verify timestamps, which needs OpenSSL. */
-sl_rc sl_cmd_testimony(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_timestamp_testimony(struct sl *, const struct sl_key_location *, struct sl_timestamped *,
+                             struct sl_err *err)
 {
-    static const char *const subcommands[] = { "add", NULL };
-    struct sl_cli_testimony_args args = { 0 };
-    const struct sl_cli_option options[] = { { "to", .text = &args.to },
-                                             { "for", .text = &args.reader },
-                                             { 0 } };
-    unsigned subcommand = 0;
+    return fail_needs_linux("'testimony date'", err);
+}
 
-    SL_TRY(sl_cli_parse_options(c, options, err));
-    if (sl_cli_parse_subcommand(c, subcommands, &subcommand, err) != SL_OK)
-        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("not-in-browser"), "%s",
-                          sl_cmd_testimony_help());
-    return sl_cli_testimony_add(c, &args, err);
+sl_rc sl_export_verify(struct sl *, const struct sl_export_verify *, sl_export_each_finding *,
+                       void *, struct sl_export_verified *, struct sl_err *err)
+{
+    return fail_needs_linux("'testimony verify'", err);
+}
+
+sl_rc sl_timestamp_verify_reply(struct sl_view, const uint8_t[SL_SHA256_BYTES], const uint8_t *,
+                                struct sl_view, struct sl_timestamp *, struct sl_err *err)
+{
+    return fail_needs_linux("checking a timestamp", err);
+}
+
+sl_rc sl_timestamp_export_root_certificate(struct sl_view, struct sl_view, bool, struct sl_buf *,
+                                           struct sl_err *err)
+{
+    return fail_needs_linux("checking a timestamp", err);
+}
+
+sl_rc sl_timestamp_copy_pem_certificates(struct sl_view, struct sl_buf *, struct sl_err *err)
+{
+    return fail_needs_linux("checking a timestamp", err);
+}
+
+sl_rc sl_testimony_check_can_scrub(struct sl *, struct sl_err *err)
+{
+    return fail_needs_linux("'testimony export --files'", err);
+}
+
+sl_rc sl_testimony_export_scrubbed_attachment(struct sl_testimony_record *,
+                                              const struct sl_testimony_entry *,
+                                              const struct sl_testimony_scrub_args *,
+                                              struct sl_testimony_scrubbed_file *,
+                                              struct sl_err *err)
+{
+    return sl_testimony_check_can_scrub(NULL, err);
 }
 
 /* ---- remote keepers, which count as unreachable ---- */
@@ -97,6 +128,6 @@ const char sl_cli_build_text[] = "app page";
 const char sl_cli_locale_dir[] = "/";
 
 /* These embedded HTML pages are empty, so the commands that write them report that this build lacks
- * them. page/engine.py embeds voice.html. */
+ * them. page/engine.py embeds voice.html and tell.html. */
 const char sl_trustee_page[] = "", sl_letter_page_head[] = "", sl_letter_page_tail[] = "",
-           sl_witness_page_head[] = "", sl_witness_page_tail[] = "", sl_app_page_text[] = "";
+           sl_app_page_text[] = "";

@@ -74,7 +74,7 @@ function importsOf(module: WebAssembly.Module) {
 }
 
 function placeFiles(files: InputFiles) {
-    for (const folder of [["media"], ["tmp"], ["var", "tmp"], ["home"], ["run"]])
+    for (const folder of [["media"], ["tmp"], ["var", "tmp"], ["home"], ["run"], ["dev", "shm"]])
         mounts.memory.place(folder);
     for (const [path, content] of Object.entries(files)) {
         const names = path.split("/").filter(Boolean);

@@ -36,6 +36,8 @@ OWNED(store, X509_STORE, X509_STORE_free)
 OWNED(chain, X509_STORE_CTX, X509_STORE_CTX_free)
 #define AUTO(kind) __attribute__((cleanup(free_##kind)))
 
+const bool sl_timestamp_can_verify = true;
+
 /* ---- building timestamp requests ---- */
 
 static bool set_nonce(TS_REQ *req, const uint8_t *nonce)

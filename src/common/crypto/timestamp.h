@@ -12,6 +12,9 @@
 #define SL_TIMESTAMP_REPLY_MAX   20480u /* including the full certificate chain */
 #define SL_TIMESTAMP_NAME_TEXT   128u
 
+/* False in the app, which has no OpenSSL: it only reads what a reply claims. */
+extern const bool sl_timestamp_can_verify;
+
 /* Appends a timestamp request for this hash, which asks the authority to include its
  * certificates. */
 sl_rc sl_timestamp_build_request(const uint8_t hash[SL_SHA256_BYTES],

@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "media/sandbox.h"
 #include "testimony/export_obstacles.h"
 #include "testimony/export_output.h"
 #include "testimony/export_proof.h"
@@ -394,13 +393,7 @@ static sl_rc check_export_options(struct sl *sl, const struct sl_testimony_expor
     /* Only an output file is checked here. An output folder is checked when it is created. */
     if (job->contact != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
-    const char *problem =
-        job->files && !job->court
-            ? sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(sl_context_os(sl)))
-            : NULL;
-    return problem == NULL
-               ? SL_OK
-               : sl_fail(err, SL_E_SYSTEM, _("cannot make copies on this machine: %s"), problem);
+    return job->files && !job->court ? sl_testimony_check_can_scrub(sl, err) : SL_OK;
 }
 
 /* Exports the testimonies whose authors have given their consent. */

@@ -8,6 +8,7 @@
 
 #include "base/amount.h"
 #include "base/message.h"
+#include "crypto/timestamp.h"
 #include "format/field_writer.h"
 #include "testimony/export_views.h"
 
@@ -153,9 +154,13 @@ static void put_testimony_section(struct sl_writer *writer, const struct sl_expo
     put_raw(writer, "</div>\n");
     put_attachment_links(writer, views, (unsigned)i + 1);
     if (views->items[i].unverified_day[0] != '\0') {
-        (void)snprintf(text, sizeof text,
-                       _("The date %s could not be checked: a root certificate was not trusted."),
-                       views->items[i].unverified_day);
+        (void)snprintf(
+            text, sizeof text,
+            sl_timestamp_can_verify
+                ? _("The date %s could not be checked: a root certificate was not trusted.")
+                : _("A timestamp claims the date %s. The app that made this export "
+                    "checks no timestamps."),
+            views->items[i].unverified_day);
         put_html_paragraph(writer, text);
     }
     if (views->items[i].verified_day[0] != '\0') {

@@ -184,7 +184,7 @@ static void warn_of_unverified_replies(struct sl *sl, const struct sl_timestamps
     for (size_t i = 0; i < page->data.proof_count; i++) {
         const struct sl_timestamps_reply *reply = &page->replies[i];
         written += reply->state != SL_REPLY_NONE ? 1 : 0;
-        if (reply->state == SL_REPLY_UNVERIFIED)
+        if (reply->state == SL_REPLY_UNVERIFIED && sl_timestamp_can_verify)
             sl_warn(
                 sl, NULL,
                 _("the timestamp file dates/%zu/%zu.tsr is exported but not verified: it claims "
@@ -219,9 +219,24 @@ static sl_rc write_timestamp_page(struct sl_export_output *output,
     return write_root_certificates(output, page, number, err);
 }
 
+static void warn_if_unable_to_verify(struct sl *sl, const struct sl_export_proofs *proofs)
+{
+    if (!sl_timestamp_can_verify && proofs->count > 0)
+        sl_warn(sl, NULL,
+                _("the app checks no timestamps: the export has the earliest one of each text, "
+                  "marked as not checked\n"
+                  "  check it on Linux: safelight testimony verify FOLDER"));
+    if (proofs->record->timestamps.needs_verifier)
+        sl_warn(sl, NULL,
+                _("timestamps that a blocked or unconfirmed key stored are left out, because the "
+                  "app cannot check them\n"
+                  "  to include them, export on Linux"));
+}
+
 sl_rc sl_export_proofs_write_timestamps(struct sl *sl, struct sl_export_proofs *proofs,
                                         struct sl_err *err)
 {
+    warn_if_unable_to_verify(sl, proofs);
     for (size_t i = 0; i < proofs->count; i++)
         drop_unusable_timestamp(sl, &proofs->at[i]);
     SL_TRY(sl_export_proofs_choose_timestamps(sl, proofs, err));

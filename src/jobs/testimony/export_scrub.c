@@ -8,6 +8,7 @@
 #include <stdio.h>
 
 #include "base/message.h"
+#include "media/sandbox.h"
 #include "media/scrub.h"
 #include "testimony/export_output.h"
 #include "testimony/internal.h"
@@ -106,6 +107,16 @@ static sl_rc write_copy_to_export(struct scrubber *s, struct sl_export_output *o
         SL_TRY(sl_export_output_write(output, sl_buf_view(&chunk), err));
     }
     return sl_export_output_end_file(output, err);
+}
+
+sl_rc sl_testimony_check_can_scrub(struct sl *sl, struct sl_err *err)
+{
+    const char *problem =
+        sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(sl_context_os(sl)));
+
+    return problem == NULL
+               ? SL_OK
+               : sl_fail(err, SL_E_SYSTEM, _("cannot make copies on this machine: %s"), problem);
 }
 
 sl_rc sl_testimony_export_scrubbed_attachment(struct sl_testimony_record *record,

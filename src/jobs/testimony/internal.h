@@ -225,6 +225,8 @@ sl_rc sl_testimony_fetch_attachment(struct sl_testimony_record *record,
                                     const struct sl_testimony_entry *file,
                                     struct sl_export_output *output, const char *name,
                                     struct sl_err *err);
+/* Fails if this machine cannot make copies without metadata. */
+sl_rc sl_testimony_check_can_scrub(struct sl *sl, struct sl_err *err);
 /* sl_testimony_export_scrubbed_attachment() writes a copy of an attachment without metadata into a
  * folder of `output`. *ret has the copy's name, which is `number` plus an extension. If no such
  * copy can be made, *ret is empty and a warning is given. The original is held in `ram_dir`

@@ -42,7 +42,8 @@ sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_key_location *at,
     SL_TRY(sl_testimony_entries_read(sl, &ret->prod, ret->journal, &ret->entries, err));
     SL_TRY(sl_testimony_list_from_entries(&ret->entries, &ret->testimonies, err));
     SL_TRY(sl_production_home_path(at, home, sizeof home, err));
-    SL_TRY(sl_timestamps_read_authorities(sl, home, &ret->authorities, err));
+    if (sl_timestamp_can_verify)
+        SL_TRY(sl_timestamps_read_authorities(sl, home, &ret->authorities, err));
     ret->saved_roots = (struct sl_timestamp_roots){ .sl = sl, .prod = &ret->prod };
     return sl_timestamps_load(ret->journal, sl_buf_view(&ret->authorities.roots), &ret->saved_roots,
                               &ret->timestamps, err);

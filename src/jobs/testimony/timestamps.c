@@ -102,6 +102,11 @@ static sl_rc assess_reply(struct sl_timestamps_entry *page, size_t reply_index,
         sl_timestamp_read_claimed_time(bytes, page->hash, &reply->stamp, NULL) == SL_OK;
 
     reply->root = sl_buf_upto(SL_TIMESTAMP_ROOT_MAX);
+    /* The saved roots are neither read nor written: `intact` then says nothing of the signature. */
+    if (!sl_timestamp_can_verify) {
+        reply->state = intact ? SL_REPLY_UNVERIFIED : SL_REPLY_NONE;
+        return SL_OK;
+    }
     struct sl_err cause = { 0 };
     const sl_rc rc =
         intact ? sl_timestamp_roots_find(saved_roots, bytes, &reply->root, &cause) : SL_E_MISSING;
@@ -179,6 +184,7 @@ sl_rc sl_timestamps_load(struct sl_journal *j, struct sl_view roots,
         if (rc == SL_OK &&
             sl_timestamp_page_read(sl_buf_view(&page->bytes), &page->data, NULL) == SL_OK)
             SL_TRY(sl_timestamps_verify_page(page, roots, saved_roots, err));
+        ret->needs_verifier |= !sl_timestamp_can_verify && !page->trusted;
         if (sl_timestamps_verified_or_claimed_time(page) <= 0)
             sl_timestamps_entry_clear(&ret->at[--ret->count]);
     }

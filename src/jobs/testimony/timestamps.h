@@ -64,6 +64,8 @@ bool sl_timestamps_page_has_root_certificate(const struct sl_timestamp_page *pag
 struct sl_timestamps {
     struct sl_timestamps_entry *at;
     size_t count, capacity;
+    /* An untrusted entry was left out, because only its signatures could justify it (DATED-7). */
+    bool needs_verifier;
 };
 /* Read all timestamped pages from the journal. The caller clears *ret, even after a failure. */
 sl_rc sl_timestamps_load(struct sl_journal *j, struct sl_view roots,
