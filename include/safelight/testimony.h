@@ -98,6 +98,10 @@ struct sl_testimony_line {
      * certificate of a timestamp authority. It may be forged. 0: there is none, or `timestamp` is
      * earlier. */
     int64_t timestamp_unchecked;
+    const char *full_id; /* the id, or ID~FINGERPRINT if another testimony has the same id */
+    /* Why an export holds it back: a reason of struct sl_consent_held, "rejected", or "". */
+    const char *held;
+    bool ask_again; /* its recorded consent is in doubt: see sl_review_testimony() */
 };
 typedef sl_rc sl_testimony_each(void *ctx, const struct sl_testimony_line *line,
                                 struct sl_err *err);

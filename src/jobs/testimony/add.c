@@ -127,7 +127,7 @@ static sl_rc choose_locker_of_draft(struct add_run *run, struct sl_testimony_dra
         draft->locker = run->locker;
     }
     if (of_page >= 0 && of_page != draft->locker)
-        sl_warn(run->sl, NULL,
+        sl_warn(run->sl, SL_TAG("old-witness-page"),
                 _("this testimony came from an old page, and is encrypted anew to locker '%s'\n"
                   "  the old key still decrypts the file that was sent: delete it, and give the "
                   "witness a new page"),

@@ -95,11 +95,12 @@ static bool parse_date_fields(const char *text, int ret[DATE_FIELDS], size_t *co
 
 static sl_rc fail_invalid_date(const char *text, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_USAGE,
-                   _("'%.40s' is not a valid date\n"
-                     "  give year, month and day, as in 2026-05-14 or 1405/2/24; or 2026-05 if you "
-                     "do not know the day"),
-                   text);
+    return sl_fail_as(
+        err, SL_E_USAGE, SL_TAG("bad-date"),
+        _("'%.40s' is not a valid date\n"
+          "  give year, month and day, as in 2026-05-14 or 1405/2/24; or 2026-05 if you "
+          "do not know the day"),
+        text);
 }
 
 /* Parses a day, a month or a year in either calendar, and returns its first and last day as

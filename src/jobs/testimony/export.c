@@ -107,8 +107,8 @@ static sl_rc select_by_ids_requiring_consent(struct exporter *e, struct sl_err *
         if (is_held_back(e, testimony, &first))
             continue;
         if (!has_export_consent(e, testimony))
-            return sl_fail(
-                err, SL_E_REFUSED,
+            return sl_fail_as(
+                err, SL_E_REFUSED, SL_TAG("no-consent"),
                 job->court
                     ? _("'%s' cannot be exported: its author has not allowed a court to see it\n"
                         "  ask the author, then record the answer: safelight testimony sort %s")
@@ -165,7 +165,7 @@ static sl_rc select_testimonies_with_consent(struct exporter *e, struct sl_err *
     if (e->job->id_count > 0)
         return select_by_ids_requiring_consent(e, err);
     if (e->record.entries.locked_count > 0)
-        sl_warn(e->sl, NULL,
+        sl_warn(e->sl, SL_TAG("testimony-unread"),
                 _("some testimonies cannot be read in this key folder, and are not exported\n"
                   "  to see which lockers are locked: safelight locker list"));
     warn_of_undecided_testimonies(e);
@@ -173,11 +173,11 @@ static sl_rc select_testimonies_with_consent(struct exporter *e, struct sl_err *
     e->result->left_out = (unsigned)(list->count - e->count);
     if (e->count > 0)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("nothing can be exported: none of the %zu testimonies has its author's "
-                     "consent for this kind of export\n"
-                     "  ask the authors, then record each answer: safelight testimony sort ID"),
-                   list->count);
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("no-consent"),
+                      _("nothing can be exported: none of the %zu testimonies has its author's "
+                        "consent for this kind of export\n"
+                        "  ask the authors, then record each answer: safelight testimony sort ID"),
+                      list->count);
 }
 
 /* The review that is shown may be doubtful, and a thief's summary must not be exported. */
@@ -202,7 +202,7 @@ static void warn_of_omitted_additions(const struct exporter *e,
         if (sl_testimony_entry_is_blocked(item) || item->about.len != id.len ||
             memcmp(item->about.at, id.at, id.len) != 0 || is_selected(e, testimony))
             continue;
-        sl_warn(e->sl, NULL,
+        sl_warn(e->sl, SL_TAG("addition-omitted"),
                 _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
                   "in this export\n"
                   "  read it before you pass the export on: safelight testimony show %.12s"),

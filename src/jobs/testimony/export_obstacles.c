@@ -10,18 +10,19 @@
 
 #define SHORT_ID_DIGITS 12
 
-struct testimony_name {
-    char text[2 * SL_TESTIMONY_HEX_TEXT];
-};
-
-static struct testimony_name make_name(const struct sl_testimony_item *testimony, int digits)
+static struct sl_testimony_name make_name(const struct sl_testimony_item *testimony, int digits)
 {
-    struct testimony_name name;
+    struct sl_testimony_name name;
 
     (void)snprintf(name.text, sizeof name.text, "%.*s%s%.*s", digits,
                    (const char *)testimony->submission->id.at, testimony->shares_id ? "~" : "",
                    testimony->shares_id ? digits : 0, testimony->submission->fingerprint);
     return name;
+}
+
+struct sl_testimony_name sl_export_obstacles_full_name(const struct sl_testimony_item *testimony)
+{
+    return make_name(testimony, (int)SL_TESTIMONY_HEX_TEXT - 1);
 }
 
 static bool has_consent(const struct sl_testimony_item *testimony, unsigned consent)
@@ -75,7 +76,7 @@ sl_rc sl_export_obstacles_check(const struct sl_testimony_item *testimony, unsig
 
     if (question.entry != NULL) {
         const char *key = sl_message_key_owner(name_doubtful_key(question.entry), true);
-        return sl_fail_as(err, SL_E_REFUSED, SL_CODE(question.reason),
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("testimony-held", .code = question.reason),
                           _("testimony %.12s is held back: %s (%s)\n"
                             "  ask the witness, check the summary, and record the answer: "
                             "safelight testimony sort %s"),
@@ -87,7 +88,9 @@ sl_rc sl_export_obstacles_check(const struct sl_testimony_item *testimony, unsig
         return SL_OK;
     if (sl_testimony_entry_is_blocked(text))
         return sl_fail_as(
-            err, SL_E_REFUSED, text->entry->decision == SL_REJECTED ? SL_CODE("rejected") : NULL,
+            err, SL_E_REFUSED,
+            SL_TAG("testimony-held",
+                   .code = text->entry->decision == SL_REJECTED ? "rejected" : NULL),
             text->entry->decision == SL_REJECTED
                 ? _("testimony %.12s is held back: it is blocked\n"
                     "  if it is genuine, the administrator runs: safelight confirm --rejected")
@@ -95,16 +98,16 @@ sl_rc sl_export_obstacles_check(const struct sl_testimony_item *testimony, unsig
                     "  if it is genuine, submit it again: safelight testimony add FILE"),
             id);
     if (testimony->duplicate_id)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("testimony-held"),
             _("testimony %.12s is held back: another testimony has the same id\n"
               "  if this one is genuine, review it again: safelight testimony sort %.12s~%s"),
             id, id, text->fingerprint);
     if (testimony->unreviewed_addition != NULL) {
-        const struct testimony_name addition =
+        const struct sl_testimony_name addition =
             make_name(testimony->unreviewed_addition, SHORT_ID_DIGITS);
         return sl_fail_as(
-            err, SL_E_REFUSED, SL_CODE("addition-unreviewed"),
+            err, SL_E_REFUSED, SL_TAG("testimony-held", .code = "addition-unreviewed"),
             _("testimony %.12s is held back: an addition to it is not reviewed yet, and may "
               "withdraw consent\n"
               "  read the addition: safelight testimony show %s\n"
@@ -124,7 +127,7 @@ void sl_export_obstacles_report_held(const struct sl_testimony_item *testimony, 
                                      sl_consent_each_held *each, void *ctx)
 {
     const struct open_question question = find_open_question(testimony, consent);
-    const struct testimony_name name = make_name(testimony, (int)SL_TESTIMONY_HEX_TEXT - 1);
+    const struct sl_testimony_name name = sl_export_obstacles_full_name(testimony);
     char entry[SL_DECISION_ID_DIGITS + 1] = "";
 
     if (each != NULL && question.entry == NULL &&

@@ -18,3 +18,9 @@ bool sl_export_obstacles_has_addition(const struct sl_testimony_item *testimony,
 /* Calls `each` if a trusted reviewer must ask the witness again, or review an addition. */
 void sl_export_obstacles_report_held(const struct sl_testimony_item *testimony, unsigned consent,
                                      sl_consent_each_held *each, void *ctx);
+
+struct sl_testimony_name {
+    char text[2 * SL_TESTIMONY_HEX_TEXT];
+};
+/* The name that selects only this testimony: its id, or ID~FINGERPRINT. */
+struct sl_testimony_name sl_export_obstacles_full_name(const struct sl_testimony_item *testimony);

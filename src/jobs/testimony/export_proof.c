@@ -141,7 +141,7 @@ static void drop_unusable_timestamp(struct sl *sl, struct sl_export_proof_item *
         sl_timestamp_page_has_line(&page->data, needs_entry_proof(proof) ? proof->hashes.entry
                                                                          : proof->hashes.text))
         return;
-    sl_warn(sl, NULL,
+    sl_warn(sl, SL_TAG("timestamps-left-out"),
             _("testimony '%s' is exported with only its verified timestamp: its other, unverified "
               "timestamp from %s is left out"),
             proof->name, sl_timestamps_format_day(page->unverified_time).text);
@@ -186,14 +186,14 @@ static void warn_of_unverified_replies(struct sl *sl, const struct sl_timestamps
         written += reply->state != SL_REPLY_NONE ? 1 : 0;
         if (reply->state == SL_REPLY_UNVERIFIED && sl_timestamp_can_verify)
             sl_warn(
-                sl, NULL,
+                sl, SL_TAG("timestamps-unchecked"),
                 _("the timestamp file dates/%zu/%zu.tsr is exported but not verified: it claims "
                   "the date %s and the signer '%s', whose root certificate is not trusted here"),
                 number, written, sl_timestamps_format_day(reply->stamp.time).text,
                 sl_printable(reply->stamp.signer).text);
         else if (reply->state == SL_REPLY_NONE && page->data.proofs[i].kind == SL_TIMESTAMP_RFC3161)
-            sl_warn(sl, NULL, _("a damaged timestamp is left out of the export's folder dates/%zu"),
-                    number);
+            sl_warn(sl, SL_TAG("timestamps-left-out"),
+                    _("a damaged timestamp is left out of the export's folder dates/%zu"), number);
     }
 }
 
@@ -222,12 +222,12 @@ static sl_rc write_timestamp_page(struct sl_export_output *output,
 static void warn_if_unable_to_verify(struct sl *sl, const struct sl_export_proofs *proofs)
 {
     if (!sl_timestamp_can_verify && proofs->count > 0)
-        sl_warn(sl, NULL,
+        sl_warn(sl, SL_TAG("timestamps-unchecked"),
                 _("the app checks no timestamps: the export has the earliest one of each text, "
                   "marked as not checked\n"
                   "  check it on Linux: safelight testimony verify FOLDER"));
     if (proofs->record->timestamps.needs_verifier)
-        sl_warn(sl, NULL,
+        sl_warn(sl, SL_TAG("timestamps-left-out"),
                 _("timestamps that a blocked or unconfirmed key stored are left out, because the "
                   "app cannot check them\n"
                   "  to include them, export on Linux"));

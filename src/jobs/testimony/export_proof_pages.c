@@ -166,7 +166,7 @@ sl_rc sl_export_proofs_choose_timestamps(struct sl *sl, struct sl_export_proofs 
     }
     SL_TRY(count_unexported_repeated_hashes(proofs, &shared, err));
     if (shared > 0)
-        sl_warn(sl, NULL,
+        sl_warn(sl, SL_TAG("export-reveals-count"),
                 _("this export reveals roughly how many other testimonies exist: its recipient can "
                   "estimate their number, because two of its timestamps cover %zu of the same "
                   "checksums\n"

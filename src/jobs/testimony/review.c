@@ -62,8 +62,8 @@ static sl_rc validate_date_range(const struct sl_review *review, struct sl_err *
     SL_TRY(validate_date(review->until, err));
     if (review->until[0] != '\0' &&
         (review->date[0] == '\0' || strcmp(review->until, review->date) < 0))
-        return sl_fail(err, SL_E_USAGE,
-                       _("the end date is before the start date, or there is no start date"));
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("date-order"),
+                          _("the end date is before the start date, or there is no start date"));
     return SL_OK;
 }
 
@@ -93,10 +93,11 @@ static sl_rc validate_changed_review_fields(const struct sl_review *previous,
     SL_TRY(validate_consent(review->may, err));
     if (review->may[0] != '\0' &&
         (review->heard[0] == '\0' || strcmp(review->heard, "unheard") == 0))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("cannot record consent: nobody has spoken with the witness\n"
-                         "  ask the witness first, and add --heard self; until then, the testimony "
-                         "cannot be exported"));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("witness-unheard"),
+            _("cannot record consent: nobody has spoken with the witness\n"
+              "  ask the witness first, and add --heard self; until then, the testimony "
+              "cannot be exported"));
     return SL_OK;
 }
 
@@ -263,7 +264,7 @@ static void warn_if_own_key_unconfirmed(struct sl *sl, const struct sl_testimony
     if (sl_journal_role_of(record->journal, own_key, alias) == 0 ||
         sl_decision_find_pause(record->journal, own_key) != NULL)
         sl_warn(
-            sl, NULL,
+            sl, SL_TAG("consent-unconfirmed"),
             _("this consent does not count yet: your key is unconfirmed\n"
               "  ask a colleague to record it, or the administrator to run: safelight confirm"));
 }

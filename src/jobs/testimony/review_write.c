@@ -75,7 +75,7 @@ static sl_rc warn_if_locker_key_stolen(struct sl *sl, struct sl_testimony_record
     if (locker >= 0)
         SL_TRY(sl_recipient_format_exposure_warning(&state, locker, &exposed, err));
     if (exposed.rc != SL_OK)
-        sl_warn(sl, NULL,
+        sl_warn(sl, SL_TAG("review-exposed"),
                 _("this review is stored with its testimony in locker '%s', whose key may be "
                   "stolen: the thief can read both"),
                 record->prod.vault->lockers[locker].alias);

@@ -80,7 +80,7 @@ static void warn_of_unread_cancelled_keepers(struct sl *sl, const struct sl_jour
     const uint32_t unread = j->vault->cancelled & ~sl_disk_sets_answering_keepers(j);
 
     if (unread != 0)
-        sl_warn(sl, NULL,
+        sl_warn(sl, SL_TAG("withdrawal-may-be-missed"),
                 _("these blocked or unconfirmed keepers were not read, and may hold a withdrawal "
                   "of consent: %s\n"
                   "  if your team used them, ask the authors before you pass this export on"),
@@ -101,7 +101,7 @@ static uint32_t find_fully_read_keepers(struct sl *sl, const struct sl_journal *
         damaged |= j->keepers[i].unrecognised > 0 ? 1u << i & counted : 0;
     if ((damaged | emptied) != 0)
         sl_warn(
-            sl, NULL,
+            sl, SL_TAG("withdrawal-may-be-missed"),
             _("these keepers have damaged or lost journal entries, and one may be a withdrawal of "
               "consent: %s"),
             sl_production_list_keeper_names(j->vault, damaged | emptied).text);
@@ -219,7 +219,7 @@ static sl_rc explain_flood(struct sl *sl, const struct sl_journal *j, char ret[R
               "%s%s"),
             found.id, found.id[0] != '\0' ? " --reject-all" : "--reject-unknown");
     else if (found.exists)
-        sl_warn(sl, NULL,
+        sl_warn(sl, SL_TAG("withdrawal-may-be-missed"),
                 _("a blocked key wrote too many journal entries to read them all, and one may be a "
                   "withdrawal of consent\n"
                   "  ask the authors before you pass this export on"));
@@ -266,9 +266,13 @@ sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record
     if (ret->complete)
         return SL_OK;
     advise_closing_if_several_sets(sl, record->journal);
+    const struct sl_news_advice advice = sl_news_advice_make(v, count);
     if (!allow_incomplete)
         return sl_fail_as(
-            err, SL_E_RETRY, code != NULL ? SL_CODE(code) : NULL,
+            err, SL_E_RETRY,
+            code == NULL && !count.enough && count.lacking != 0
+                ? SL_TAG("connect-keepers", .keepers = advice.names.text)
+                : SL_TAG("withdrawal-may-be-missed", .code = code),
             _("no testimony is exported, because an author may have withdrawn consent: %s\n"
               "  or ask each author again, and add --incomplete"),
             reason);

@@ -222,7 +222,7 @@ static sl_rc export_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
     sl_json_put_bool(writer, "incomplete", result.incomplete);
     if (held.count == 0)
         return SL_OK;
-    return sl_fail_as(err, SL_E_RETRY, SL_CODE("consent-lost"),
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("testimony-held", .code = "consent-lost"),
                       _("testimonies that are held back: %u\n"
                         "  take the steps that are shown above, and export again"),
                       (unsigned)held.count);

@@ -93,7 +93,7 @@ static sl_rc confirm_if_future_date(struct review_form *form, const char *typed,
     if (ahead <= 0)
         return SL_OK;
     sl_cli_warn(
-        &form->cli->out, NULL,
+        &form->cli->out, SL_TAG("date-in-future"),
         _("'%s' is read as %s, which is in the future by this machine's clock\n"
           "  years from 1300 to 1499 are read as Solar Hijri: convert a lunar date first\n"),
         typed, first);
@@ -115,10 +115,10 @@ static sl_rc refuse_unconfirmed_future_date(struct review_form *form, const char
     SL_TRY(confirm_if_future_date(form, typed, &accepted, err));
     if (accepted)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE,
-                   _("nothing was written: '%s' is in the future\n"
-                     "  correct the date, or confirm it at a terminal"),
-                   typed);
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("date-in-future"),
+                      _("nothing was written: '%s' is in the future\n"
+                        "  correct the date, or confirm it at a terminal"),
+                      typed);
 }
 
 /* ---- asking the reviewer's questions ---- */

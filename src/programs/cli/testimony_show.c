@@ -142,6 +142,7 @@ void sl_cli_testimony_json(struct sl_json_writer *writer, const struct sl_testim
     const struct sl_review *review = &testimony->review;
 
     sl_json_put_string(writer, "id", testimony->id);
+    sl_json_put_string(writer, "full_id", testimony->full_id);
     sl_json_put_string(writer, "about", testimony->about);
     sl_json_put_string(writer, "text", testimony->text);
     sl_json_put_string(writer, "locker", testimony->locker);
@@ -159,6 +160,8 @@ void sl_cli_testimony_json(struct sl_json_writer *writer, const struct sl_testim
     sl_json_put_string(writer, "summary", review->summary);
     sl_json_put_string(writer, "heard", review->heard);
     sl_json_put_string(writer, "may", review->may);
+    sl_json_put_bool(writer, "ask_again", testimony->ask_again);
+    sl_json_put_string(writer, "held", testimony->held);
     sl_json_begin_array(writer, "files");
     for (size_t i = 0; i < testimony->file_count; i++) {
         sl_json_begin_object(writer, NULL);
