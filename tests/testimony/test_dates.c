@@ -4,6 +4,7 @@
  */
 #include <safelight.h>
 
+#include "base/meaning.h"
 #include "check.h"
 
 static void is(const char *typed, const char *first, const char *last)
@@ -30,6 +31,32 @@ static void days__are_read_as_people_write_them(void)
     is("2024-02", "2024-02-01", "2024-02-29");
     is("1405-02", "2026-04-21", "2026-05-21");
     is("1405", "2026-03-21", "2027-03-20");
+}
+
+static void days__may_have_marks_spaces_and_persian_separators(void)
+{
+    static const char *const same[] = { "\u200f۱۴۰۵\u200e/۲\u200e/۲۴\u200f",
+                                        "\u2067۱۴۰۵.۲.۲۴\u2069",
+                                        " 1405 / 2 / 24 ",
+                                        "۱۴۰۵٫۲٫۲۴",
+                                        "١٤٠٥\u061c/٢/٢٤",
+                                        "1405\u00a02\u200c/24",
+                                        "1405–02–24" };
+
+    for (size_t i = 0; i < sizeof same / sizeof *same; i++)
+        is(same[i], "2026-05-14", "2026-05-14");
+}
+
+static void day_without_a_year_first__is_called_ambiguous(void)
+{
+    static const char *const ambiguous[] = { "۲۴/۲/۱۴۰۵", "2/3/2026", "05/02/03", "5/2026" };
+    char from[SL_DAY_TEXT], to[SL_DAY_TEXT];
+
+    for (size_t i = 0; i < sizeof ambiguous / sizeof *ambiguous; i++) {
+        struct sl_err err = { 0 };
+        CHECK(sl_parse_date_range(ambiguous[i], from, to, &err) == SL_E_USAGE);
+        CHECK(sl_meaning_has_kind(&err.meaning, "date-ambiguous"));
+    }
 }
 
 /* Days that are in every table: new years, leap days, a revolution. */
@@ -85,6 +112,8 @@ int main(void)
 {
     static const struct check_case cases[] = {
         CASE(days__are_read_as_people_write_them),
+        CASE(days__may_have_marks_spaces_and_persian_separators),
+        CASE(day_without_a_year_first__is_called_ambiguous),
         CASE(both_calendars__agree),
         CASE(what_is_no_day__is_refused),
         CASE(acts__have_a_word_each),

@@ -13,12 +13,15 @@
 #include "base/confusables.h"
 #include "base/message.h"
 #include "context/library_state.h"
+#include "text/text.h"
 
 /* days from the origin of the Solar Hijri formula below to 1970-01-01 */
-#define SOLAR_EPOCH      719528
-#define DATE_FIELDS      3u /* A date has a year, a month and a day. */
-#define DAY_S            86400L
-#define UTC_OFFSET_MAX_S (14 * 3600L) /* No time zone is further ahead of UTC. */
+#define SOLAR_EPOCH           719528
+#define DATE_FIELDS           3u /* A date has a year, a month and a day. */
+#define TYPED_BYTES_MAX       256u
+#define ZERO_WIDTH_NON_JOINER 0x200cu
+#define DAY_S                 86400L
+#define UTC_OFFSET_MAX_S      (14 * 3600L) /* No time zone is further ahead of UTC. */
 
 /* ---- Converting a date to a day number ---- */
 
@@ -63,34 +66,42 @@ static void format_day_number(day_number_fn *to_days, int year, long day_number,
 
 /* ---- Parsing dates ---- */
 
-/* Parses up to three numbers with one separator between each two. The month and the day have at
- * most two digits. */
-static bool parse_date_fields(const char *text, int ret[DATE_FIELDS], size_t *count)
+/* A Persian keyboard also has the Arabic date and decimal separators, and editors make dashes. */
+static bool is_date_separator(uint32_t point)
 {
-    struct sl_view rest = sl_view_of(text);
+    return point == '-' || point == '/' || point == '.' || point == 0x060d || point == 0x066b ||
+           (point >= 0x2010 && point <= 0x2014) || point == 0x2212;
+}
+
+/* Parses up to three numbers of at most four digits. Spaces, or one separator, divide them. */
+static bool parse_date_fields(struct sl_view rest, int ret[DATE_FIELDS], size_t *count)
+{
     unsigned digits = 0;
+    bool needs_number = true;
 
     *count = 0;
     while (rest.len > 0) {
         size_t len = 0;
-        uint32_t code_point = sl_utf8_decode_char(rest, &len);
-        unsigned digit = sl_confusables_digit_value(code_point);
-        if (len == 0 ||
-            (digit > 9 && (digits == 0 || strchr("-/. ", (int)(code_point & 0x7f)) == NULL ||
-                           code_point > 0x7f)))
+        const uint32_t point = sl_utf8_decode_char(rest, &len);
+        const unsigned digit = sl_confusables_digit_value(point);
+        if (len == 0)
             return false;
         rest = (struct sl_view){ rest.at + len, rest.len - len };
-        if (digit > 9) {
-            digits = 0;
+        if (digit <= 9) {
+            if ((digits == 0 && (*count)++ == DATE_FIELDS) || ++digits > 4)
+                return false;
+            ret[*count - 1] = ret[*count - 1] * 10 + (int)digit;
+            needs_number = false;
             continue;
         }
-        if (digits == 0 && (*count)++ == DATE_FIELDS)
+        digits = 0;
+        if (point == ' ' || point == '\n' || point == ZERO_WIDTH_NON_JOINER)
+            continue;
+        if (needs_number || !is_date_separator(point))
             return false;
-        if (++digits > (*count == 1 ? 4u : 2u))
-            return false;
-        ret[*count - 1] = ret[*count - 1] * 10 + (int)digit;
+        needs_number = true;
     }
-    return digits > 0;
+    return !needs_number;
 }
 
 static sl_rc fail_invalid_date(const char *text, struct sl_err *err)
@@ -103,6 +114,25 @@ static sl_rc fail_invalid_date(const char *text, struct sl_err *err)
         text);
 }
 
+/* Phones put invisible direction marks into a date. Only a year at the start fixes the order of
+ * the numbers: 02/03/1405 is read differently in each country, and so is 05/02/03. */
+static sl_rc parse_typed_date(const char *text, int ret[DATE_FIELDS], size_t *count,
+                              struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(TYPED_BYTES_MAX);
+
+    if (sl_text_normalise(sl_view_of(text), &plain, NULL) != SL_OK ||
+        !parse_date_fields(sl_buf_view(&plain), ret, count))
+        return fail_invalid_date(text, err);
+    if (*count > 1 && ret[0] < 100)
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("date-ambiguous"),
+                          _("'%.40s' does not begin with a year of four digits, so its day and "
+                            "month could be confused\n"
+                            "  give year, month and day, as in 2026-05-14 or 1405/2/24"),
+                          text);
+    return SL_OK;
+}
+
 /* Parses a day, a month or a year in either calendar, and returns its first and last day as
  * Gregorian dates. */
 sl_rc sl_parse_date_range(const char *text, char first[SL_DAY_TEXT], char last[SL_DAY_TEXT],
@@ -111,8 +141,7 @@ sl_rc sl_parse_date_range(const char *text, char first[SL_DAY_TEXT], char last[S
     int fields[DATE_FIELDS] = { 0 };
     size_t count = 0;
 
-    if (!parse_date_fields(text, fields, &count))
-        return fail_invalid_date(text, err);
+    SL_TRY(parse_typed_date(text, fields, &count, err));
     const int year = fields[0], month = fields[1], day = fields[2];
     const bool hijri = year >= 1300 && year <= 1499;
     day_number_fn *to_days = hijri ? solar_hijri_to_day_number : gregorian_to_day_number;
@@ -137,8 +166,8 @@ static bool parse_gregorian_date(const char *day, int *year, long *ret)
     int fields[DATE_FIELDS] = { 0 };
     size_t count = 0;
 
-    if (!parse_date_fields(day, fields, &count) || count != DATE_FIELDS || fields[0] < 1900 ||
-        fields[1] < 1 || fields[1] > 12)
+    if (!parse_date_fields(sl_view_of(day), fields, &count) || count != DATE_FIELDS ||
+        fields[0] < 1900 || fields[1] < 1 || fields[1] > 12 || fields[2] > 31)
         return false;
     *year = fields[0];
     *ret = gregorian_to_day_number(fields[0], fields[1], fields[2]);

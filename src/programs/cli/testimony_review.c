@@ -141,7 +141,11 @@ static sl_rc set_incident_dates(struct review_form *form, const char *from, cons
 
     form->until[0] = '\0';
     if (from[0] == '\0') {
-        review->date = review->until = "";
+        /* The review refuses an end without a start. A question only offered the old end again. */
+        if (to[0] != '\0' && !form->interactive)
+            SL_TRY(sl_parse_date_range(to, first, form->until, err));
+        review->date = "";
+        review->until = form->until;
         return SL_OK;
     }
     SL_TRY(sl_parse_date_range(from, form->date, form->until, err));
