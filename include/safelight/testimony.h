@@ -99,7 +99,7 @@ struct sl_testimony_line {
      * earlier. */
     int64_t timestamp_unchecked;
     const char *full_id; /* the id, or ID~FINGERPRINT if another testimony has the same id */
-    /* Why an export holds it back: a reason of struct sl_consent_held, "rejected", or "". */
+    /* Why an export holds it back: a reason of struct sl_consent_held, or "". */
     const char *held;
     bool ask_again; /* its recorded consent is in doubt: see sl_review_testimony() */
 };

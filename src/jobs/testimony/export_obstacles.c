@@ -123,24 +123,30 @@ bool sl_export_obstacles_has_addition(const struct sl_testimony_item *testimony,
     return testimony->unreviewed_addition != NULL && has_consent(testimony, consent);
 }
 
+const char *sl_export_obstacles_reason(const struct sl_testimony_item *testimony, unsigned consent)
+{
+    const struct open_question question = find_open_question(testimony, consent);
+
+    if (question.entry != NULL)
+        return question.reason;
+    return sl_export_obstacles_has_addition(testimony, consent) ? "addition-unreviewed" : "";
+}
+
 void sl_export_obstacles_report_held(const struct sl_testimony_item *testimony, unsigned consent,
                                      sl_consent_each_held *each, void *ctx)
 {
-    const struct open_question question = find_open_question(testimony, consent);
+    const struct sl_testimony_entry *doubted = find_open_question(testimony, consent).entry;
     const struct sl_testimony_name name = sl_export_obstacles_full_name(testimony);
+    const char *reason = sl_export_obstacles_reason(testimony, consent);
     char entry[SL_DECISION_ID_DIGITS + 1] = "";
 
-    if (each != NULL && question.entry == NULL &&
-        sl_export_obstacles_has_addition(testimony, consent))
-        each(ctx,
-             &(struct sl_consent_held){
-                 .id = name.text, .reason = "addition-unreviewed", .author = "", .entry = "" });
-    if (question.entry == NULL || each == NULL)
+    if (each == NULL || reason[0] == '\0')
         return;
-    if (question.entry->entry->decision == SL_UNDECIDED)
-        sl_decision_format_id(question.entry->entry->fields->hash, entry);
-    each(ctx, &(struct sl_consent_held){ .id = name.text,
-                                         .reason = question.reason,
-                                         .author = name_doubtful_key(question.entry),
-                                         .entry = entry });
+    if (doubted != NULL && doubted->entry->decision == SL_UNDECIDED)
+        sl_decision_format_id(doubted->entry->fields->hash, entry);
+    each(ctx,
+         &(struct sl_consent_held){ .id = name.text,
+                                    .reason = reason,
+                                    .author = doubted != NULL ? name_doubtful_key(doubted) : "",
+                                    .entry = entry });
 }

@@ -18,6 +18,8 @@ bool sl_export_obstacles_has_addition(const struct sl_testimony_item *testimony,
 /* Calls `each` if a trusted reviewer must ask the witness again, or review an addition. */
 void sl_export_obstacles_report_held(const struct sl_testimony_item *testimony, unsigned consent,
                                      sl_consent_each_held *each, void *ctx);
+/* The reason of struct sl_consent_held, or "" if there is none. */
+const char *sl_export_obstacles_reason(const struct sl_testimony_item *testimony, unsigned consent);
 
 struct sl_testimony_name {
     char text[2 * SL_TESTIMONY_HEX_TEXT];

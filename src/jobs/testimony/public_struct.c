@@ -12,8 +12,7 @@
 #include "testimony/export_obstacles.h"
 
 /* limit on the strings of one testimony, apart from those of its attachments */
-#define STRINGS_MAX    24u
-#define HELD_BYTES_MAX 32u
+#define STRINGS_MAX 24u
 
 void sl_testimony_view_clear(struct sl_testimony_view *view)
 {
@@ -42,7 +41,7 @@ static const char *copy_field(struct sl_testimony_view *view, const struct sl_te
 static size_t string_buffer_size(const struct sl_testimony_item *testimony)
 {
     size_t bytes = testimony->submission->body.len + STRINGS_MAX +
-                   sizeof(struct sl_testimony_name) + HELD_BYTES_MAX +
+                   sizeof(struct sl_testimony_name) +
                    (testimony->review != NULL ? testimony->review->body.len : 0);
 
     for (size_t i = 0; i < testimony->file_count; i++)
@@ -110,8 +109,6 @@ sl_rc sl_testimony_convert_to_api_struct(const struct sl_testimony_record *recor
     struct sl_timestamps_hashes hashes;
     const struct sl_journal_entry *e = testimony->submission->entry;
     const struct sl_testimony_name name = sl_export_obstacles_full_name(testimony);
-    struct sl_err obstacle = { 0 };
-    const bool is_held = sl_export_obstacles_check(testimony, SL_CONSENT_ALL, &obstacle) != SL_OK;
 
     SL_TRY(sl_timestamps_hash_testimony(v, testimony->submission, &hashes, err));
     const struct sl_timestamps_match date = sl_timestamps_find_earliest(
@@ -148,7 +145,7 @@ sl_rc sl_testimony_convert_to_api_struct(const struct sl_testimony_record *recor
         .files = ret->files,
         .file_count = testimony->file_count,
         .full_id = copy_string(ret, sl_view_of(name.text)),
-        .held = copy_string(ret, sl_view_of(is_held && obstacle.kind != NULL ? obstacle.kind : "")),
+        .held = sl_export_obstacles_reason(testimony, SL_CONSENT_ALL),
         .ask_again = sl_consent_must_ask_again(testimony),
     };
     return SL_OK;
