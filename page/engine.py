@@ -7,7 +7,7 @@ import sys
 
 import libraries
 from bundler import bundle
-from toolchain import TOP, Toolchain, run, system_sources
+from toolchain import Toolchain, run, system_sources
 
 FOLDER = "page/app/engine"
 LIBRARIES = [libraries.sodium, libraries.utf8proc, libraries.zstd, libraries.jansson,
@@ -50,18 +50,16 @@ class Engine:
                     for made in tools.objects("app", [file], flags + SIMD * ("/simd_" in file))]
         self.tests = tools.objects("app", TESTS, flags)
 
-    def embed_texts(self, pages: pathlib.Path) -> None:
-        """Compiles in what the command writes out: voice.html, tell.html and a court's script."""
-        texts = {"sl_record_check_sh": (TOP / "src/jobs/testimony/check.sh").read_bytes()}
+    def embed_pages(self, pages: pathlib.Path) -> None:
+        """Compiles in the pages that the command fills in and saves: voice.html and tell.html."""
+        source = ""
         for name, file, place in (("signers", "voice.html", b"@VOICE.txt@"),
                                   ("witness", "tell.html", b"@age1...@")):
-            head, tail = (pages / file).read_bytes().split(place)
-            texts |= {f"sl_{name}_page_head": head, f"sl_{name}_page_tail": tail}
-        source = ""
-        for name, text in texts.items():
-            literal = "".join(f"\\{byte:03o}" for byte in text)
-            source += f'const char {name}[] = "{literal}";\n'
-        self.own += self.tools.objects("app", [self.tools.generate("texts.c", source)], [])
+            pieces = (pages / file).read_bytes().split(place)
+            for part, piece in zip(("head", "tail"), pieces, strict=True):
+                literal = "".join(f"\\{byte:03o}" for byte in piece)
+                source += f'const char sl_{name}_page_{part}[] = "{literal}";\n'
+        self.own += self.tools.objects("app", [self.tools.generate("pages.c", source)], [])
         self.tools.compile()
 
     def link(self, name: str, objects: list[str], quick: bool) -> bytes:

@@ -233,7 +233,7 @@ def main() -> None:
                 cwd=tools.work)
             print(out / name)
     if app:
-        app.embed_texts(out)
+        app.embed_pages(out)
         words = catalogue(PAGES[APP], given.po.resolve(), tools.work)
         library = sources / "mediabunny"  # Without it, the app makes no proxies.
         page = app_page(words, app.module(given.quick), (out / TRUSTEE).read_bytes(),

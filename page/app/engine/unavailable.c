@@ -11,6 +11,7 @@
 #include "media/sandbox.h"
 #include "no_servers.h"
 #include "signing/browser_pages.h"
+#include "testimony/export_views.h"
 #include "testimony/internal.h"
 
 /* ---- commands that do not work in a browser ---- */
@@ -41,6 +42,10 @@ UNAVAILABLE_COMMAND(web)
 /* ---- testimony: timestamps need OpenSSL, and copies without metadata need FFmpeg ---- */
 
 const bool sl_timestamp_can_verify = false;
+
+/* Chromium holds a rename to a script's name, which would stop the export. A court must take the
+ * script from elsewhere anyway. */
+const char sl_record_check_sh[] = "";
 
 static sl_rc fail_needs_linux(const char *what, struct sl_err *err)
 {

@@ -186,6 +186,17 @@ sl_rc sl_export_view_write_incomplete_notice(const struct sl_export_views *views
     return sl_buf_put(out, sl_view_of("\n"), err);
 }
 
+static const char *how_to_verify(void)
+{
+    if (sl_record_check_sh[0] != '\0')
+        return _("This page is not proof. To verify the files next to it, run check.sh. A "
+                 "timestamp proves that a text existed by that date. It does not prove that "
+                 "the text is true, or that no other text was written.");
+    return _("This page is not proof. To verify the files next to it, run 'safelight testimony "
+             "verify FOLDER' on Linux. A timestamp proves that a text existed by that date. It "
+             "does not prove that the text is true, or that no other text was written.");
+}
+
 sl_rc sl_export_view_write_html(const struct sl_export_views *views, struct sl_buf *out,
                                 struct sl_err *err)
 {
@@ -211,10 +222,7 @@ sl_rc sl_export_view_write_html(const struct sl_export_views *views, struct sl_b
             views->items[i].verified_day[0] != '\0' || views->items[i].unverified_day[0] != '\0';
     }
     if (any_timestamp)
-        put_html_paragraph(
-            &writer, _("This page is not proof. To verify the files next to it, run check.sh. A "
-                       "timestamp proves that a text existed by that date. It does not prove that "
-                       "the text is true, or that no other text was written."));
+        put_html_paragraph(&writer, how_to_verify());
     put_raw(&writer, "</body></html>\n");
     return sl_writer_finish(&writer);
 }

@@ -248,7 +248,8 @@ sl_rc sl_export_proofs_write_timestamps(struct sl *sl, struct sl_export_proofs *
         SL_TRY(write_timestamp_page(proofs->output, proofs->pages[i], i + 1, err));
         warn_of_unverified_replies(sl, proofs->pages[i], i + 1);
     }
-    return proofs->page_count == 0 ? SL_OK
-                                   : sl_export_output_add_file(proofs->output, "check.sh",
-                                                               sl_view_of(sl_record_check_sh), err);
+    return proofs->page_count == 0 || sl_record_check_sh[0] == '\0'
+               ? SL_OK
+               : sl_export_output_add_file(proofs->output, "check.sh",
+                                           sl_view_of(sl_record_check_sh), err);
 }
