@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "journal/disk_sets.h"
+#include "journal/news_count.h"
 #include "journal/roles.h"
 #include "testimony/consent.h"
 #include "testimony/review_write.h"
@@ -191,6 +192,18 @@ static bool is_withdrawal_already_written(const struct sl_testimony_item *testim
            strcmp(review->summary, previous->summary) == 0;
 }
 
+/* Only the key folder that wrote an entry brings it to the other disks of a set. Anybody else must
+ * write the withdrawal again, or it would never reach the disks that are connected now. */
+static bool lacks_connected_disks(const struct sl_journal *j,
+                                  const struct sl_testimony_entry *review)
+{
+    const struct sl_vault *v = j->vault;
+
+    return sl_news_count_servers(v) == 0 &&
+           !sl_news_count_keepers(v, j, review->entry->held_by, SL_NEWS_MAJORITY).enough &&
+           sl_news_count_keepers(v, j, sl_disk_sets_answering_keepers(j), SL_NEWS_MAJORITY).enough;
+}
+
 static sl_rc check_majority_has_withdrawal(struct sl *sl, struct sl_testimony_record *record,
                                            const struct sl_testimony_entry *review,
                                            struct sl_err *err)
@@ -311,7 +324,8 @@ static sl_rc write_checked_review(struct sl *sl, struct sl_testimony_record *rec
         (!target->consent_chosen ||
          !sl_consent_is_withdrawal(testimony, sl_consent_parse(review->may))))
         return sl_review_write(sl, record, target, review, written, err);
-    if (!target->every_text && is_withdrawal_already_written(testimony, previous, review))
+    if (!target->every_text && is_withdrawal_already_written(testimony, previous, review) &&
+        !lacks_connected_disks(record->journal, testimony->review))
         return check_majority_has_withdrawal(sl, record, testimony->review, err);
     drop_long_fields(sl, previous, review);
     return withdraw_consent(sl, record, target, review, err);
