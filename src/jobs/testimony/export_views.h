@@ -31,8 +31,8 @@ sl_rc sl_export_view_write_incomplete_notice(const struct sl_export_views *views
                                              struct sl_buf *out, struct sl_err *err);
 sl_rc sl_export_view_write_csv(const struct sl_export_views *views, struct sl_buf *out,
                                struct sl_err *err);
-/* The script with which a court verifies the timestamps: src/jobs/testimony/check.sh. It is empty in
- * the app, whose exports have no script. */
+/* The script with which a court verifies the timestamps: src/jobs/testimony/check.sh. It is empty
+ * in the app, whose exports have no script. */
 extern const char sl_record_check_sh[];
 /* The description of an act (kind of abuse), in the user's language. */
 const char *sl_export_view_describe_abuse(const char *act_name, const char **code);
