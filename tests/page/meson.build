@@ -19,6 +19,7 @@ if 'cli' in module_dep
                          'unlock': 'long', 'webkit': 'long', 'proxies': 'long',
                          'evening': 'long', 'routine': 'long', 'mishaps': 'long',
                          'late_closes': 'long', 'whole': 'long', 'wrap': 'long',
+                         'testimony_engine': 'long',
                          'old_kit': 'long', 'entrust': 'long', 'erase': 'root',
                          'archive': 'long'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: [suite, 'browser'],

@@ -80,16 +80,20 @@ class Case:
         """A recording that somebody has."""
         subprocess.run(["ffmpeg", "-v", "error", "-nostdin", *words], cwd=self.top, check=True)
 
-    @contextlib.contextmanager
-    def authorities(self) -> Iterator[None]:
+    def authorities(self) -> contextlib.AbstractContextManager[None]:
         """While they answer. The friend's home knows them."""
-        folder = self.top / "tsa"
-        folder.mkdir()
-        with subprocess.Popen([sys.executable, SOURCE / "tests/servers/timestamp_authority.py",
-                               folder, "berg", "tal"], stdin=subprocess.PIPE) as process:
-            while not (folder / "authorities").exists():
-                if process.poll() is not None:
-                    raise RuntimeError("the authorities have ended")
-                time.sleep(0.05)
-            shutil.copy(folder / "authorities", self.top / "homes/ed")
-            yield
+        return authorities(self.top / "tsa", self.top / "homes/ed")
+
+
+@contextlib.contextmanager
+def authorities(folder: pathlib.Path, home: pathlib.Path) -> Iterator[None]:
+    """Two timestamp authorities on loopback, with their files in `folder`. `home` knows them."""
+    folder.mkdir()
+    with subprocess.Popen([sys.executable, SOURCE / "tests/servers/timestamp_authority.py",
+                           folder, "berg", "tal"], stdin=subprocess.PIPE) as process:
+        while not (folder / "authorities").exists():
+            if process.poll() is not None:
+                raise RuntimeError("the authorities have ended")
+            time.sleep(0.05)
+        shutil.copy(folder / "authorities", home)
+        yield
