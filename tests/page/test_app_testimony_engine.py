@@ -95,7 +95,7 @@ def shows_a_timestamp_as_unchecked_although_linux_has_verified_it(page, world):
     dated = find(world.native("testimony", "list"))["dated"]
     world.give(page, *KEEPERS)  # with the roots that Linux saved
     one = find(run(page, "list"))
-    assert dated > 0 and (one["dated"], one["dated_unchecked"]) == (0, dated)
+    assert dated > 0 and one["dated"] == 0 and abs(one["dated_unchecked"] - dated) < 600
 
 
 def linux_verifies_the_exports(page, world):

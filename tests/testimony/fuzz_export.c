@@ -11,13 +11,6 @@
 #include "fuzz/fuzz.h"
 #include "testimony/verify.h"
 
-/* The app's decoder of replies, next to OpenSSL's. */
-sl_rc read_claim_in_app(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
-                        struct sl_timestamp *ret, struct sl_err *err);
-#define sl_timestamp_read_claimed_time read_claim_in_app
-#include "../../page/app/engine/timestamp_claim.c" /* NOLINT(bugprone-suspicious-include) */
-#undef sl_timestamp_read_claimed_time
-
 static void as_path(struct sl_view in)
 {
     char path[2 * SL_VERIFY_NAME_TEXT] = "";
@@ -60,17 +53,6 @@ static void as_reply(struct sl_view in, const uint8_t hash[SL_SHA256_BYTES])
         abort();
 }
 
-/* The decoder reads on only if it finds the expected hash, so each 32-byte string is tried. */
-static void as_reply_in_app(struct sl_view in)
-{
-    struct sl_timestamp stamp;
-
-    for (size_t i = 0; i + 2 + SL_SHA256_BYTES <= in.len; i++)
-        if (in.at[i] == DER_OCTETS && in.at[i + 1] == SL_SHA256_BYTES &&
-            read_claim_in_app(in, in.at + i + 2, &stamp, NULL) == SL_OK && stamp.signer[0] == '\0')
-            abort();
-}
-
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct sl_view in = { data, size };
@@ -90,6 +72,5 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         as_proof(bin, &(struct sl_view){ data + bin.len, SL_VERIFY_ENTRY_BYTES });
     }
     as_reply(in, hash);
-    as_reply_in_app(in);
     return 0;
 }

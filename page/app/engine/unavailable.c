@@ -65,6 +65,12 @@ sl_rc sl_export_verify(struct sl *, const struct sl_export_verify *, sl_export_e
     return fail_needs_linux("'testimony verify'", err);
 }
 
+sl_rc sl_timestamp_read_claimed_time(struct sl_view, const uint8_t[SL_SHA256_BYTES],
+                                     struct sl_timestamp *, struct sl_err *err)
+{
+    return fail_needs_linux("checking a timestamp", err);
+}
+
 sl_rc sl_timestamp_verify_reply(struct sl_view, const uint8_t[SL_SHA256_BYTES], const uint8_t *,
                                 struct sl_view, struct sl_timestamp *, struct sl_err *err)
 {

@@ -12,7 +12,7 @@
 #define SL_TIMESTAMP_REPLY_MAX   20480u /* including the full certificate chain */
 #define SL_TIMESTAMP_NAME_TEXT   128u
 
-/* False in the app, which has no OpenSSL: it only reads what a reply claims. */
+/* False in the app, which has no OpenSSL and reads no reply. */
 extern const bool sl_timestamp_can_verify;
 
 /* Appends a timestamp request for this hash, which asks the authority to include its

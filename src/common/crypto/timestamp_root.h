@@ -10,8 +10,7 @@
 #define SL_TIMESTAMP_ROOT_MAX 16384u /* one certificate as PEM */
 
 /* Returns the time and signer of a reply that is for `hash` and is signed with the certificate that
- * it contains, otherwise SL_E_BROKEN. Anybody can create such a reply. The app does not check the
- * signature. */
+ * it contains, otherwise SL_E_BROKEN. Anybody can create such a reply. */
 sl_rc sl_timestamp_read_claimed_time(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
                                      struct sl_timestamp *ret, struct sl_err *err);
 

@@ -158,7 +158,7 @@ static void put_testimony_section(struct sl_writer *writer, const struct sl_expo
             text, sizeof text,
             sl_timestamp_can_verify
                 ? _("The date %s could not be checked: a root certificate was not trusted.")
-                : _("A timestamp claims the date %s. The app that made this export "
+                : _("A timestamp was stored on %s. The app that made this export "
                     "checks no timestamps."),
             views->items[i].unverified_day);
         put_html_paragraph(writer, text);

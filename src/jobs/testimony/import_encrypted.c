@@ -98,8 +98,8 @@ static sl_rc unlock_with_any_locker(void *self, struct sl_view header, struct sl
         draft->locker = (int)i;
         return SL_OK;
     }
-    return sl_fail(
-        err, SL_E_REFUSED,
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("testimony-locked"),
         _("this testimony is encrypted to another locker, or to one that is locked here\n"
           "  ask the witness which page they used; keep the file, and unlock the locker: safelight "
           "unlock LOCKER"));
@@ -230,7 +230,7 @@ static bool may_be_message(struct sl_view start, uint64_t bytes)
 
 static void warn_of_unsearched_input(struct sl *sl, const char *name)
 {
-    sl_warn(sl, NULL,
+    sl_warn(sl, SL_TAG("testimony-unsearched"),
             _("'%s' is not fully searched for encrypted testimony: archives, documents and very "
               "long messages are not unpacked\n"
               "  if it contains one, extract it or save it as plain text, and add that file"),

@@ -102,11 +102,6 @@ static sl_rc assess_reply(struct sl_timestamps_entry *page, size_t reply_index,
         sl_timestamp_read_claimed_time(bytes, page->hash, &reply->stamp, NULL) == SL_OK;
 
     reply->root = sl_buf_upto(SL_TIMESTAMP_ROOT_MAX);
-    /* The saved roots are neither read nor written: `intact` then says nothing of the signature. */
-    if (!sl_timestamp_can_verify) {
-        reply->state = intact ? SL_REPLY_UNVERIFIED : SL_REPLY_NONE;
-        return SL_OK;
-    }
     struct sl_err cause = { 0 };
     const sl_rc rc =
         intact ? sl_timestamp_roots_find(saved_roots, bytes, &reply->root, &cause) : SL_E_MISSING;
@@ -161,6 +156,16 @@ void sl_timestamps_clear(struct sl_timestamps *timestamps)
     *timestamps = (struct sl_timestamps){ 0 };
 }
 
+/* The app cannot read a reply, so it takes the entry's word for its replies and for the day. */
+static void accept_page_unchecked(struct sl_timestamps_entry *page, int64_t stored_time)
+{
+    sl_timestamps_hash_page(&page->data, page->hash);
+    for (size_t i = 0; i < page->data.proof_count; i++)
+        if (page->data.proofs[i].kind == SL_TIMESTAMP_RFC3161)
+            page->replies[i].state = SL_REPLY_UNVERIFIED;
+    page->unverified_time = page->trusted ? stored_time : 0;
+}
+
 /* Untrusted entries are read too: a timestamp depends on the authorities' signatures, whoever wrote
  * the entry (DATED-5). */
 sl_rc sl_timestamps_load(struct sl_journal *j, struct sl_view roots,
@@ -181,9 +186,12 @@ sl_rc sl_timestamps_load(struct sl_journal *j, struct sl_view roots,
         const sl_rc rc = sl_journal_read_journal_body(j, &e, &page->bytes, err);
         if (rc == SL_E_SYSTEM)
             return rc;
-        if (rc == SL_OK &&
-            sl_timestamp_page_read(sl_buf_view(&page->bytes), &page->data, NULL) == SL_OK)
+        const bool is_page = rc == SL_OK && sl_timestamp_page_read(sl_buf_view(&page->bytes),
+                                                                   &page->data, NULL) == SL_OK;
+        if (is_page && sl_timestamp_can_verify)
             SL_TRY(sl_timestamps_verify_page(page, roots, saved_roots, err));
+        else if (is_page)
+            accept_page_unchecked(page, e.claimed_time);
         ret->needs_verifier |= !sl_timestamp_can_verify && !page->trusted;
         if (sl_timestamps_verified_or_claimed_time(page) <= 0)
             sl_timestamps_entry_clear(&ret->at[--ret->count]);
