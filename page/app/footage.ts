@@ -44,7 +44,7 @@ export const clipLimits = {
 addJobs({
     "rolls": { is: ["READS"] }, "browse": { is: ["READS"] }, "restore": { is: ["READS"] },
     "try-cut": { is: ["READS"] }, "restore-cut": { is: ["READS"] },
-    "encrypt-cut": { is: ["READS"] }, "restore-files": { is: ["READS"] },
+    "restore-files": { is: ["READS"] },
     "try-film": { is: ["READS"] }, "restore-film": { is: ["READS"] },
     "try-proxies": { is: ["READS"] }, "restore-proxies": { is: ["READS"] },
     "fetch-clip": { is: ["READS", "PAGE"], words: ["restore", "--", "{what}", "/tmp/clip"] },

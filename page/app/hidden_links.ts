@@ -26,8 +26,8 @@ export function mayHaveLinks(files: File[]) {
     return !hasStep(2000) && (hasStep(1000) || !hasStep(10));
 }
 
-export function linksNote(libraries: string[], isPossible: boolean) {
-    const advice = _("The browser hides links, so linked files are not stored. Back up their folder too.");
+export function linksNote(libraries: string[], isPossible: boolean,
+    advice = _("The browser hides links, so linked files are not stored. Back up their folder too.")) {
     if (libraries.length === 0)
         return isPossible && make("div", { id: "hidden-links" }, small(advice));
     return make("div", { id: "hidden-links" }, warning(

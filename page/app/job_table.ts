@@ -7,6 +7,7 @@ import { part } from "../common/basics";
 /**
  * A row of src/programs/web/job_table.c, or one that only the app has. There are more flags.
  * GUIDED: standard input stays open. READS: it changes no key folder or keeper.
+ * HAS_KEY: although it is PUBLIC, it has a person's key.
  * TYPED: although it is PIPED, it gets lines of input instead of an upload.
  */
 export type Job = {is: string[], words?: string[]};

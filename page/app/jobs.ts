@@ -88,12 +88,14 @@ function keeperArguments(fields: Fields) {
 }
 
 /**
- * As append_repeated_arg() does: an argument with {each} is repeated for each0, each1 and so on.
+ * As append_repeated_arg() and append_item_args() do: an argument with {each} is repeated for
+ * each0, each1 and so on, and {items} for item0, item1 and so on.
  */
 function repeatedArgument(argument: string, fields: Fields) {
-    return !argument.includes("{each}") ? [argument] : Object.keys(fields)
-        .filter((name) => /^each\d+$/.test(name))
-        .map((name) => argument.replace("{each}", "{" + name + "}"));
+    const [placeholder, stem] = argument.match(/\{(each|item(?=s))s?\}/) ?? [];
+    return !placeholder ? [argument] : Object.keys(fields)
+        .filter((name) => name.match(/^(\D+)\d+$/)?.[1] === stem)
+        .map((name) => argument.replace(placeholder, "{" + name + "}"));
 }
 
 /** As web_job_build_command() does. {name?} omits its argument if that field is absent or empty. */

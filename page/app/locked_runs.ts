@@ -12,7 +12,8 @@ const WAITING_MS = 300000, STOP_GRACE_MS = 30000;
 
 /** A backup wipes its reading keys before its first question. */
 function hasKeyBehindLock(one: AppRun) {
-    return one.behind_lock && !one.ended && !one.is.includes("PUBLIC") &&
+    return one.behind_lock && !one.ended &&
+        (!one.is.includes("PUBLIC") || one.is.includes("HAS_KEY")) &&
         !(one.is.includes("CARD") && one.step_number);
 }
 

@@ -22,6 +22,7 @@ import { testComputer } from "./computer_test/journey";
 import { watchKeeperDisks } from "./disk_watch";
 import { unpacked } from "./embedded";
 import { eraseHost } from "./erase";
+import { exchangeHost } from "./exchange";
 import { askKeepers, takeDrop } from "./folder_screens";
 import { addFolder, canWriteFolders } from "./folders";
 import { clipLimits, footageHost } from "./footage";
@@ -70,6 +71,7 @@ const appHost: Host = {
     setupFolders: checklistFolders,
     backup: backupHost,
     erase: eraseHost,
+    exchange: exchangeHost,
     footage: footageHost,
     keepers: keepersHost,
     parcels: parcelsHost,

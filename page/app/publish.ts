@@ -24,7 +24,7 @@ addJobs(Object.fromEntries(["letter", "own-letter", "release", "withdrawal"]
     .map((job) => [job, { is: ["TYPED"] }])));
 
 /** What is written there is not encrypted, and is given to strangers. */
-function refusePrivate({ found, name }: Folder) {
+export function refusePrivate({ found, name }: Folder) {
     return found.keepers.length + found.homes.length + found.kits.length > 0 &&
         say(_("%s holds a key or a backup. Choose another folder."), name);
 }

@@ -408,7 +408,8 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
  * its content. The restore then runs again, and keeps the files that it has finished.
  */
 export function startCommand(request: CommandRequest) {
-    let lostFile = false, mayRestart = request.args.includes("restore") && !request.interactive;
+    let lostFile = false, mayRestart = !request.interactive &&
+        request.args.some((one) => one === "restore" || one.startsWith("--extract="));
     const start = () => {
         lostFile = false;
         return startWorker(request, () => { lostFile = true; });

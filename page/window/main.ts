@@ -23,6 +23,7 @@ import { showLockScreen } from "../ui/shell/lock";
 import { onActivity, startShell } from "../ui/shell/shell";
 import { backupHost } from "./backup";
 import { eraseHost } from "./erase";
+import { exchangeHost } from "./exchange";
 import { footageHost } from "./footage";
 import { keepersHost } from "./keepers";
 import { chooseConnectedKey } from "./keys";
@@ -49,6 +50,7 @@ const windowHost: Host = {
     setupFolders: checklistFolders,
     backup: backupHost,
     erase: eraseHost,
+    exchange: exchangeHost,
     footage: footageHost,
     keepers: keepersHost,
     parcels: parcelsHost,

@@ -28,7 +28,7 @@ export function choosePlace(screen: string, view: View, offersComputer: boolean,
 }
 
 /** The name can be changed, because a desktop may translate "Downloads". */
-async function chooseSource(view: View): Promise<string | Back> {
+export async function chooseSource(view: View): Promise<string | Back> {
     let refused = false;
     const check = (done: (path: string) => void) => {
         const names = typed("source").trim().split(/[\\/]/);

@@ -21,7 +21,7 @@ function placeList() {
             .map((disk) => make("option", { value: disk.path }, plain(disk.name)))));
 }
 
-function chooseItem(view: View, example: string) {
+export function chooseItem(view: View, example: string) {
     let refused = false;
     const check = (done: (path: string) => void) => {
         const names = typed("item").trim().replace(/[\\/]$/, "").split(/[\\/]/);

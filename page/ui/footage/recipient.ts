@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The screens that choose the person for whom a video is encrypted.
+// The screens that choose the person for whom a video or other files are encrypted.
 
 import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
@@ -23,8 +23,7 @@ export function invalidContact(refused: Answer): Content {
 export function askContact(title: View, problem: View) {
     return question<Blob | Back>("whose-card", (done) => form("whose-card",
         () => done(new Blob([typed("card")])), heading(title()),
-        big(
-            _("You need the contact file that this person made in safelight.html and sent to you.")),
+        big(_("Ask this person for their contact file. They make it in Safelight, or in safelight.html.")),
         problem(),
         fileButton("card-file", _("Choose the contact file"),
             ([file]) => done(file.slice(0, UPLOAD_BYTES))),
@@ -41,7 +40,11 @@ export function compareCode(recipient: Answer & Code & { name: string }) {
             button("no", _("No: cancel"), () => done(BACK)))]);
 }
 
-/** The name says when the file was made, and nothing of the film. */
+/** The name says when something was made, and nothing of the film. */
+export function timeName() {
+    return new Date().toISOString().replace(/\D/g, "").slice(0, 14);
+}
+
 export function encryptedFileName() {
-    return new Date().toISOString().replace(/\D/g, "").slice(0, 14) + ".age";
+    return timeName() + ".age";
 }

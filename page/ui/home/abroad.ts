@@ -26,7 +26,6 @@ import { bytesOfRolls, canBeSaved, saveNewRolls } from "../footage/save_all";
 import { leftOutRows, rollLabel, rollsWith } from "../footage/save_all_result";
 import { lateParcels, noteArrivals, receiveButton } from "../parcels/arrivals";
 import { lastReportButton, receiveParcels } from "../parcels/receive";
-import { sendCut } from "../parcels/send_cut";
 import { type NextStep, urgentStepWithoutFilm } from "./next_step";
 
 const ROLLS_IN_VIEW = 4;
@@ -124,9 +123,7 @@ export function abroadView(key: Key, status: Status, fresh: boolean) {
     const step = status.exit !== 0 || (film && !film.rolls) ? findStoreStep()
         : film && arrivalStep(film);
     return [pageHead(named(key.name), _("You have a copy from parcels"), !step && lookingForRolls(),
-        lastReportButton(key), host.canWrite &&
-            button("send-cut", _("Send a cut"),
-                () => goTo("home", () => sendCut(key).then(goHome)))),
+        lastReportButton(key)),
     urgent && nextStepBox(urgent, true),
     step && nextStepBox(step, !urgent, urgent ? "later-step" : undefined),
     film && (film.rolls ? rollPanels(key, film) : problemOf(film))];

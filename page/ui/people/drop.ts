@@ -6,6 +6,7 @@
 import { part } from "../../common/basics";
 import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
+import { button } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { isTrust, type Key } from "../core/keys";
@@ -14,8 +15,10 @@ import { goOutside } from "../core/navigation";
 import { big, heading } from "../core/parts";
 import { BACK, go, moment, pause, show, stage, within } from "../core/screen";
 import { session } from "../core/session";
-import { named } from "../core/text";
+import { named, say } from "../core/text";
 import { takeDepositFile } from "../entrust/abroad";
+import { openDroppedFiles } from "../exchange/exchange";
+import { hasEncryptedName, isSentFile } from "../exchange/pieces";
 import { type DroppedParcels, findParcels, parcelsAmong } from "../parcels/dropped";
 import { receiveDropped } from "../parcels/receive";
 import { continueSetup, hasSetup, hasUnfinishedSetup } from "../setup/setup";
@@ -23,7 +26,7 @@ import { answerRequestFiles } from "./answer_file";
 import { chooseOwnKey, helpSomebody } from "./help";
 import { joinWithInvitation, joinWithKeyFile } from "./join";
 import { carryReplies, openJournalFile } from "./mail";
-import { copyFiles, fileZone, leaveFor, productionsOf, tell } from "./parts";
+import { copyFiles, explainFailure, fileZone, leaveFor, productionsOf, tell } from "./parts";
 import { refuseAnswers, takeAnswers } from "./request";
 import { explainSecretKeyFile } from "./secret_key_file";
 import { connectedTeam } from "./team";
@@ -75,11 +78,19 @@ function filesWith(received: Received[], ...kinds: string[]) {
         .map((one) => one.file);
 }
 
-/** Only the key tells a journal file from a reply file. */
+function sentFilesLink(files: Blob[]) {
+    return files.length > 0 && button("sent-files", _("It is a video or other files for me"),
+        () => openDroppedFiles(files), "link");
+}
+
+/** Only the key tells a journal file from a reply file, and from a file of `hand-over`. */
 async function takeMailFile(upload: Blob, key: Key) {
     moment();
-    const isReply = (await run("try-mail-open", { upload }, key)).error_kind === "mail-is-reply";
-    if (!isReply)
+    const tried = await run("try-mail-open", { upload }, key);
+    if (failedWith(tried, "mail-damaged", "mail-foreign"))
+        await explainFailure(() => _("The file was not opened"), tried,
+            () => sentFilesLink([upload]));
+    else if (tried.error_kind !== "mail-is-reply")
         await openJournalFile(key, [upload]);
     else if (isTrust(key) || await host.people.chooseKeepers() !== BACK)
         await carryReplies(key, [upload]);
@@ -95,7 +106,8 @@ async function takeWithKey(received: Received[], known?: Key): Promise<Key | und
         filesWith(received, "request", "answer", "deposit").length === received.length;
     const key = known || await chooseOwnKey((one) => !findsProduction ||
         !(/^film(-\d+)?$/.test(one.name) || isTrust(one)) ||
-        productionsOf({ ...one, passphrase: "", lockers: [] })[0].id === one.id);
+        productionsOf({ ...one, passphrase: "", lockers: [] })[0].id === one.id,
+    () => sentFilesLink(filesWith(received, "encrypted")));
     if (!key || await host.allowWriting() === BACK)
         return undefined;
     if (!known && hasUnfinishedSetup(key)) // The app has only now seen the stick.
@@ -135,11 +147,25 @@ export async function takeParcels(parcels: DroppedParcels, dropped: Blob[]) {
     receiveDropped(parcels);
 }
 
+async function takeSentFiles(dropped: Blob[]) {
+    const encrypted = dropped.filter((file) => file instanceof File && hasEncryptedName(file.name));
+    const other = dropped.find((file) => !encrypted.includes(file));
+    if (other)
+        await refuseFile(other,
+            () => _("The encrypted files come first. Drop everything else afterwards."),
+            () => _("One thing at a time"));
+    openDroppedFiles(encrypted);
+}
+
 /** @param key of the screen that they were dropped on */
 export async function routeFiles(dropped: Blob[], key?: Key) {
     const parcels = await within(parcelsAmong(dropped));
     if (parcels) {
         await takeParcels(parcels, dropped);
+        return;
+    }
+    if (dropped.some(isSentFile)) {
+        await takeSentFiles(dropped);
         return;
     }
     const received = await identifyFiles(dropped), files = received.map((one) => one.file);
@@ -175,10 +201,14 @@ export async function takeDroppedFiles(event: DragEvent, onlyParcels = false) {
     const parcels = await findParcels(event);
     while (stage.name === "moment") // a running step is not interrupted
         await pause(100);
-    if (parcels || onlyParcels)
-        return parcels && takeParcels(parcels, dropped);
     const input =
         part("screen").querySelector<HTMLInputElement>("input[type=file]:not([webkitdirectory])");
+    if (!parcels && onlyParcels && input?.id === "exchange-files")
+        return refuseFile(new Blob(),
+            () => say(_("To add a folder, click “%s”."), _("Add a folder")),
+            () => _("Nothing was added"));
+    if (parcels || onlyParcels)
+        return parcels && takeParcels(parcels, dropped);
     if (stage.onDrop || !input)
         return (stage.onDrop || routeFiles)(await copyFiles(dropped));
     if (dropped.length > 1 && !input.multiple)

@@ -8,7 +8,7 @@ import { actions, button, choice } from "../core/controls";
 import { host } from "../core/host";
 import { type Key, type KeyFile, readers } from "../core/keys";
 import { heading, pageHead } from "../core/parts";
-import { BACK, question } from "../core/screen";
+import { BACK, question, type View } from "../core/screen";
 import { say } from "../core/text";
 import { dropZone, routeFiles } from "./drop";
 import { contactAgain, joinWithInvitation, joinWithKeyFile, makeKeys } from "./join";
@@ -18,8 +18,8 @@ import { enterPeople } from "./team";
 type HelpTask = () => Promise<Key | void>;
 
 /** A key in memory is not offered, because it would lose the answers that wait in it. */
-export async function chooseOwnKey(fits: (key: KeyFile) => boolean = () => true) {
-    const key = await host.chooseKey({
+export async function chooseOwnKey(fits: (key: KeyFile) => boolean = () => true, more?: View) {
+    const key = await host.chooseKey({ more,
         among: () => readers().filter((one) => !one.memory && fits(one)),
         view: () => heading(_("Choose the USB stick with your key")) });
     return key === BACK ? undefined : key;
@@ -28,7 +28,7 @@ export async function chooseOwnKey(fits: (key: KeyFile) => boolean = () => true)
 function helpView(start: (task: HelpTask) => void) {
     const { showPages } = host.team;
     return [pageHead(_("Somebody asked me to help"),
-        _("Join a film, or open a file that you were sent.")),
+        _("Join a film, or answer a request.")),
     make("div two", {},
         choice("new-key", "plus", _("First time: make my contact file"),
             _("You need a USB stick for your key."), () => start(makeKeys), true),

@@ -39,18 +39,22 @@ export function askOwnName(again: boolean): Promise<string | Back> {
         submit(_("Continue")), back(done))]);
 }
 
+export function askOwnPassphrase(wasWrong: boolean) {
+    return question<string | Back>("own-passphrase", (done) => [form(
+        "unlock", () => done(typed("passphrase")),
+        heading(_("Type the passphrase of your key")),
+        wasWrong && wrongPassphrase(),
+        field("passphrase", _("Passphrase"), { type: "password", required: true }),
+        submit(_("Continue")), back(done))]);
+}
+
 /**
  * Repeats a job until the passphrase is right.
  * @returns its answer, with `passphrase`; nothing: back
  */
 async function withPassphrase<T extends Answer>(attempt: (passphrase: string) => Promise<T>) {
     for (let again = false; ; again = true) {
-        const passphrase = await question<string | Back>("own-passphrase", (done) => [form(
-            "unlock", () => done(typed("passphrase")),
-            heading(_("Type the passphrase of your key")),
-            again && wrongPassphrase(),
-            field("passphrase", _("Passphrase"), { type: "password", required: true }),
-            submit(_("Continue")), back(done))]);
+        const passphrase = await askOwnPassphrase(again);
         if (passphrase === BACK)
             return undefined;
         moment();
@@ -62,12 +66,16 @@ async function withPassphrase<T extends Answer>(attempt: (passphrase: string) =>
 
 // ---- the contact file ----
 
+/** With this prefix, the program takes the person's name from the content (user_files/files.c). */
+export function contactFileName() {
+    return numberedName("safelight-contact", ".card");
+}
+
 export async function sendContact(made: WithFile<AnswerOf<"contact">>) {
     if (!made.blob)
         return explainFailure(() => _("The contact file was not made"), made);
     await host.people.lookAgain();
-    // With this prefix, the program takes the person's name from the content (user_files/files.c).
-    return sendFile("contact", made.blob, numberedName("safelight-contact", ".card"), () => [
+    return sendFile("contact", made.blob, contactFileName(), () => [
         heading(_("Send your contact file")),
         big(_("Send it to the person who will invite you. It is not secret."))],
     () => [big(_("When your invitation comes, drop it on this page.")),
@@ -77,17 +85,23 @@ export async function sendContact(made: WithFile<AnswerOf<"contact">>) {
         ownKeyCode(made)]);
 }
 
-export async function makeKeys() {
+/** @returns its contact file; nothing: back */
+export async function makeOwnKey() {
     const stick = await host.people.chooseStick(true);
     const called = stick === BACK ? BACK : await askOwnName(false);
     if (called === BACK)
-        return;
+        return undefined;
     const passphrase = await newPassphrase("new-passphrase", () => [
         heading(_("Write down your passphrase.")),
         big(_("It protects your key. If you forget it, nobody can reset it. Write this down:"))]);
-    if (passphrase !== BACK)
-        await sendContact(await runForFile("contact", { stick, called: bytesOf(called) },
-            { passphrase }));
+    return passphrase === BACK ? undefined
+        : runForFile("contact", { stick, called: bytesOf(called) }, { passphrase });
+}
+
+export async function makeKeys() {
+    const made = await makeOwnKey();
+    if (made)
+        await sendContact(made);
 }
 
 export async function contactAgain() {

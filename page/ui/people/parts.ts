@@ -22,6 +22,7 @@ import { type Back, BACK, moment, never, question, stage, type View, within } fr
 import { session } from "../core/session";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
+import { isSentFile } from "../exchange/pieces";
 import { isParcel } from "../parcels/dropped";
 import { type Code } from "./answers";
 import { explainSecretKeyFile, isSecretKeyFile } from "./secret_key_file";
@@ -75,7 +76,7 @@ export function fileZone(id: string, then: (files: Blob[]) => unknown, multiple 
 /** Copies into memory: the file whose code is compared must be the file that is used. */
 export function copyFiles(files: File[]): Promise<Blob[]> {
     return within(Promise.all(files.map(replaceDocumentFolder).map(async (file) =>
-        await isParcel(file) ? file : file.slice(0, UPLOAD_BYTES).arrayBuffer()
+        await isParcel(file) || isSentFile(file) ? file : file.slice(0, UPLOAD_BYTES).arrayBuffer()
             .then((bytes) => new File([bytes], file.name), () => new File([], file.name)))));
 }
 
@@ -163,9 +164,11 @@ export function failureBox(answer: Answer) {
         known ? big(known) : problemOf(answer));
 }
 
-export function explainFailure(title: View, answer: Answer) {
+/** @param more another way to go on */
+export function explainFailure(title: View, answer: Answer, more?: View) {
     return question<undefined>("people-failed", (done) => [heading(title()), failureBox(answer),
-        button("continue", _("Back"), () => done(undefined), "main"), journalNotes(answer)]);
+        button("continue", _("Back"), () => done(undefined), "main"), more?.(),
+        journalNotes(answer)]);
 }
 
 /** An answer, with the file that the job has written if it succeeded. */

@@ -19,6 +19,8 @@ import { discardSession, session } from "../core/session";
 import { unlock } from "../core/unlock";
 import { world } from "../core/world";
 import { eraseRun, eraseView } from "../erase/running";
+import { goToExchange } from "../exchange/exchange";
+import { hasExchangeNews, isExchangeRun } from "../exchange/runs";
 import { startView } from "./start";
 
 /** A locked page locks again every ten minutes, so this cannot belong to the session. */
@@ -38,7 +40,7 @@ export function endSessionWith(name: string, view: View) {
 }
 
 export function isBackingUpBehindLock() {
-    return world.runs.some((one) => one.behind_lock && !one.ended);
+    return world.runs.some((one) => one.behind_lock && !one.ended && !isExchangeRun(one));
 }
 
 /** For work that the host does not report. */
@@ -84,7 +86,8 @@ function lockedView() {
         big(_("Nothing is lost. You need your passphrase or recovery phrase to continue.")),
         world.working && warning(_("Your work is still running. Keep this page in front.")),
         hiddenWorkNote(),
-        button("on", _("Continue"), () => locked.keyId ? goOutside(openFilm) : goHome(), "main")];
+        button("on", _("Continue"), () => locked.keyId ? goOutside(openFilm)
+            : hasExchangeNews() ? goToExchange() : goHome(), "main")];
 }
 
 export function showLockScreen() {

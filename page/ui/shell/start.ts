@@ -15,6 +15,8 @@ import { show } from "../core/screen";
 import { languageName } from "../core/text";
 import { world } from "../core/world";
 import { eraseVolume } from "../erase/erase";
+import { goToExchange } from "../exchange/exchange";
+import { hasExchangeNews } from "../exchange/runs";
 import { helpSomebody } from "../people/help";
 import { showLostOrTaken } from "../people/lost";
 import { startRaidPath } from "../raid/path";
@@ -68,7 +70,9 @@ export function startView() {
             _("With your USB stick or your recovery phrase."), () => goOutside(openFilm),
             hasKey && !hasSetup()),
         choice("help", "mail", _("Somebody asked me to help"),
-            _("Join a film, or open a file that you were sent."), writing(helpSomebody)),
+            _("Join a film, or answer a request."), writing(helpSomebody)),
+        choice("exchange", "parcel", _("Send or open files"),
+            hasExchangeNews() && _("See how it went."), () => goToExchange()),
         // A stranger may read this screen, so it does not speak of a raid.
         choice("raided", "shield", _("Our equipment is gone"),
             _("Get the film back, step by step."), startRaidPath),

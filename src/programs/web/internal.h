@@ -42,7 +42,7 @@ struct web_job {
         WEB_GUIDED = 128,  /* asks questions, so its standard input stays open */
         WEB_STREAM = 256,  /* answers requests until its session or window ends */
         WEB_WIPES = 512,   /* wipes its reading keys when it starts, as all with WEB_CARD do */
-        WEB_PUBLIC = 1024, /* has no key and shows no secret: it stays visible behind the lock */
+        WEB_PUBLIC = 1024, /* has no film's key, shows no secret: visible behind the lock */
     } flags;
     const char *args[10];
 };

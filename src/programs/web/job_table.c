@@ -150,9 +150,6 @@ static const struct web_job JOBS[] = {
     { "seal",
       WEB_SHARED,
       { "hand-over", "--to={upload}", "--out={place}/{name}", "--", "{what}" } },
-    { "encrypt-cut",
-      WEB_SHARED,
-      { "encrypt", "--recipient={recipient}", "--output={place}/{name}", "--", "{item}" } },
     { "ask", 0, { "unlock", "--again", "--reason-file={text}", "--", "{locker}" } },
     { "collect", 0, { "unlock", "--", "{locker}" } },
     { "ask-by-file",
@@ -247,6 +244,33 @@ static const struct web_job JOBS[] = {
     { "receive-report", 0, { "receive", "--report", "--", "{place}/received" } },
     { "receive-keepers", WEB_SHARED | WEB_GUIDED, { "receive", "--report" } },
     { "receive", WEB_SHARED, { "receive", "--", "{source}", "{place}/received" } },
+    /* Jobs that send files to a person, and open them. Without a film's key, nothing could unlock a
+     * run again, so those runs stay visible. Their answers repeat what is on the disk. */
+    { "own-contact", WEB_PAGE, { "person", "new", "--name={called}", "--out={file}" } },
+    { "try-recipient",
+      0,
+      { "encrypt", "--dry-run", "--pieces={file}", "--to={upload}", "--", "{upload}" } },
+    { "try-send-files",
+      WEB_KEYLESS,
+      { "encrypt", "--dry-run", "--pieces={file}", "--recipient={recipient}", "--", "{items}" } },
+    { "send-files",
+      WEB_KEYLESS | WEB_SHARED | WEB_PUBLIC,
+      { "encrypt", "--pieces={place}/{name}", "--piece-size={size}", "--recipient={recipient}",
+        "--", "{items}" } },
+    { "send-files-and-contact",
+      WEB_KEYLESS | WEB_SHARED | WEB_PUBLIC,
+      { "encrypt", "--pieces={place}/{name}", "--piece-size={size}", "--recipient={recipient}",
+        "--reply-to={upload}", "--", "{items}" } },
+    { "try-open-files",
+      WEB_KEYLESS,
+      { "decrypt", "--dry-run", "--extract={file}", "--", "{items}" } },
+    { "open-files", WEB_SHARED, { "decrypt", "--extract={place}/{name}", "--", "{items}" } },
+    { "open-files-with-stick",
+      WEB_KEYLESS | WEB_SHARED | WEB_PUBLIC,
+      { "decrypt", "--home={stick}", "--extract={place}/{name}", "--", "{items}" } },
+    { "open-files-with-key-file",
+      WEB_KEYLESS | WEB_SHARED | WEB_PUBLIC,
+      { "decrypt", "--identity={upload}", "--extract={place}/{name}", "--", "{items}" } },
     /* Jobs that sign and publish. What the user has written is piped. */
     { "activity", 0, { "check-in", "--dry-run" } },
     { "check-in", 0, { "check-in" } },
@@ -496,15 +520,36 @@ static bool is_allowed_parcel_source(const struct web_server *server, const char
             web_path_has_no_dotdot(path));
 }
 
-/* {item} is a file or folder anywhere on a connected disk, or in the user's own folder. */
-static bool expand_item(const struct args_builder *builder, const char *path)
+/* An item is a file or folder anywhere on a connected disk, or in the user's own folder. */
+static bool append_item(const struct args_builder *builder, const char *path)
 {
     const struct web_server *server = builder->request->server;
 
-    (void)snprintf(builder->run->name, sizeof builder->run->name, "%s", path);
     return web_path_has_no_dotdot(path) &&
            (web_is_on_connected_disk(server, path) || is_allowed_parcel_source(server, path)) &&
            append_text(builder, path);
+}
+
+static bool expand_item(const struct args_builder *builder, const char *path)
+{
+    (void)snprintf(builder->run->name, sizeof builder->run->name, "%s", path);
+    return append_item(builder, path);
+}
+
+/* Appends one argument for each of the fields item0, item1 and so on. */
+static bool append_item_args(const struct args_builder *builder)
+{
+    char key[24], path[SL_PATH_MAX + 1];
+    struct sl_view field;
+
+    for (unsigned i = 0;; i++) {
+        (void)snprintf(key, sizeof key, "item%u", i);
+        if (sl_json_get_text(builder->request->fields, key, &field, NULL) != SL_OK)
+            return i > 0;
+        if (!web_decode_base64_field(builder->request->fields, key, path) ||
+            (i > 0 && !end_arg(builder)) || !append_item(builder, path))
+            return false;
+    }
 }
 
 static bool expand_placeholder(const struct args_builder *builder, const char *key)
@@ -526,6 +571,8 @@ static bool expand_placeholder(const struct args_builder *builder, const char *k
         return append_upload_path(builder, key + strlen("upload"));
     if (strcmp(key, "contacts") == 0)
         return append_contact_args(builder);
+    if (strcmp(key, "items") == 0)
+        return append_item_args(builder);
     if (!web_decode_base64_field(builder->request->fields, key, value))
         return false;
     if (strcmp(key, "source") == 0)
