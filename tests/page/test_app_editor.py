@@ -14,10 +14,9 @@ import window  # noqa: E402
 from app_film import plays, result, save_for_editing, save_to, tile  # noqa: E402
 from app_production import KEEPERS, World, files_in  # noqa: E402
 from app_screens import AppUser, run_cases  # noqa: E402
-from browser import Browser  # noqa: E402
-from cut_director import CUT, Director  # noqa: E402
 
 CARDS = {roll: {b"CLIP/C0001.MP4": os.urandom(200_000)} for roll in ("A001", "A002", "A003")}
+CUT = (app.PAGE.parents[1] / "page/app/practice/clips/dawn.mp4").read_bytes()
 WHOLE_FILM_CLICKS = 10
 SCROLLING_PARTS = """[...document.querySelectorAll("main *")].filter((one) =>
     /auto|scroll/.test(getComputedStyle(one).overflowY) &&
@@ -143,8 +142,8 @@ def new_rolls_are_saved_in_persian(page, top):
     three_days(page, top, "fa")
 
 
-def proxies_come_and_a_cut_goes_back(page, top):
-    world = new_world(top, "store", "edit", "outbox")
+def proxies_come_before_the_originals(page, top):
+    world = new_world(top, "store", "edit")
     shutil.copytree(world.top / "home", world.top / "editor")
     world.offload("cut-20270131-1845", {b"cut.mp4": CUT})  # So an earlier release sends a cut.
     world.native("send", "--parcels", "night")
@@ -168,20 +167,6 @@ def proxies_come_and_a_cut_goes_back(page, top):
     page.place("footage")
     page.click(tile("cut.mp4"))
     plays(page, 640)
-    page.place("home")
-    (video := world.top / "تدوین\u200cها.mp4").write_bytes(CUT)
-    with Browser() as browser:
-        director = Director(browser, world.top)
-        page.click("send-cut")
-        director.is_chosen_in(page)
-        page.at("publish-video")
-        look(page, "cut-video", "en")
-        page.choose("#file", [video])
-        page.at("publish-folder")
-        page.choose_folders(world.top / "outbox")
-        page.at("cut-encrypted")
-        look(page, "cut-encrypted", "en")
-        director.plays(*(world.top / "outbox").iterdir())
 
 
 def open_abroad(page, world, parcels):
@@ -322,7 +307,7 @@ def main():
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top, AppUser() as page:
         return run_cases("app_editor", [
             new_rolls_are_saved_day_after_day, new_rolls_are_saved_in_persian,
-            proxies_come_and_a_cut_goes_back, two_couriers_bring_the_originals_of_a_cut,
+            proxies_come_before_the_originals, two_couriers_bring_the_originals_of_a_cut,
             the_whole_film_is_saved_from_the_phrase, *checks,
         ], page, top, short=[a_late_parcel_is_named_and_the_rest_is_saved, *checks])
 

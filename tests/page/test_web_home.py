@@ -8,8 +8,6 @@ import shutil
 import sys
 
 from app_production import files_in
-from browser import Browser
-from cut_director import CUT, Director
 from laptop import Laptop, run_cases, until
 from window import (Window, axe_finds_nothing_on_any_screen,
                     every_screen_fits_and_speaks_every_language)
@@ -425,37 +423,39 @@ def an_editor_saves_new_rolls_to_two_disks(laptop: Laptop) -> None:
     assert sorted(os.listdir(laptop.top / "EDIT")) == ["A001", "A002"]
 
 
-def an_editor_sends_a_cut_back(laptop: Laptop) -> None:
+def files_go_to_a_member_who_opens_them(laptop: Laptop) -> None:
     three_disks(laptop, 1)
-    shoot(laptop, "A001")
-    laptop.say("", "person", "new", "--name=Reza", "--out=administrator.card")
-    laptop.say("ana", "person", "new", "--name=Ana", "--out=member.card", "--no-passphrase")
-    laptop.say("", "invite", "member.card")
-    laptop.say("", "send", "--parcels=night")
-    for name in DISKS:
-        laptop.pull(name)
-    laptop.say("", "receive", "night", "store")
-    (laptop.person / "cut.mp4").write_bytes(CUT)
+    laptop.say("", "person", "new", "--name=Reza", "--out=reza.card")
+    (laptop.person / "mix").mkdir()
+    for name in "mix/صدا.wav", "cut.mp4":
+        (laptop.person / name).write_bytes(os.urandom(100_000))
+    sent = files_in(laptop.person)
     window = Window(laptop)
     window.open_film()
-    window.click("send-cut")
+    window.click("exchange")
+    window.click("send-files")
     window.answer("whose-card", card="Dear editor")
     window.reads("not a valid contact file", ".wrong")
-    for name, role in ("Reza", "administrator"), ("Ana", "member"):
-        window.choose("#card-file", [laptop.top / f"{role}.card"])
-        window.reads(name, ".wrong")
-    window.look("cut-for-member")
-    with Browser() as browser:
-        director = Director(browser, laptop.top)
-        director.is_chosen_in(window)
-        for item, screen in ("mistyped.mp4", "trouble"), ("cut.mp4", "cut-encrypted"):
-            window.answer("publish-item", item=item)
-            window.click("here")
-            window.at(screen)
-            if screen == "trouble":
-                window.click("again")
-        window.look("cut-encrypted")
-        director.plays(*laptop.person.glob("*.age*"))
+    window.choose("#card-file", [laptop.top / "reza.card"])
+    for item in "mix", "cut.mp4", "mistyped.mp4":
+        window.click("add-folder")
+        window.answer("publish-item", item=item)
+    window.reads("mistyped.mp4", ".wrong")
+    assert window.count("[data-does=continue]") == 0
+    window.click("remove-2")
+    window.click("continue")
+    window.click("open-key")
+    window.answer("own-name", name="Reza")
+    window.click("here")
+    window.click("done")
+    window.at("home")
+    piece, = laptop.person.glob("*/*-1-of-1.age")
+    window.drop([piece])
+    window.answer("parcels-source", source=piece.parent.name)
+    window.click("continue")
+    window.click("here")
+    window.has("#at-files-opened [data-does=reply]")
+    assert sent.items() <= files_in(*laptop.person.glob("*-opened")).items()
 
 
 def an_editor_asks_for_the_originals_of_her_cut(laptop: Laptop) -> None:
@@ -488,7 +488,7 @@ if __name__ == "__main__":
         the_next_step_is_the_most_urgent, each_dangerous_raid_is_named,
         trustees_count_once_they_have_accepted, a_revoked_member_is_told,
         tonights_amount_is_packed_from_the_spool, home_shows_what_is_abroad,
-        a_wiped_disk_is_named, an_editor_sends_a_cut_back,
+        a_wiped_disk_is_named, files_go_to_a_member_who_opens_them,
         an_editor_asks_for_the_originals_of_her_cut,
         a_kit_sends_parcels_and_a_member_receives_them, an_editor_saves_new_rolls_to_two_disks,
         *CHECKS,

@@ -224,18 +224,15 @@ cp -a night post
 that "the_page__makes_a_bag" types post "$(block 1)"
 that "a_bag__is_whole" types post/bag "sha256sum --quiet --strict -c manifest-sha256.txt"
 that "release_check__believes_what_is_in_a_bag" says "$good" check post/bag/data --voice $filed
-if command -v age >/dev/null; then
-    age-keygen -o festival/fest.key 2>/dev/null
-    cp -a night post
-    that "the_page__seals_a_film_to_one_festival" types post \
-        "$(block 2 | sed "s/FESTIVAL/$(age-keygen -y festival/fest.key)/")"
-    that "that__leaves_no_key" test ! -e post/once.key
-    mv post/*.age festival
-    that "the_festival__opens_it_as_the_page_says" types festival "$(block 3)"
-    that "release_check__believes_what_came_sealed" says "$good" check festival/night --voice $filed
-else
-    skip "the_page__seals_a_film_to_one_festival" "age is not installed"
-fi
+"$SAFELIGHT" person new --home festival/home --name festival --out post/festival.card \
+    --no-passphrase >/dev/null 2>&1
+cp -a night post
+that "the_page__seals_a_film_to_one_festival" types post "$(block 2)"
+that "that__leaves_no_key" test ! -e post/once
+mv post/film post/key festival
+that "the_festival__opens_it_as_the_page_says" types festival \
+    "export SAFELIGHT_HOME=home; $(block 3)"
+that "release_check__believes_what_came_sealed" says "$good" check festival/night --voice $filed
 
 # --- a film that changed after it was asked for
 echo more >>night/film/night.en.vtt

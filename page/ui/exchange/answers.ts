@@ -12,11 +12,7 @@ export interface SentFiles {
     pieces: number;
 }
 
-export interface OpenedFiles {
-    out: string;
-    files: number;
-    bytes: number;
-    pieces: number;
+export interface OpenedFiles extends SentFiles {
     /** False if a file had no "N-of-M" in its name. */
     numbered: boolean;
     missing?: string[];

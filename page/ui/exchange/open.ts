@@ -21,7 +21,7 @@ import { type Item } from "./host";
 import { itemFields, itemList } from "./items";
 import { chooseOpeningKey, filmKey, type OpeningKey, withTypedPassphrase } from "./opening_key";
 import { prepareToReceive } from "./own_contact";
-import { hasEncryptedName, pieceName } from "./pieces";
+import { hasEncryptedName } from "./pieces";
 import { openMemberKey } from "./recipient";
 import { markRead, type Outcome, runToEnd, showFailure } from "./runs";
 import { sendFiles } from "./send";
@@ -38,10 +38,9 @@ interface Opening {
     failed?: Answer;
 }
 
-/** A new copy of a piece replaces the one before, which may be damaged. */
+/** The command tries each copy of a piece, so a damaged one may stay in the list. */
 function withAdded(items: Item[], added: Item[]) {
-    return [...new Map([...items, ...added].map((item) => [pieceName(nameOf(item.path)), item]))
-        .values()];
+    return [...new Map([...items, ...added].map((item) => [item.path, item])).values()];
 }
 
 function problemNote(answer: Answer & { missing?: string[] }) {
@@ -91,8 +90,9 @@ function folderName(plan: Plan) {
     return bytesOf(nameOf(pathOf(plan, "name")).replace(/[^\p{L}\p{N}]+/gu, "-") + "-opened");
 }
 
-function choosePlace() {
+function choosePlace(plan: Plan) {
     return host.exchange.choosePlace(() => [heading(_("Where do you want to save the files?")),
+        big(say(_("This needs %s of free space."), amount(plan.encrypted_bytes))),
         warning(_("The saved files are not encrypted: anyone who takes that disk can read them.")),
         soft(_("To continue an interrupted save, choose the same folder as before."))], true);
 }
@@ -121,7 +121,7 @@ export async function showOpened(opened: Outcome, hadWarnings = false) {
 async function decryptPieces(opening: Opening, plan: Plan) {
     let key = opening.key ?? await chooseOpeningKey(false), { place } = opening;
     while (key) {
-        const chosen = place ?? await choosePlace();
+        const chosen = place ?? await choosePlace(plan);
         if (chosen === BACK)
             break;
         place = chosen;
@@ -151,7 +151,7 @@ async function decryptPieces(opening: Opening, plan: Plan) {
 export async function openFiles(dropped: File[] = []) {
     const key = openMemberKey();
     const opening: Opening = { key: key && filmKey(key),
-        items: dropped.length > 0 ? withAdded([], await host.exchange.locate(dropped)) : [] };
+        items: dropped.length > 0 ? await host.exchange.locate(dropped) : [] };
     for (;;) {
         const plan = await choosePieces(opening);
         if (plan === BACK)

@@ -5,15 +5,10 @@
 import { UPLOAD_BYTES } from "../core/jobs";
 
 /** A browser adds " (1)" to the name of a second download. */
-const PIECE_NAME = /^(.*-\d+-of-\d+) ?(?:\(\d+\))?\.age$/i;
+const PIECE_NAME = /-\d+-of-\d+ ?(\(\d+\))?\.age$/i;
 
 export function hasEncryptedName(name: string) {
     return /\.age$/i.test(name);
-}
-
-/** Two downloads of one piece have the same result. */
-export function pieceName(name: string) {
-    return name.replace(PIECE_NAME, "$1.age");
 }
 
 /** A small encrypted file without a number may also be a journal file or a reply file. */
