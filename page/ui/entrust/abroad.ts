@@ -17,6 +17,7 @@ import { big, folded, heading, pageHead, sixNumbers, soft, warning } from "../co
 import { BACK, moment, never, question } from "../core/screen";
 import { ENTRUSTED_KEY_LOCKER, REHEARSAL_LOCKER } from "../core/terms";
 import { say } from "../core/text";
+import { exchangeButton } from "../exchange/exchange";
 import { dropZone, routeFiles } from "../people/drop";
 import { explainFailure, failureBox, keyOnStick, productionsOf, tell } from "../people/parts";
 import { askForLocker, readLockers } from "../people/request";
@@ -133,7 +134,7 @@ export async function showTrust(key: Key): Promise<unknown> {
         const receipt = await run("entrust-receipt", {}, key);
         const other = failedWith(receipt, "no-deposit") && await findTrustWithFile(key);
         const task = await question<Task>("entrust-home", (start) => [
-            pageHead(_("The director's key")), other && otherTrustCard(other),
+            pageHead(_("The director's key"), "", exchangeButton()), other && otherTrustCard(other),
             make("section card first stack", { id: "trust" }, trustCard(key, receipt, start)),
             dropZone((files) => routeFiles(files, key))]);
         await task();

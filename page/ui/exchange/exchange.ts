@@ -2,15 +2,16 @@
 //
 // "Send or open files": the way into both tasks. They need no film.
 
+import { icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { back, choice } from "../core/controls";
+import { back, button, choice } from "../core/controls";
 import { host } from "../core/host";
 import { goHome, goOutside, useChrome } from "../core/navigation";
-import { big, heading } from "../core/parts";
+import { big, heading, pill } from "../core/parts";
 import { type Back, BACK, onLeave, question, show } from "../core/screen";
 import { world } from "../core/world";
 import { openFiles, showOpened } from "./open";
-import { earlierOutcome, isExchangeRun, isSending, showFailure } from "./runs";
+import { earlierOutcome, hasExchangeNews, isExchangeRun, isSending, showFailure } from "./runs";
 import { sendFiles, showSent } from "./send";
 
 type Task = () => Promise<unknown>;
@@ -53,6 +54,13 @@ export function goToExchange(first?: Task) {
             await task();
         return goHome();
     });
+}
+
+/** For every Home. */
+export function exchangeButton() {
+    return button("exchange", [icon("parcel"), _("Send or open files"),
+        hasExchangeNews() && pill(_("See how it went."), undefined, "act")],
+    () => goToExchange(), "link");
 }
 
 export function openDroppedFiles(files: Blob[]) {

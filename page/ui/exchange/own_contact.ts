@@ -77,7 +77,7 @@ function askWay(recipient: string) {
             () => done(() => contactOfKey(key))),
         choice("own-contact", "mail", _("Choose your own contact file"), "",
             () => done(chooseContactFile)),
-        !contact && choice("new-key", "plus", _("Make a key for answers"),
+        choice("new-key", "plus", _("Make a key for answers"),
             _("You need a USB stick. This key opens no film."), () => done(makeNewKey)),
         actions(button("no-reply", _("Send without my contact file"), () => done("none")),
             back(done))]);

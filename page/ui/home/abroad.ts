@@ -20,6 +20,7 @@ import { type Status } from "../core/status";
 import { amount, daysAgo, facts, named, say } from "../core/text";
 import { warnedOf, warningNotes } from "../core/warnings";
 import { world } from "../core/world";
+import { exchangeButton } from "../exchange/exchange";
 import { type FilmRoll, type SavedFilm } from "../footage/answers";
 import { showFootage } from "../footage/footage";
 import { bytesOfRolls, canBeSaved, saveNewRolls } from "../footage/save_all";
@@ -123,7 +124,7 @@ export function abroadView(key: Key, status: Status, fresh: boolean) {
     const step = status.exit !== 0 || (film && !film.rolls) ? findStoreStep()
         : film && arrivalStep(film);
     return [pageHead(named(key.name), _("You have a copy from parcels"), !step && lookingForRolls(),
-        lastReportButton(key)),
+        lastReportButton(key), exchangeButton()),
     urgent && nextStepBox(urgent, true),
     step && nextStepBox(step, !urgent, urgent ? "later-step" : undefined),
     film && (film.rolls ? rollPanels(key, film) : problemOf(film))];

@@ -17,6 +17,7 @@ import {
 import { hasSpareAbroad, type Status } from "../core/status";
 import { amount, facts, named, say } from "../core/text";
 import { SERVER_REFUSALS, warningNotes } from "../core/warnings";
+import { exchangeButton } from "../exchange/exchange";
 import { tasksOfFilm } from "../keepers/disk_tasks";
 import { abroadCount, abroadFacts } from "../parcels/comparison";
 import { sendAbroad } from "../parcels/send";
@@ -122,7 +123,8 @@ function homeView(key: Key, { status, fresh }: SharedStatus) {
         startDueUpdate(all);
     // A kit's file is often named after the film (P1).
     return [pageHead(key.kit ? _("Home") : named(key.name), known && filmFacts(all),
-        known && !fresh && lookingForRolls(), mayBackUp && !card && backUpButton(!urgent)),
+        known && !fresh && lookingForRolls(), exchangeButton(),
+        mayBackUp && !card && backUpButton(!urgent)),
     banner, card, taskPanel(tasks),
     known ? filmState(all, known, routine) : missingStatus(key, status)];
 }

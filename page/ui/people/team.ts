@@ -16,6 +16,7 @@ import { BACK, never, question } from "../core/screen";
 import { facts, named } from "../core/text";
 import { world } from "../core/world";
 import { giveKeyToTrustees } from "../entrust/start";
+import { exchangeButton } from "../exchange/exchange";
 import { hasUnfinishedSetup, showChecklist } from "../setup/setup";
 import { decideRequest, requestPanel, requestWarnings, tryAnswer } from "./answer";
 import { type Preview } from "./answers";
@@ -70,6 +71,7 @@ function otherTasks(team: Team, start: StartTask) {
         hasKeeper(team) && team.questions.length === 0 &&
             link("open-questions", "alert", _("Open questions"), () => showOpenQuestions(key)),
         showPages && link("pages-for-others", "globe", _("Pages for others"), () => showPages()),
+        isTrust(key) && exchangeButton(), // People is the Home of a trust's trustee.
         link("help", "film", _("Join another film"), () => leaveFor(helpSomebody)),
         state.quorum > 0 && ownKeyCode(state));
 }

@@ -24,8 +24,6 @@ import { newsBanner } from "../core/warnings";
 import { world } from "../core/world";
 import { eraseReminder } from "../erase/erase";
 import { eraseRun, needsUser } from "../erase/running";
-import { goToExchange } from "../exchange/exchange";
-import { hasExchangeNews } from "../exchange/runs";
 import { showLostOrTaken } from "../people/lost";
 import { changePassphraseButton } from "../setup/change_passphrase";
 import { pauseUpdateDuringBackup } from "../shoot/update";
@@ -76,8 +74,6 @@ function placeButtons() {
 function sideBar() {
     const usable = !world.ended;
     return [brand(), make("nav", { id: "places" }, usable && placeButtons()), make("div tools", {},
-        session.key && button("exchange", [icon("parcel"), _("Send or open files"),
-            hasExchangeNews() && make("span count", {}, digits(1))], () => goToExchange(), "tool"),
         session.key && button("switch-key", [icon("key"), _("Use another key")],
             () => goOutside(() => openFilm({ always: true })), "tool"),
         changePassphraseButton(),
