@@ -71,7 +71,6 @@ async function askUnlisted(name: string, files: File[]) {
             (done) => [heading(say(_("Choose the folder %s once more"), name)),
                 big(_("The browser hides some files the first time. Safelight checks that none is left out.")),
                 wrong(isOther && _("That is another folder. Choose the same folder as before.")),
-                small(_("The browser gives no access to some whole folders, such as Desktop or Downloads. Choose a folder inside them.")),
                 actions(button("choose-again", _("Choose a folder"),
                     () => window.showDirectoryPicker({ mode: "read" }).then(done, () => {}),
                     "main"), back(done))]);
@@ -85,7 +84,8 @@ async function askUnlisted(name: string, files: File[]) {
 }
 
 async function chooseToSend(): Promise<Item[]> {
-    const folder = await askList(() => heading(_("Add a folder")));
+    const folder = await askList(() => [heading(_("Add a folder")),
+        small(_("The browser gives no access to some whole folders, such as Desktop or Downloads. Choose a folder inside them."))]);
     if (!folder)
         return [];
     const { name, all } = folder, files = await within(withoutSystemFiles(all));

@@ -221,8 +221,8 @@ def another_key_opens_a_file_from_hand_over(page, top):
     page.click("done")
 
     clip.write_bytes(b"mine")
-    start(steps, "open-files")
-    add_files(page, world.top / "a001.age")
+    page.drop([world.top / "a001.age"])  # It might be a journal file.
+    page.click("sent-files")
     page.click("continue")
     save_in(steps, world.top / "saved")
     page.click("key-file")
@@ -236,8 +236,14 @@ def another_key_opens_a_file_from_hand_over(page, top):
     mail.set_content("Here it is.\n" * 2000)
     mail.add_attachment((world.top / "her.card").read_bytes(), "text", "plain", filename="c.txt")
     (world.top / "her.eml").write_bytes(bytes(mail))
+    code = [world.native("person", "show", "her.card")["words"]]
+    start(steps, "own-code")
+    steps.give("own-contact", world.top / "her.card")
+    steps.at("own-code")
+    assert steps.codes() == code
+    page.click("continue")
     choose_recipient(steps, world.top / "her.eml")
-    compare(steps, [world.native("person", "show", "her.card")["words"]])
+    compare(steps, code)
 
 
 def peak_tab_bytes(page):

@@ -4,13 +4,14 @@
 
 import { icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { back, button, choice } from "../core/controls";
+import { actions, back, button, choice } from "../core/controls";
 import { host } from "../core/host";
 import { goHome, goOutside, useChrome } from "../core/navigation";
 import { big, heading, pill } from "../core/parts";
 import { type Back, BACK, onLeave, question, show } from "../core/screen";
 import { world } from "../core/world";
 import { openFiles, showOpened } from "./open";
+import { showOwnCode } from "./own_contact";
 import { earlierOutcome, hasExchangeNews, isExchangeRun, isSending, showFailure } from "./runs";
 import { sendFiles, showSent } from "./send";
 
@@ -23,7 +24,9 @@ function askTask() {
             _("Encrypt files or a folder for one person."), () => done(sendFiles)),
         choice("open-files", "save", _("Open files that you were sent"),
             _("Or make the contact file that the sender needs."), () => done(openFiles)),
-        back(done)]);
+        actions(back(done),
+            button("own-code", _("Show the code of my contact file"), () => done(showOwnCode),
+                "link"))]);
 }
 
 /** @returns whether there was a job whose journey was left */
@@ -59,7 +62,7 @@ export function goToExchange(first?: Task) {
 /** For every Home. */
 export function exchangeButton() {
     return button("exchange", [icon("parcel"), _("Send or open files"),
-        hasExchangeNews() && pill(_("See how it went."), undefined, "act")],
+        hasExchangeNews() && pill(_("Show the result"), undefined, "act")],
     () => goToExchange(), "link");
 }
 

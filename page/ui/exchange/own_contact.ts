@@ -13,9 +13,11 @@ import { big, heading, sixNumbers, soft, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { sessionState } from "../core/session";
-import { say } from "../core/text";
+import { named, say } from "../core/text";
 import { askOwnName, contactFileName, makeOwnKey } from "../people/join";
-import { askFiles, explainFailure, runForFile, sendFile, type WithFile } from "../people/parts";
+import {
+    askFiles, explainFailure, runForFile, sendFile, tell, type WithFile,
+} from "../people/parts";
 import { openMemberKey } from "./recipient";
 
 export type OwnContact = AnswerOf<"contact"> & { blob: Blob };
@@ -61,6 +63,15 @@ async function chooseContactFile() {
         if (!contact || contact.exit === 0)
             return remember(contact && { ...contact, blob });
     }
+}
+
+/** The sender may call days later. */
+export async function showOwnCode() {
+    const contact = await chooseContactFile();
+    if (contact)
+        await tell("own-code", () => [heading(named(contact.name)),
+            big(_("When they call you, read them this code:")), sixNumbers(contact),
+            soft(_("Use the contact file that you saved yourself, and not a copy that somebody sent back."))]);
 }
 
 type Way = () => Promise<OwnContact | undefined>;

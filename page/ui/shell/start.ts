@@ -72,7 +72,7 @@ export function startView() {
         choice("help", "mail", _("Somebody asked me to help"),
             _("Join a film, or answer a request."), writing(helpSomebody)),
         choice("exchange", "parcel", _("Send or open files"),
-            hasExchangeNews() && _("See how it went."), () => goToExchange()),
+            hasExchangeNews() && _("Show the result"), () => goToExchange()),
         // A stranger may read this screen, so it does not speak of a raid.
         choice("raided", "shield", _("Our equipment is gone"),
             _("Get the film back, step by step."), startRaidPath),
