@@ -231,6 +231,7 @@ def another_key_opens_a_file_from_hand_over(page, top):
     steps.at("exchange-failed")
     assert "C0001.MP4" in page.text() and clip.read_bytes() == b"mine"
     page.click("back")
+    steps.click("open-pieces", "back")
 
     mail = email.message.EmailMessage()
     mail.set_content("Here it is.\n" * 2000)
@@ -247,7 +248,7 @@ def another_key_opens_a_file_from_hand_over(page, top):
 
 
 def peak_tab_bytes(page):
-    """Of the largest process that draws pages, since it started."""
+    """Of the largest process that draws pages. Chromium resets this counter now and then."""
     session, page.session = page.session, ""
     processes = page.call("SystemInfo.getProcessInfo")["processInfo"]
     page.session = session
@@ -257,15 +258,17 @@ def peak_tab_bytes(page):
 
 
 def work_behind_lock(page, label, result):
-    started = time.monotonic()
+    started, peak = time.monotonic(), 0
     page.at("parcels-progress")
     page.click("lock")
     page.click("on")
     while page.screen() in ("locked", "parcels-progress"):
+        peak = max(peak, peak_tab_bytes(page))
         time.sleep(0.5)
     page.at(result)
     print(f"# {label} {LARGE_BYTES / 1e6:.0f} MB: {time.monotonic() - started:.0f} s; "
-          f"the tab's peak is {peak_tab_bytes(page) / 1e6:.0f} MB", flush=True)
+          f"the tab's peak is {peak / 1e6:.0f} MB", flush=True)
+    assert 0 < peak < TAB_BYTES_MAX
     page.click("done")
 
 
@@ -304,7 +307,6 @@ def a_large_folder_goes_there_and_back_behind_the_lock(page, top):
         folder = carry(steps, world, folder, passphrase, world.top / outbox, world.top / saved)
     assert sorted(os.listdir(folder)) == sorted(sizes)
     assert all(filecmp.cmp(folder / name, world.top / "film" / name, False) for name in sizes)
-    assert peak_tab_bytes(page) < TAB_BYTES_MAX
 
 
 def main():

@@ -440,7 +440,7 @@ def files_go_to_a_member_who_opens_them(laptop: Laptop) -> None:
     for item in "mix", "cut.mp4", "mistyped.mp4":
         window.click("add-folder")
         window.answer("publish-item", item=item)
-    window.reads("mistyped.mp4", ".wrong")
+    window.reads("not found", ".wrong")
     assert window.count("[data-does=continue]") == 0
     window.click("remove-2")
     window.click("continue")
