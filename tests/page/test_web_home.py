@@ -427,9 +427,9 @@ def files_go_to_a_member_who_opens_them(laptop: Laptop) -> None:
     three_disks(laptop, 1)
     laptop.say("", "person", "new", "--name=Reza", "--out=reza.card")
     (laptop.person / "mix").mkdir()
-    for name in "mix/صدا.wav", "cut.mp4":
-        (laptop.person / name).write_bytes(os.urandom(100_000))
-    sent = files_in(laptop.person)
+    sent = {name: os.urandom(100_000) for name in ("mix/صدا.wav", "cut.mp4")}
+    for name, content in sent.items():
+        (laptop.person / name).write_bytes(content)
     window = Window(laptop)
     window.open_film()
     window.click("exchange")
@@ -455,7 +455,8 @@ def files_go_to_a_member_who_opens_them(laptop: Laptop) -> None:
     window.click("continue")
     window.click("here")
     window.has("#at-files-opened [data-does=reply]")
-    assert sent.items() <= files_in(*laptop.person.glob("*-opened")).items()
+    opened, = laptop.person.glob("*-opened")
+    assert {name: (opened / name).read_bytes() for name in sent} == sent
 
 
 def an_editor_asks_for_the_originals_of_her_cut(laptop: Laptop) -> None:
