@@ -99,7 +99,7 @@ function missingStatus(key: Key, failed?: Status) {
     return [failed && failedWith(failed, "no-keeper-reachable") && !key.kit &&
         !failedWith(failed, ...SERVER_REFUSALS) ? folded(_("Details"), pending) : pending,
     // A trustee may have no keeper at all.
-    failed && !key.kit && choice("received-file", "mail", _("Open a file that you were sent"), "",
+    failed && !key.kit && choice("waiting", "people", _("See what is waiting for me"), "",
         () => goTo("people"))];
 }
 
