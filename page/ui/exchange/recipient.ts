@@ -3,10 +3,10 @@
 // Chooses the person who gets the files, and has a new key's verification code compared.
 
 import { _ } from "../../common/language";
-import { type Answer, type AnswerOf } from "../core/answers";
+import { type AnswerOf } from "../core/answers";
 import { run } from "../core/jobs";
-import { details, failedWith, problemText } from "../core/messages";
-import { warning, wrong } from "../core/parts";
+import { details, problemText } from "../core/messages";
+import { wrong } from "../core/parts";
 import { type Back, BACK, moment, type View } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { warningNotes } from "../core/warnings";
@@ -32,12 +32,6 @@ async function isMember(contact: AnswerOf<"show-contact">) {
     return people.some((one) => one.words === contact.key_words && !one.revoked && !one.paused);
 }
 
-function checkNotes(tried?: Answer) {
-    return tried && (tried.exit === 0 ? warningNotes(tried, "keeper-unreachable")
-        : [warning(_("Safelight could not check whether this person's key is blocked.")),
-            details([tried.error])]);
-}
-
 /**
  * @param cameAlong anybody can put any contact file among the files that they send
  * @returns why it is refused, if it is
@@ -48,16 +42,17 @@ async function checkContact(upload: Blob, cameAlong: boolean): Promise<Recipient
     if (contact.exit !== 0)
         return () => invalidContact(contact);
     const tried = key && await run("try-recipient", { upload }, key);
-    if (tried && failedWith(tried, "contact-revoked", "contact-paused", "key-paused"))
-        return () => wrong(problemText(tried));
+    if (tried && tried.exit !== 0)
+        return () => [wrong(problemText(tried)), details([tried.error])];
     const isKnown = comparedKeys().has(contact.recipient) ||
-        (!cameAlong && tried?.exit === 0 && await isMember(contact));
+        (!cameAlong && await isMember(contact));
     if (!isKnown) {
         if (await compareCode(contact) === BACK)
             return BACK;
         comparedKeys().add(contact.recipient);
     }
-    return { name: contact.name, recipient: contact.recipient, notes: () => checkNotes(tried) };
+    return { name: contact.name, recipient: contact.recipient,
+        notes: () => tried && warningNotes(tried, "keeper-unreachable") };
 }
 
 /** @param cameAlong the contact file among the files that are answered */
