@@ -49,6 +49,7 @@ import {
 } from "./runner";
 import { checklistFolders, setupHost } from "./setup";
 import { stepWatch, watchUnplugging } from "./step_watch";
+import { testimonyHost } from "./testimony";
 
 const TICK_MS = 1000;
 
@@ -78,6 +79,7 @@ const appHost: Host = {
     people: peopleHost,
     team: teamHost,
     publish: publishHost,
+    testimony: testimonyHost,
     setup: setupHost,
 };
 

@@ -29,8 +29,10 @@ export function refusePrivate({ found, name }: Folder) {
         say(_("%s holds a key or a backup. Choose another folder."), name);
 }
 
-async function chooseFolder(view: View) {
-    const disk = await askFolder("publish-folder", view, { write: true, refuse: refusePrivate });
+/** @param isPrivate refuses a folder that a cloud service copies */
+export async function chooseFolder(view: View, isPrivate = false) {
+    const disk = await askFolder("publish-folder", view,
+        { write: true, refuse: refusePrivate, isPrivate: () => isPrivate });
     return disk === BACK ? BACK : disk.path;
 }
 

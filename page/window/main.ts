@@ -32,6 +32,7 @@ import { peopleHost } from "./people";
 import { teamHost } from "./people_team";
 import { publishHost } from "./publish";
 import { checklistFolders, setupHost } from "./setup";
+import { testimonyHost } from "./testimony";
 import { connect, isKnown, lookAround, outputOf, post, upload } from "./transport";
 
 const POLL_MS = 400;
@@ -57,6 +58,7 @@ const windowHost: Host = {
     people: peopleHost,
     team: teamHost,
     publish: publishHost,
+    testimony: testimonyHost,
     setup: setupHost,
 };
 

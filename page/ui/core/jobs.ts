@@ -27,7 +27,7 @@ export interface Begun<J extends JobName = JobName> extends Answer {
 const READING_JOBS: JobName[] = ["status", "known-status", "parcel-status", "keeper-list", "rolls",
     "people", "kits", "requests", "motions", "mail-state", "try-proxies", "try-cut", "try-offload",
     "undecided-work", "rejected-work", "try-film", "activity", "try-recipient", "try-send-files",
-    "try-open-files"];
+    "try-open-files", "testimonies"];
 
 /** These do not change the film either, but their callers decide when they end. */
 const OTHER_READERS: JobName[] = ["cards", "unlock", "browse", "mount", "fetch-clip",

@@ -12,6 +12,7 @@ import { PEOPLE_SENTENCES } from "../messages/people";
 import { PIECES_SENTENCES } from "../messages/pieces";
 import { PUBLISH_SENTENCES } from "../messages/publish";
 import { SYSTEM_SENTENCES } from "../messages/system";
+import { TESTIMONY_SENTENCES } from "../messages/testimony";
 import { type Answer } from "./answers";
 import { button } from "./controls";
 import { big, folded, heading } from "./parts";
@@ -33,7 +34,8 @@ export interface Message {
 export type Sentences = Record<string, (() => [string, ...string[]]) | undefined>;
 
 const SENTENCES: Sentences = { ...BACKUP_SENTENCES, ...FOOTAGE_SENTENCES, ...KEEPERS_SENTENCES,
-    ...PEOPLE_SENTENCES, ...PIECES_SENTENCES, ...PUBLISH_SENTENCES, ...SYSTEM_SENTENCES };
+    ...PEOPLE_SENTENCES, ...PIECES_SENTENCES, ...PUBLISH_SENTENCES, ...SYSTEM_SENTENCES,
+    ...TESTIMONY_SENTENCES };
 
 /** Further messages of one kind are folded, so that they cannot bury another kind. */
 const SHOWN_OF_A_KIND = 4;

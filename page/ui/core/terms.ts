@@ -10,6 +10,9 @@ const FIRST_ADMINISTRATOR = "maker";
 /** SL_ENTRUSTED_KEY_LOCKER: the key of this locker is a director's own key. */
 export const ENTRUSTED_KEY_LOCKER = "film-key";
 
+/** SL_DEFAULT_LOCKER_NAME */
+export const TESTIMONY_LOCKER = "notes";
+
 /** SL_REHEARSAL_LOCKER: in a trust, the person abroad unlocks this empty locker as a test. */
 export const REHEARSAL_LOCKER = "rehearsal";
 

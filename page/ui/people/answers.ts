@@ -222,7 +222,7 @@ export type ProposeJob = "propose-administrator" | "propose-trustees";
 type RevokeJob = "revoke-kit";
 type CloseJob = "close-key" | "reject-unknown";
 export type KitJob = "kit-here" | "kit-on-stick" | "kit-as-file";
-export type PageJob = "trustee-page" | "app-page" | "tell-page";
+export type PageJob = "trustee-page" | "app-page";
 export type ApproveJob = "approve" | "vouch" | "sign-early" | "sign-anyway";
 export type AnswerJob = ApproveJob | "refuse";
 
@@ -239,7 +239,7 @@ export interface PeopleAnswers extends
     Record<`try-${RevokeJob | CloseJob}` | RevokeJob | CloseJob, KeyWork>,
     Record<"undecided-work" | "rejected-work", WorkList>,
     Record<"take-share", { number: number }>,
-    Record<PageJob, { digits: string, sha256: string, locker?: string, doubt_message?: Message }>,
+    Record<PageJob, { digits: string, sha256: string }>,
     Record<KitJob | "reply" | "reply-again" | "grant" | "acceptance-file" |
         "replace-locker" | "confirm-locker" | "mail-reply" | "mail-forget", Answer> {
     "way-back": { way_back_lacking?: string[] };

@@ -16,8 +16,11 @@ import { useKey } from "../core/open_key";
 import { big, heading, pill, sixNumbers, small, warning, wrong } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { type Back, BACK, moment, never, question, type View } from "../core/screen";
-import { ENTRUSTED_KEY_LOCKER, lockerContents, REHEARSAL_LOCKER } from "../core/terms";
+import {
+    ENTRUSTED_KEY_LOCKER, lockerContents, REHEARSAL_LOCKER, TESTIMONY_LOCKER,
+} from "../core/terms";
 import { named, say } from "../core/text";
+import { showTestimony } from "../testimony/testimony";
 import { type Asking } from "./answers";
 import { dropZone, routeFiles } from "./drop";
 import {
@@ -164,14 +167,19 @@ export async function askForLocker(locker: Locker, key: Key) {
 async function showUnlocked(lockers: string[], key: Key, above: View = () => []) {
     if (isTrust(key))
         return enterPeople(key);
+    const isTestimony = lockers.every((name) => name.split("-")[0] === TESTIMONY_LOCKER);
     if (await question<void | Back>("unlocked", (done) => [above(),
         lockers.map((name) => heading(say(_("Unlocked: %s"), lockerContents(name)))),
-        button("film", _("Go to the film"), done, "main"), back(done)]) === BACK ||
+        button("film", isTestimony ? _("Continue") : _("Go to the film"), done, "main"),
+        back(done)]) === BACK ||
         await host.people.chooseKeepers() === BACK)
         return undefined;
     await readLockers(key);
     useKey(key);
-    goTo("footage");
+    if (isTestimony)
+        goTo("publish", showTestimony);
+    else
+        goTo("footage");
     return never();
 }
 

@@ -7,7 +7,7 @@ import { type Answer, type AnswerOf } from "../core/answers";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { type JobFields, run } from "../core/jobs";
-import { type Key } from "../core/keys";
+import { isTrust, type Key } from "../core/keys";
 import { failedWith } from "../core/messages";
 import { big, heading } from "../core/parts";
 import { BACK, moment, question } from "../core/screen";
@@ -59,6 +59,11 @@ export function hasKeeper(team: Team) {
 
 export function isAdministrator(team: Team) {
     return team.state.role === "maker" && team.people.length > 0 && !team.me?.revoked;
+}
+
+/** A trustee's key has no lockers, and a trust has no disks. */
+export function mayHandleTestimony({ key, state, me }: Team) {
+    return state.role !== "trustee" && !isTrust(key) && !me?.revoked;
 }
 
 /** Two administrators are in force until the new one revokes the old key. */

@@ -17,8 +17,9 @@ import { dateOf, daysAgo, facts, named, say } from "../core/text";
 import { type Run } from "../core/world";
 import { dayOf, failureBox } from "../people/parts";
 import {
-    hasKeeper, loadTeam, OVERVIEW, type StartTask, type Team, type TeamTask,
+    hasKeeper, loadTeam, mayHandleTestimony, OVERVIEW, type StartTask, type Team, type TeamTask,
 } from "../people/team_state";
+import { showTestimony } from "../testimony/testimony";
 import { type Activity, type OwnEntries } from "./answers";
 import { checkIn } from "./check_in";
 import { letterTitle, signLetter } from "./letter";
@@ -98,6 +99,14 @@ function ownItems(team: Team): Item[] {
             task: () => signLetter("own-letter", team) }];
 }
 
+function witnessItems(start: StartTask) {
+    return [heading(_("With witnesses")),
+        choice("testimony", "people", _("Testimony"),
+            _("Collect accounts, record consent, and export them."),
+            () => start(({ key }) => showTestimony(key))),
+        soft(_("Collecting names for a joint letter needs Safelight's commands on Linux."))];
+}
+
 /** Why this key can act only in its owner's name, if so. */
 function obstacle({ state, me }: Team) {
     if (me?.revoked)
@@ -121,7 +130,8 @@ function publishView(team: Team, answer: Activity | undefined, start: StartTask)
         make("section col", {}, heading(_("With the trustees, for the film-makers")), blocked,
             film.map(entry), activity && activity.texts.count > 0 &&
                 soft(say(_("You last asked for signatures on %s."),
-                    dateOf(activity.texts.newest)))),
+                    dateOf(activity.texts.newest))),
+            mayHandleTestimony(team) && witnessItems(start)),
         make("section col", {}, heading(_("For yourself")), own.map(entry))),
     answer && !activity && failureBox(answer)];
 }

@@ -65,7 +65,7 @@ export function typedLine(id: string) {
     return typed(id).replace(INVISIBLE, "").replace(/[\u200e\u200f\u061c]/g, "").trim();
 }
 
-function textPaper(text: string) {
+export function textPaper(text: string) {
     return make("div paper signed", { id: "content" },
         text.replace(/\n$/, "").split("\n").map((line) => make("p", { dir: "auto" }, line)));
 }

@@ -309,7 +309,24 @@ static const struct web_job JOBS[] = {
     /* Jobs that write HTML pages for other people. */
     { "trustee-page", WEB_KEYLESS | WEB_PAGE, { "trustee", "page", "--out={file}" } },
     { "app-page", WEB_KEYLESS | WEB_PAGE, { "app", "--out={file}" } },
-    { "tell-page", WEB_PAGE, { "testimony", "page", "--locker=notes", "--out={file}" } },
+    /* Jobs for testimony. */
+    { "add-testimony-locker", 0, { "locker", "new", "notes" } },
+    { "tell-page", WEB_PAGE, { "testimony", "page", "--out={file}" } },
+    { "add-testimony-text", WEB_PIPED, { "testimony", "add", "-" } },
+    { "add-testimony-files", 0, { "testimony", "add", "--", "{items}" } },
+    { "testimonies", 0, { "testimony", "list" } },
+    { "save-attachments", 0, { "testimony", "show", "--out={place}/{name}", "--", "{id}" } },
+    { "describe-testimony",
+      0,
+      { "testimony", "sort", "--date={date}", "--until={until}", "--act={act}", "--who={alias}",
+        "--summary={text}", "--", "{id}" } },
+    { "record-consent",
+      0,
+      { "testimony", "sort", "--heard={heard?}", "--may={may}", "--", "{id}" } },
+    { "export-testimony", 0, { "testimony", "export", "--for={reader}", "--out={place}/{name}" } },
+    { "encrypt-testimony",
+      0,
+      { "testimony", "export", "--for={reader}", "--to={upload}", "--out={place}/{name}.age" } },
     /* Jobs of members and trustees. */
     { "contact",
       WEB_KEYLESS | WEB_PAGE,
@@ -552,6 +569,16 @@ static bool append_item_args(const struct args_builder *builder)
     }
 }
 
+/* An empty value removes a detail from the review of a testimony. */
+static bool is_cleared_detail(const struct args_builder *builder, const char *key)
+{
+    struct sl_view value;
+
+    return (strcmp(key, "date") == 0 || strcmp(key, "until") == 0 || strcmp(key, "act") == 0 ||
+            strcmp(key, "alias") == 0) &&
+           sl_json_get_text(builder->request->fields, key, &value, NULL) == SL_OK && value.len == 0;
+}
+
 static bool expand_placeholder(const struct args_builder *builder, const char *key)
 {
     const struct web_server *server = builder->request->server;
@@ -574,7 +601,7 @@ static bool expand_placeholder(const struct args_builder *builder, const char *k
     if (strcmp(key, "items") == 0)
         return append_item_args(builder);
     if (!web_decode_base64_field(builder->request->fields, key, value))
-        return false;
+        return is_cleared_detail(builder, key);
     if (strcmp(key, "source") == 0)
         return is_allowed_parcel_source(server, value) && append_text(builder, value);
     if (strcmp(key, "prepared") == 0)
