@@ -37,7 +37,8 @@ if 'cli' in module_dep
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
   foreach name, suite : {'web_keepers': ['root', 'browser'], 'keeper_try': 'long',
-                         'publish': ['root', 'browser'], 'every_screen': ['root', 'browser']}
+                         'publish': ['root', 'browser'], 'every_screen': ['root', 'browser'],
+                         'testimony_screens': ['root', 'browser']}
     test(name.replace('web_', 'window ').replace('_', ' '), find_program('test_' + name + '.py'),
       suite: suite, protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

@@ -249,7 +249,7 @@ def a_director_alone_signs_a_saved_letter(laptop: Laptop) -> None:
     with Director(laptop, True, trustees=()) as director:
         director.open()
         director.at("publish", "publish-alone")
-        assert director.user.count("#no-trustees") and director.user.count(".choice") == 2
+        assert director.user.count("#no-trustees") and director.user.count(".choice") == 3
         director.user.click(".first[data-does=own-signers]")
         signers = director.save_signers("own-signers")
         director.click("publish", "own-letter")

@@ -358,7 +358,7 @@ def a_locker_is_asked_for(laptop: Laptop) -> None:
     window.look("unconfirmed")
 
 
-def an_empty_film_and_the_pages_for_others(laptop: Laptop) -> None:
+def an_empty_film_has_no_rolls(laptop: Laptop) -> None:
     """With a kit, which shows no film until a stick with the key is plugged in."""
     laptop.found()
     laptop.kit()
@@ -371,28 +371,22 @@ def an_empty_film_and_the_pages_for_others(laptop: Laptop) -> None:
     window.place("footage")
     window.reads("No roll has arrived yet")
     window.look("no-rolls")
-    window.place("people")
-    window.click("pages-for-others")
-    window.reads("set up without testimony")
-    window.look("others-without-notes")
-    assert "tell.html" not in window.text() and "camera" not in window.text()
 
 
-def the_page_for_testimony_is_for_notes(laptop: Laptop) -> None:
-    """The first locker is the footage's."""
-    laptop.found("", "--locker", "notes")
+def the_pages_for_others_are_the_commands(laptop: Laptop) -> None:
+    """The trustee's page and the app."""
+    laptop.found()
     window = Window(laptop)
     window.open_film()
     window.place("people")
     window.click("pages-for-others")
     window.has("#at-others")
     window.look("others")
-    if not pathlib.Path(os.environ["SL_SOURCE"], "build-page", "tell.html").exists():
+    if not pathlib.Path(os.environ["SL_SOURCE"], "build-page", "safelight.html").exists():
         raise Skip("no pages were built (page/build)")
     laptop.say("", "trustee", "page", "--out", "0.html")
-    laptop.say("", "testimony", "page", "--locker", "notes", "--out", "1.html")
     links = window.run("[...document.querySelectorAll('a[target]')].map((one) => one.href)")
-    assert len(links) == 2 and window.count("a[download='app.html']") == 1
+    assert len(links) == 1 and window.count("a[download='app.html']") == 1
     laptop.say("", "app", "--out", "app.html")
     assert window.text("#app-sha256") == hashlib.sha256(
         (laptop.top / "app.html").read_bytes()).hexdigest()
@@ -471,7 +465,7 @@ if __name__ == "__main__":
         without_fuse_a_roll_is_saved_and_a_clip_sealed, a_clip_is_found_and_a_cut_is_saved,
         a_proxy_clip_is_not_taken_for_another_clip, a_misread_copy_is_not_said_to_match_its_card,
         a_locker_is_asked_for, unlocking_needs_memory, a_long_roll_loads_what_is_in_view,
-        an_empty_film_and_the_pages_for_others, the_page_for_testimony_is_for_notes,
+        an_empty_film_has_no_rolls, the_pages_for_others_are_the_commands,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
     ], short=[
         a_clip_plays_and_seeks_and_stays_nowhere, without_fuse_a_roll_is_saved_and_a_clip_sealed,

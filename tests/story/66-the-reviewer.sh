@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: docs/sheets/record.md works as written in a production with trustees. A
-# friend abroad and the trustees type its commands in the order of the page. Dates in the future and
-# repeated options are not taken silently.
+# Goal of this test: the examples of `man safelight-testimony` work as written in a production with
+# trustees. A friend abroad and the trustees type them in the order of the page. Dates in the future
+# and repeated options are not taken silently.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
@@ -28,7 +28,7 @@ friend_answers() { # ANSWER... -- ARGUMENT...
     done
     at_terminal "$@" >.heard
 }
-reads friend sheets/record.md
+reads friend man/testimony.notes
 keepers="" trustees="--no-passphrase"
 for n in 1 2 3; do keepers="$keepers --keeper k$n=$work/keepers/$n,device=d$n"; done
 for who in ana bo cy; do trustees="$trustees --trustee $work/cards/$who.card"; done

@@ -34,7 +34,7 @@ reads() {
     { # commands stand between two ` or in a line of a block of their own
         # shellcheck disable=SC2016 # such a ` is meant
         grep -o '`safelight [^`]*`' .read | tr -d '`'
-        sed -n 's/^ *\(safelight .*\)/\1/p' .read
+        sed -n 's/^[$ ]*\(safelight .*\)/\1/p' .read
     } | sort -u >.commands
     : >.typed
 }
