@@ -165,12 +165,25 @@ def the_app_exports_an_account_until_it_is_withdrawn(laptop: Laptop) -> None:
         user.click("back")
         reviewer.read("ستاره")
         user.click("withdraw")
-        reviewer.click("consent-withdrawn")
+        reviewer.click("consent-stored")
         reviewer.click("account", "back")
         reviewer.export("court")
         court = text_of(reviewer.saved("exported"))
         assert "They came again" in court and "دیروز" not in court and SUMMARY not in court
         user.reads("has withdrawn consent", "#left-out")
+
+
+def the_app_withdraws_consent(laptop: Laptop) -> None:
+    """The short form."""
+    with Reviewer(laptop, True, "en", "--locker=notes", trustees=(), passphrase="") as reviewer:
+        told, = reviewer.say("testimony", "add", received(reviewer, "a.txt", b"At six."))["told"]
+        reviewer.say("testimony", "sort", told["id"], "--heard=self", "--may=court")
+        reviewer.open()
+        reviewer.click("publish", "testimony")
+        reviewer.click("testimony", "account-0")
+        reviewer.click("account", "withdraw")
+        reviewer.at("consent-stored")
+        reviewer.say("testimony", "export", "--for=court", "--out=court", exits=5)
 
 
 def mistakes_lose_nothing(reviewer: Reviewer) -> None:
@@ -213,7 +226,7 @@ def mistakes_lose_nothing(reviewer: Reviewer) -> None:
     (top / "away").rename(top / "disks/2")
     user.click("again")
     reviewer.connect_disks()
-    reviewer.click("consent-withdrawn")
+    reviewer.click("consent-stored")
     user.reads("Nobody may see it.", "#consent")
     user.click("back")
     reviewer.click("testimony", "add")
@@ -284,5 +297,6 @@ if __name__ == "__main__":
     sys.exit(run_cases("testimony screens", [
         the_app_exports_an_account_until_it_is_withdrawn, the_app_survives_mistakes,
         the_window_survives_mistakes, trustees_unlock_a_locker_that_the_app_added,
-        every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
-    ], short=[the_app_exports_an_account_until_it_is_withdrawn]))
+        the_app_withdraws_consent, every_screen_fits_and_speaks_every_language,
+        axe_finds_nothing_on_any_screen,
+    ], short=[the_app_withdraws_consent]))

@@ -375,7 +375,7 @@ def an_empty_film_has_no_rolls(laptop: Laptop) -> None:
 
 def the_pages_for_others_are_the_commands(laptop: Laptop) -> None:
     """The trustee's page and the app."""
-    laptop.found()
+    laptop.found("")
     window = Window(laptop)
     window.open_film()
     window.place("people")

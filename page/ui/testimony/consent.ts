@@ -49,13 +49,12 @@ async function storeConsent(account: Account, consent: Consent, key: Key): Promi
     }
     if (answer.exit !== 0)
         await explainFailure(() => unsafeTitle(consent), answer);
-    else if (consent.may === NOBODY)
-        await tell("consent-withdrawn", () => [heading(_("Consent is withdrawn")),
-            big(_("No new export will have this testimony. Ask those who got an earlier export to delete it.")),
+    else if (consent.may === NOBODY || journalNotes(answer))
+        await tell("consent-stored", () => [
+            consent.may !== NOBODY ? heading(_("Consent is recorded")) : [
+                heading(_("Consent is withdrawn")),
+                big(_("No new export will have this testimony. Ask those who got an earlier export to delete it."))],
             journalNotes(answer)]);
-    else if (journalNotes(answer))
-        await tell("consent-recorded",
-            () => [heading(_("Consent is recorded")), journalNotes(answer)]);
 }
 
 export function withdrawConsent(account: Account, key: Key) {
