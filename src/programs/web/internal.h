@@ -199,6 +199,11 @@ void web_detect_disk_changes(struct web_server *server);
 
 /* ---- job_table.c ---- */
 
+/* Returns NULL if there is no such job. */
+const struct web_job *web_job_find(struct sl_view name);
+
+/* ---- job_arguments.c ---- */
+
 /* Fills in a run from a request, and writes its arguments, each NUL-terminated, to `args`. Returns
  * false if the request is not one that a window would make. */
 bool web_job_build_command(const struct web_request *request, struct web_run *run,

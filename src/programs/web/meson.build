@@ -8,6 +8,7 @@ sources = files(
   'clip.c',
   'derived_keys.c',
   'disks.c',
+  'job_arguments.c',
   'job_table.c',
   'keys.c',
   'locked_runs.c',
