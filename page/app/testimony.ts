@@ -9,8 +9,8 @@ import { addJobs } from "./job_table";
 import { chooseFolder } from "./publish";
 import { removeFolder, setFolder } from "./runner";
 
-// Its text is never an upload, because a browser may save a Blob in its profile.
-addJobs({ "add-testimony-text": { is: ["TYPED"] } });
+// A text is never an upload, because a browser may save a Blob in its profile.
+addJobs({ "add-testimony-text": { is: ["TYPED"] }, "describe-testimony": { is: ["TYPED"] } });
 
 async function withPaths<T>(files: File[], use: (paths: string[]) => Promise<T>) {
     const names = files.map((file, i) => `.received/${i}/${file.name}`);

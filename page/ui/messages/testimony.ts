@@ -8,6 +8,10 @@ import { type Sentences } from "../core/messages";
 export const TESTIMONY_SENTENCES: Sentences = {
     "old-witness-page": () =>
         [_("This came from an old page, whose key may be stolen. Delete the file, and give the witness a new page.")],
+    "testimony-locked": () =>
+        [_("This key cannot read that testimony. Keep the file, and ask the witness which page they used.")],
+    "testimony-unsearched": () =>
+        [_("Safelight does not look inside archives and documents. If one holds a file from the witness's page, unpack it, and add that file.")],
     "bad-date": () => [_("That is not a date. Type the year, then the month and the day.")],
     "date-ambiguous": () => [_("That is not a date. Type the year, then the month and the day.")],
     "date-order": () => [_("The last day needs a date that is not after it.")],

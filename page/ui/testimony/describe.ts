@@ -7,12 +7,12 @@ import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { type Answer } from "../core/answers";
 import { actions, back, field, form, submit, typed } from "../core/controls";
-import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { heading, pageHead, soft } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { decisionColumns, failureBox, journalNotes, tell } from "../people/parts";
+import { runJob } from "../publish/runs";
 import { textPaper } from "../publish/texts";
 import { type Account } from "./answers";
 import { acts, optionList } from "./parts";
@@ -55,8 +55,8 @@ export async function describeAccount(account: Account, key: Key) {
             return;
         const { date, until, act, who, summary } = details;
         moment();
-        const answer: Answer = await run("describe-testimony", { id: account.full_id, act,
-            date: bytesOf(date), until: bytesOf(until), alias: bytesOf(who), text: summary }, key);
+        const answer: Answer = await runJob("describe-testimony", { id: account.full_id, act,
+            date: bytesOf(date), until: bytesOf(until), alias: bytesOf(who) }, key, summary);
         if (answer.exit === 0) {
             if (journalNotes(answer))
                 await tell("testimony-described",

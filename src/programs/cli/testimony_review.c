@@ -29,6 +29,7 @@ struct review_form {
     char act[SL_CLI_ANSWER_BYTES], affected_person[SL_CLI_ANSWER_BYTES],
         summary[SL_CLI_ANSWER_BYTES];
     char *summary_from_file; /* content of the file that --summary names */
+    bool has_read_summary;
 };
 
 /* ---- validating answers ---- */
@@ -312,8 +313,13 @@ static sl_rc apply_review_options(struct review_form *form, struct sl_review *re
     review->act = args->act != NULL ? args->act : review->act;
     review->people = args->affected_person != NULL ? args->affected_person : review->people;
     review->heard = args->spoken_with != NULL ? args->spoken_with : review->heard;
-    if (args->summary != NULL)
-        review->summary = form->summary_from_file;
+    if (args->summary == NULL)
+        return SL_OK;
+    /* Only now, because standard input may have the passphrase before the summary. */
+    if (!form->has_read_summary)
+        SL_TRY(sl_testimony_read_text(form->cli->sl, args->summary, form->summary_from_file, err));
+    form->has_read_summary = true;
+    review->summary = form->summary_from_file;
     return SL_OK;
 }
 
@@ -345,11 +351,7 @@ sl_rc sl_cli_testimony_review(struct sl_cli *c, const struct sl_cli_testimony_ar
     SL_TRY(refuse_unconfirmed_future_date(&form, args->until, err));
     form.summary_from_file = malloc(SL_TESTIMONY_TEXT);
     SL_TRY(sl_check_alloc(form.summary_from_file, err));
-    sl_rc rc = args->summary != NULL
-                   ? sl_testimony_read_text(c->sl, args->summary, form.summary_from_file, err)
-                   : SL_OK;
-    if (rc == SL_OK)
-        rc = sl_review_testimony(c->sl, &job, &form.ask_again, err);
+    const sl_rc rc = sl_review_testimony(c->sl, &job, &form.ask_again, err);
     free(form.summary_from_file);
     if (rc == SL_OK)
         sl_cli_print(&c->out, _("testimony %s has been reviewed\n"), id);
