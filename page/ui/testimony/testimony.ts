@@ -37,11 +37,11 @@ function isShut(locker: Locker) {
 async function offerLocker(team: Team): Promise<undefined | Back> {
     const mayAdd = isAdministrator(team);
     if (await question<true | Back>("testimony-locker", (done) => [
-        heading(_("This film has no locker for testimony")),
+        heading(_("This film has no key for testimony")),
         big(_("Testimony needs a key of its own, so that an editor cannot read it.")),
         big(_("A reviewer needs most of the film's disks. It is best to set up a separate film for testimony, abroad.")),
-        !mayAdd && big(_("Only the film's administrator can add the locker.")),
-        actions(mayAdd && button("add-locker", _("Add the locker to this film"),
+        !mayAdd && big(_("Only the film's administrator can add that key.")),
+        actions(mayAdd && button("add-locker", _("Add that key to this film"),
             () => done(true), "main"), back(done))]) === BACK)
         return BACK;
     moment(() => _("Leave all disks plugged in"));
