@@ -81,7 +81,7 @@ struct sl_pieces_opened {
     uint64_t files, bytes; /* of the content, without the sender's contact file */
     uint64_t pieces, encrypted_bytes;
     bool numbered;            /* false: of some input, nobody knows whether more belongs to it */
-    char reply_contact[3001]; /* the text of the sender's contact file; "": none, or several */
+    char reply_contact[3001]; /* the text of the sender's contact file, if there is one sending */
 };
 /* Replaces no file, and continues an earlier run. Until an archive is completely unpacked, the
  * folder has an empty file whose name begins with INCOMPLETE. */

@@ -102,6 +102,14 @@ other_sending() {
         cmp more.txt mixed/more.txt && is_marked mixed
 }
 that "  and_another_sending_does_not_make_that_folder_look_complete" other_sending
+together() {
+    open_as reza both more s --json >.json && is_whole both/s && cmp more.txt both/more/more.txt &&
+        ! grep -q '"reply_contact"' .json
+}
+that "open__gives_each_of_two_sendings_its_own_folder" together
+cut_tar() { tar -b 1 -cf - notes.txt more.txt | head -c 1024 | seal cut.age; }
+unfinished() { cut_tar && leaves 4 open_as reza cut cut.age && is_marked cut; }
+that "open__refuses_an_archive_that_ends_between_two_files" unfinished
 
 # --- what an archive may not do (PIECES-4)
 in_the_way() {

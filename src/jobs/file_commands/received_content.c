@@ -55,6 +55,7 @@ static sl_rc open_folder(struct sl_received_content *c, struct sl_err *err)
     sl_file_parent_folder(c->folder, parent);
     if (sl_path_is_absent(os, SL_OS_CWD, c->folder))
         SL_TRY(sl_file_require_free_space(c->sl, parent, c->result->encrypted_bytes, err));
+    c->has_several = sl_piece_list_end_of_file(c->list, 0) < c->list->count;
     c->reporter = sl_context_reporter(c->sl);
     SL_TRY(sl_unpacker_new(os, &c->reporter, c->folder, &c->unpacker, err));
     return set_marks(c, true, err);
@@ -65,12 +66,20 @@ static sl_rc open_folder(struct sl_received_content *c, struct sl_err *err)
 static sl_rc begin_member(void *ctx, const struct sl_tar_member *member, struct sl_err *err)
 {
     struct sl_received_content *c = ctx;
+    struct sl_tar_member placed = *member;
+    char path[SL_NAME_READ_MAX + SL_PATH_MAX + 2];
 
+    /* The files of one `hand-over` have no numbers, and belong together. */
+    if (c->has_several && c->file.piece->is_numbered && strcmp(member->path, ".") != 0) {
+        (void)snprintf(path, sizeof path, "%.*s/%s", (int)c->file.piece->stem.len,
+                       c->file.piece->name, member->path);
+        placed.path = path;
+    }
     c->file.in_contact = c->file.members++ == 0 && member->bytes < sizeof c->file.contact &&
                          sl_field_has_prefix(sl_view_of(member->path), SL_SENDER_CONTACT_PREFIX);
     c->file.files += member->type == SL_TAR_FILE && !c->file.in_contact;
     SL_TRY(sl_check_cancelled(c->sl, err));
-    return sl_unpacker_begin(c->unpacker, member, err);
+    return sl_unpacker_begin(c->unpacker, &placed, err);
 }
 
 static sl_rc put_member(void *ctx, struct sl_view bytes, struct sl_err *err)
@@ -99,16 +108,14 @@ static void keep_reply_contact(struct sl_received_content *c)
     const struct sl_view sent = { (const uint8_t *)c->file.contact, c->file.contact_len };
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CONTACT_BYTES_MAX);
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
-    char *kept = c->result->reply_contact;
     struct sl_contact_info contact;
 
     if (sl_armor_text_extract(SL_ARMOR_TEXT_CONTACT, sent, 0, &bytes, NULL) != SL_OK ||
         sl_contact_file_parse(sl_buf_view(&bytes), &contact, NULL) != SL_OK ||
         sl_armor_text_write(SL_ARMOR_TEXT_CONTACT, sl_buf_view(&bytes), &text, NULL) != SL_OK)
         return;
-    c->has_several_senders |= kept[0] != '\0' && !sl_view_is(sl_buf_view(&text), kept);
-    (void)snprintf(kept, sizeof c->result->reply_contact, "%.*s",
-                   c->has_several_senders ? 0 : (int)text.len, (const char *)text.at);
+    (void)snprintf(c->result->reply_contact, sizeof c->result->reply_contact, "%.*s", (int)text.len,
+                   (const char *)text.at);
 }
 
 /* ---- one age file ---- */
@@ -120,6 +127,7 @@ void sl_received_content_begin(struct sl_received_content *c, size_t first)
         sl_unpacker_commit(c->unpacker);
     memset(&c->file, 0, sizeof c->file);
     c->file.piece = &c->list->at[first];
+    c->file.tar.needs_end_mark = true;
     c->file.tar.sink = (struct sl_tar_reader_sink){ c, begin_member, put_member, end_member };
 }
 
@@ -173,7 +181,8 @@ sl_rc sl_received_content_end(struct sl_received_content *c, struct sl_err *err)
     SL_TRY(c->file.is_tar ? sl_tar_reader_finish(&c->file.tar, err) : end_member(c, err));
     c->result->files += c->file.files;
     c->result->bytes += c->file.bytes;
-    keep_reply_contact(c);
+    if (!c->has_several)
+        keep_reply_contact(c);
     return SL_OK;
 }
 

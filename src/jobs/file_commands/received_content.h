@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Saves the plaintext of received age files in one folder: an archive is unpacked, and anything
- * else becomes a file. The folder is created only when the first plaintext has been decrypted.
+ * else becomes a file. Of several sendings, each gets a subfolder. The folder is created only when the first plaintext has been decrypted.
  */
 #pragma once
 
@@ -16,8 +16,8 @@ struct sl_received_content {
     struct sl_pieces_opened *result;
     struct sl_reporter reporter;
     struct sl_unpacker *unpacker;
-    bool has_several_senders;
-    struct { /* the current age file */
+    bool has_several; /* age files, whose senders may differ */
+    struct {          /* the current age file */
         const struct sl_piece *piece;
         bool has_begun, is_tar, in_contact;
         uint64_t members, files, bytes;

@@ -187,7 +187,8 @@ sl_rc sl_tar_reader_put(struct sl_tar_reader *reader, struct sl_view in, struct 
 
 sl_rc sl_tar_reader_finish(const struct sl_tar_reader *reader, struct sl_err *err)
 {
-    return reader->header_len > 0 || reader->content_left > 0 || reader->next.is_announced
+    return reader->header_len > 0 || reader->content_left > 0 || reader->next.is_announced ||
+                   (reader->needs_end_mark && !reader->ended)
                ? fail_invalid(err)
                : SL_OK;
 }

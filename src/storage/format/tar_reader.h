@@ -29,6 +29,7 @@ struct sl_tar_reader_sink {
 /* initialise with {.sink = ...} */
 struct sl_tar_reader {
     struct sl_tar_reader_sink sink;
+    bool needs_end_mark; /* optional: an archive without one counts as truncated */
     uint64_t offset;
     uint8_t header[SL_TAR_BLOCK], extra[SL_TAR_EXTRA_HEADER_MAX];
     size_t header_len, extra_len; /* bytes of each that were read so far */
