@@ -101,7 +101,8 @@ struct sl_testimony_line {
     const char *full_id; /* the id, or ID~FINGERPRINT if another testimony has the same id */
     /* Why an export holds it back: a reason of struct sl_consent_held, or "". */
     const char *held;
-    bool ask_again; /* its recorded consent is in doubt: see sl_review_testimony() */
+    bool ask_again;              /* its recorded consent is in doubt: see sl_review_testimony() */
+    bool withdrawal_unconfirmed; /* too few of the keepers that answered have its withdrawal */
 };
 typedef sl_rc sl_testimony_each(void *ctx, const struct sl_testimony_line *line,
                                 struct sl_err *err);

@@ -174,10 +174,11 @@ def the_app_exports_an_account_until_it_is_withdrawn(laptop: Laptop) -> None:
 
 
 def the_app_withdraws_consent(laptop: Laptop) -> None:
-    """The short form."""
+    """The short form. The account was added twice."""
     with Reviewer(laptop, True, "en", "--locker=notes", trustees=(), passphrase="") as reviewer:
-        told, = reviewer.say("testimony", "add", received(reviewer, "a.txt", b"At six."))["told"]
-        reviewer.say("testimony", "sort", told["id"], "--heard=self", "--may=court")
+        for name in "a.txt", "b.txt":
+            told, = reviewer.say("testimony", "add", received(reviewer, name, b"At six."))["told"]
+            reviewer.say("testimony", "sort", told["id"], "--heard=self", "--may=court")
         reviewer.open()
         reviewer.click("publish", "testimony")
         reviewer.click("testimony", "account-0")
@@ -223,6 +224,10 @@ def mistakes_lose_nothing(reviewer: Reviewer) -> None:
     user.click("withdraw")
     reviewer.at("consent-unstored")
     user.reads("k2", ".box")
+    user.click("later")
+    user.reads("Too few of the connected disks", "#consent")
+    user.click("withdraw")
+    reviewer.at("consent-unstored")
     (top / "away").rename(top / "disks/2")
     user.click("again")
     reviewer.connect_disks()
@@ -230,6 +235,9 @@ def mistakes_lose_nothing(reviewer: Reviewer) -> None:
     user.reads("Nobody may see it.", "#consent")
     user.click("back")
     reviewer.click("testimony", "add")
+    reviewer.at("testimony-add")
+    user.run("part('message').value = 'x'; part('message').dispatchEvent(new Event('input'))")
+    assert not user.run("document.querySelector('[data-does=choose-files]').checkVisibility()")
     reviewer.answer("testimony-add", message="Pasted.")
     reviewer.added(1)
     assert "Pasted." in [one["text"] for one in reviewer.say("testimony", "list")["told"]]

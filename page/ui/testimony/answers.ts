@@ -22,6 +22,8 @@ export interface Account {
     twice: boolean;
     /** Why an export holds it back, or "". */
     held: string;
+    /** Its consent is withdrawn, but too few of the connected keepers have the withdrawal. */
+    withdrawal_unconfirmed: boolean;
     sorted: boolean;
     date: string;
     until: string;

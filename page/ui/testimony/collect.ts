@@ -2,6 +2,7 @@
 //
 // Saves the page on which witnesses write, and adds what they send.
 
+import { part } from "../../common/basics";
 import { _ } from "../../common/language";
 import { actions, back, field, fileButton, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
@@ -33,13 +34,18 @@ export async function saveWitnessPage(key: Key) {
         !page.doubt_message && journalNotes(page)]);
 }
 
+/** Files cannot be chosen while there is a text, which would be lost. */
 function askInput() {
-    return question<File[] | string | Back>("testimony-add", (done) =>
+    const answer = question<File[] | string | Back>("testimony-add", (done) =>
         form("add", () => done(typed("message")), heading(_("Add what a witness sent")),
             big(_("Each file from the page becomes one testimony. Photos, recordings and texts that you choose together become one, so they must come from one witness.")),
             fileButton("files", _("Choose the files"), done, true),
             field("message", _("Or paste the message"), { rows: 4, required: true }),
             actions(submit(_("Add the message")), back(done))));
+    part("message").oninput = () => {
+        part("files").parentElement?.toggleAttribute("hidden", typed("message") !== "");
+    };
+    return answer;
 }
 
 function addFiles(files: File[], key: Key) {

@@ -38,9 +38,29 @@ function askForMoreDisks(consent: Consent, answer: Answer) {
         journalNotes(answer)]);
 }
 
+/** A file that was added twice has become two testimonies. */
+function isCopyOf(account: Account, other: Account) {
+    const content = ({ text, files }: Account) => [text, ...files.map((one) => one.bytes)].join();
+    return other.full_id !== account.full_id && content(other) === content(account);
+}
+
+/** A withdrawal also covers each copy, which would otherwise be exported in its place. */
+async function writeConsent(account: Account, consent: Consent, key: Key): Promise<Answer> {
+    const write = ({ full_id: id }: Account) => run("record-consent", { id, ...consent }, key);
+    let answer = await write(account);
+    if (consent.may !== NOBODY || ![0, TOO_FEW_KEEPERS].includes(answer.exit))
+        return answer;
+    const list = await run("testimonies", {}, key);
+    for (const copy of list.told?.filter((one) => isCopyOf(account, one)) ?? []) {
+        const written = await write(copy);
+        answer = answer.exit === 0 ? written : answer;
+    }
+    return answer.exit === 0 && list.exit !== 0 ? list : answer;
+}
+
 async function storeConsent(account: Account, consent: Consent, key: Key): Promise<void> {
     moment(() => _("Leave all disks plugged in"));
-    const answer = await run("record-consent", { id: account.full_id, ...consent }, key);
+    const answer = await writeConsent(account, consent, key);
     if (answer.exit === TOO_FEW_KEEPERS) {
         while (await askForMoreDisks(consent, answer))
             if (await host.people.chooseKeepers(true) !== BACK)

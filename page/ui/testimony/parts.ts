@@ -86,6 +86,8 @@ export function blockedText({ twice, believed, held }: Account) {
 
 export function consentText(account: Account) {
     const court = allows(account, "court"), fund = allows(account, "fund");
+    if (account.withdrawal_unconfirmed)
+        return _("Too few of the connected disks have the withdrawal. Connect more, and withdraw again.");
     return blockedText(account) || (!account.sorted ? _("Not reviewed yet.")
         : court && fund ? _("A court may see all of it, and a fund the summary.")
             : court ? _("A court may see all of it.")

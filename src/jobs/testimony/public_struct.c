@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "journal/later_lockers.h"
+#include "journal/news_count.h"
 #include "testimony/consent.h"
 #include "testimony/export_obstacles.h"
 
@@ -147,6 +148,11 @@ sl_rc sl_testimony_convert_to_api_struct(const struct sl_testimony_record *recor
         .full_id = copy_string(ret, sl_view_of(name.text)),
         .held = sl_export_obstacles_reason(testimony, SL_CONSENT_ALL),
         .ask_again = sl_consent_must_ask_again(testimony),
+        .withdrawal_unconfirmed =
+            testimony->withdrawn && testimony->review != NULL &&
+            !sl_news_count_keepers(v, record->journal, testimony->review->entry->held_by,
+                                   SL_NEWS_MAJORITY)
+                 .enough,
     };
     return SL_OK;
 }

@@ -161,6 +161,7 @@ void sl_cli_testimony_json(struct sl_json_writer *writer, const struct sl_testim
     sl_json_put_string(writer, "heard", review->heard);
     sl_json_put_string(writer, "may", review->may);
     sl_json_put_bool(writer, "ask_again", testimony->ask_again);
+    sl_json_put_bool(writer, "withdrawal_unconfirmed", testimony->withdrawal_unconfirmed);
     sl_json_put_string(writer, "held", testimony->held);
     sl_json_begin_array(writer, "files");
     for (size_t i = 0; i < testimony->file_count; i++) {
