@@ -247,6 +247,28 @@ def another_key_opens_a_file_from_hand_over(page, top):
     compare(steps, code)
 
 
+def a_file_that_the_user_refuses_spoils_no_other(page, top):
+    """Chromium asks before it saves a program, and "Don't save" fails the move in this way."""
+    world, _ = begin(page, top)
+    page.run("""part('engine-worker').firstChild.insertData(0, `{
+        const {move} = FileSystemFileHandle.prototype;
+        FileSystemFileHandle.prototype.move = function (folder, name) {
+            return name === "x.sh" ? Promise.reject(new TypeError())
+                : move.call(this, folder, name);
+        }; }`)""")
+    world.native("person", "new", "--home=stick/ana", "--name=ana", "--out=ana.card",
+                 "--no-passphrase")
+    world.native("encrypt", "--pieces=back/p", "--to=ana.card",
+                 world.card("mix", {b"a.txt": b"a", b"x.sh": b"x", b"z.txt": b"z"}))
+    for name in "stick", "back", "saved":
+        page.give(world.top / name)
+    done = page.command("--home=/media/stick/ana", "decrypt", "--extract=/media/saved",
+                        "/media/back/p")
+    assert done.exit == 1 and "x.sh" in done.stderr, done
+    assert {name: text for name, text in files_in(world.top / "saved").items()
+            if not name.startswith(b"INCOMPLETE")} == {b"mix/a.txt": b"a", b"mix/z.txt": b"z"}
+
+
 def peak_tab_bytes(page):
     """Of the largest process that draws pages. Chromium resets this counter now and then."""
     session, page.session = page.session, ""
@@ -266,6 +288,7 @@ def work_behind_lock(page, label, result):
         peak = max(peak, peak_tab_bytes(page))
         time.sleep(0.5)
     page.at(result)
+    assert "برداشت" not in page.text()
     print(f"# {label} {LARGE_BYTES / 1e6:.0f} MB: {time.monotonic() - started:.0f} s; "
           f"the tab's peak is {peak / 1e6:.0f} MB", flush=True)
     assert 0 < peak < TAB_BYTES_MAX
@@ -296,7 +319,7 @@ def carry(steps, world, folder, passphrase, outbox, saved):
 def a_large_folder_goes_there_and_back_behind_the_lock(page, top):
     world, steps = begin(page, top, "film", "returned")
     passphrase, _ = become_recipient(steps, world)
-    sizes = {"film.mov": LARGE_BYTES * 9 // 10,
+    sizes = {"film.mov": LARGE_BYTES * 9 // 10, "برداشت\u200cها.wav": 1,
              **{f"{i}.wav": LARGE_BYTES // 200 for i in range(20)}}
     for name, size in sizes.items():
         with (world.top / "film" / name).open("wb") as file:
@@ -305,8 +328,9 @@ def a_large_folder_goes_there_and_back_behind_the_lock(page, top):
     folder = world.top / "film"
     for outbox, saved in ("out", "saved"), ("back", "returned"):
         folder = carry(steps, world, folder, passphrase, world.top / outbox, world.top / saved)
-    assert sorted(os.listdir(folder)) == sorted(sizes)
-    assert all(filecmp.cmp(folder / name, world.top / "film" / name, False) for name in sizes)
+    saved = {name: name.replace("\u200c", "\u200a") for name in sizes}  # as the browser allows
+    assert sorted(os.listdir(folder)) == sorted(saved.values())
+    assert all(filecmp.cmp(folder / saved[one], world.top / "film" / one, False) for one in sizes)
 
 
 def main():
@@ -320,6 +344,7 @@ def main():
             a_folder_goes_to_somebody_new_who_replies,
             a_film_knows_its_members_and_refuses_a_revoked_one,
             another_key_opens_a_file_from_hand_over,
+            a_file_that_the_user_refuses_spoils_no_other,
             a_large_folder_goes_there_and_back_behind_the_lock, *checks,
         ], page, top, short=[a_film_knows_its_members_and_refuses_a_revoked_one, *checks])
 

@@ -183,9 +183,10 @@ export class HandleVolume {
             fail(replace ? ERRNO.EISDIR : ERRNO.EEXIST);
         await this.forget(toKey);
         const parent = await this.folder(to.slice(0, -1)), name = to[to.length - 1];
+        // Chromium asks before a file gets a program's name, and the user may refuse.
         if (!open)
-            return this.change(() => found.move(parent, name));
-        await open.move(parent, name);
+            return unlessRefused(this.change(() => found.move(parent, name)));
+        await unlessRefused(open.move(parent, name));
         this.openFiles.delete(fromKey);
         this.openFiles.set(toKey, open);
     }

@@ -6,7 +6,7 @@ import { _ } from "../../common/language";
 import { type AnswerOf } from "../core/answers";
 import { run } from "../core/jobs";
 import { details, problemText } from "../core/messages";
-import { wrong } from "../core/parts";
+import { warning, wrong } from "../core/parts";
 import { type Back, BACK, moment, type View } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { warningNotes } from "../core/warnings";
@@ -52,7 +52,8 @@ async function checkContact(upload: Blob, cameAlong: boolean): Promise<Recipient
         comparedKeys().add(contact.recipient);
     }
     return { name: contact.name, recipient: contact.recipient,
-        notes: () => tried && warningNotes(tried, "keeper-unreachable") };
+        notes: () => tried ? warningNotes(tried, "keeper-unreachable") : session.key?.kit &&
+            warning(_("A kit cannot check whether this person's key is blocked. Ask the administrator.")) };
 }
 
 /** @param cameAlong the contact file among the files that are answered */

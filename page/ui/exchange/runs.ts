@@ -7,9 +7,9 @@ import { _ } from "../../common/language";
 import { type Answer, type AnswerOf } from "../core/answers";
 import { actions, button } from "../core/controls";
 import { begin, resultOf } from "../core/jobs";
-import { problemOf } from "../core/messages";
+import { failedWith, problemOf } from "../core/messages";
 import { goHome } from "../core/navigation";
-import { heading, warning } from "../core/parts";
+import { heading, soft, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { moment, question, within } from "../core/screen";
 import { warningNotes } from "../core/warnings";
@@ -22,7 +22,7 @@ export type Outcome = AnswerOf<SendJob> & AnswerOf<OpenJob>;
 
 /**
  * A result that nobody has read outlasts the lock, because a job without a film's key cannot be
- * unlocked again. It has no name but that of the new folder.
+ * unlocked again. It has no name but those of the new folder, and of a damaged piece.
  */
 let unread: { job: string, answer: Outcome, hadWarnings: boolean } | undefined;
 
@@ -44,7 +44,8 @@ function keepUnread(one: Run) {
         return;
     const { exit, out, files, bytes, encrypted_bytes: encrypted, pieces, numbered } = answer;
     unread = { job: one.errand, hadWarnings: Boolean(answer.warning_messages?.length),
-        answer: { exit, out, files, bytes, encrypted_bytes: encrypted, pieces, numbered } };
+        answer: { exit, out, files, bytes, encrypted_bytes: encrypted, pieces, numbered,
+            ...failedWith(answer, "piece-damaged") && { error_message: answer.error_message } } };
 }
 
 /** For a view to call on each redraw: whether a job runs, or its result is unread. */
@@ -59,8 +60,10 @@ export function markRead() {
 }
 
 async function awaitOutcome(started: Run): Promise<Outcome> {
+    // A warning names a file, and a stranger can reach this screen behind the lock.
     const one = await followRun(started,
-        () => isSending(started.errand) ? _("Encrypting the files") : _("Opening the files"));
+        () => isSending(started.errand) ? _("Encrypting the files") : _("Opening the files"),
+        () => isSending(started.errand) && soft(_("If you stop, all of it starts again.")));
     const answer = one && outcomeOf(one);
     if (!one || !answer) // Another window has shown its result.
         return leaveFor(goHome);
@@ -81,8 +84,9 @@ export async function runToEnd(...what: Parameters<typeof begin>): Promise<Outco
 /** The outcome of a job whose journey was left. */
 export async function earlierOutcome() {
     const started = world.runs.find(isExchangeRun);
-    return !started ? unread
-        : { job: started.errand, answer: await awaitOutcome(started), hadWarnings: false };
+    if (started)
+        await awaitOutcome(started);
+    return unread;
 }
 
 /** @returns whether the user wants to try again */

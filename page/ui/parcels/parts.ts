@@ -43,9 +43,9 @@ export function runProgress(started: Run, title: Content, done: (one?: Run) => u
         actions(stopButton(one)), notes(one)];
 }
 
-export function followRun(started: Run, title: View) {
+export function followRun(started: Run, title: View, notes?: (one: Run) => Content) {
     return question<Run | undefined>("parcels-progress",
-        (done) => runProgress(started, title(), done));
+        (done) => runProgress(started, title(), done, notes));
 }
 
 export async function startParcelRun(...what: Parameters<typeof begin>) {

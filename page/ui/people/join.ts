@@ -34,7 +34,7 @@ export function askOwnName(again: boolean): Promise<string | Back> {
     return question("own-name", (done) => [form("own-name", () => done(typed("name").trim()),
         heading(_("What should others call you?")),
         again && big(_("Type the same name as the first time, or the file's code will change.")),
-        field("name", _("A first name is enough. The other trustees will see it."),
+        field("name", _("A nickname is enough."),
             { required: true, maxlength: 20, pattern: ".*\\S.*" }),
         submit(_("Continue")), back(done))]);
 }
