@@ -2,7 +2,7 @@
 //
 // Saves the page on which witnesses write, and adds what they send.
 
-import { part } from "../../common/basics";
+import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { actions, back, field, fileButton, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
@@ -10,7 +10,7 @@ import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { details, messageList } from "../core/messages";
 import { big, heading, small, soft, warning } from "../core/parts";
-import { type Back, BACK, moment, question } from "../core/screen";
+import { type Back, BACK, draw, moment, question } from "../core/screen";
 import { say } from "../core/text";
 import {
     explainFailure, failureBox, journalNotes, runForFile, sendFile, tell,
@@ -36,16 +36,18 @@ export async function saveWitnessPage(key: Key) {
 
 /** Files cannot be chosen while there is a text, which would be lost. */
 function askInput() {
-    const answer = question<File[] | string | Back>("testimony-add", (done) =>
+    let hasText = false;
+    const oninput = () => {
+        hasText = typed("message") !== "";
+        draw();
+    };
+    return question<File[] | string | Back>("testimony-add", (done) =>
         form("add", () => done(typed("message")), heading(_("Add what a witness sent")),
             big(_("Each file from the page becomes one testimony. Photos, recordings and texts that you choose together become one, so they must come from one witness.")),
-            fileButton("files", _("Choose the files"), done, true),
-            field("message", _("Or paste the message"), { rows: 4, required: true }),
+            make("div", { hidden: hasText },
+                fileButton("files", _("Choose the files"), done, true)),
+            field("message", _("Or paste the message"), { rows: 4, required: true, oninput }),
             actions(submit(_("Add the message")), back(done))));
-    part("message").oninput = () => {
-        part("files").parentElement?.toggleAttribute("hidden", typed("message") !== "");
-    };
-    return answer;
 }
 
 function addFiles(files: File[], key: Key) {

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Saves the plaintext of received age files in one folder: an archive is unpacked, and anything
- * else becomes a file. Of several sendings, each gets a subfolder. The folder is created only when the first plaintext has been decrypted.
+ * else becomes a file. Of several sendings, each gets a subfolder. The folder is created only when
+ * the first plaintext has been decrypted.
  */
 #pragma once
 
