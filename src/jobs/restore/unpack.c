@@ -170,9 +170,9 @@ static sl_rc compare_with_existing_file(struct sl_unpacker *u, struct sl_view by
 {
     char text[DISPLAY_PATH_TEXT];
 
-    for (struct sl_cur c = sl_cur_over(bytes); c.left > 0 && u->line != NULL;) {
-        const struct sl_view part =
-            sl_cur_take(&c, c.left < COMPARE_BYTES ? c.left : COMPARE_BYTES);
+    for (size_t at = 0; at < bytes.len && u->line != NULL; at += COMPARE_BYTES) {
+        const size_t left = bytes.len - at;
+        const struct sl_view part = { bytes.at + at, left < COMPARE_BYTES ? left : COMPARE_BYTES };
         const ssize_t got =
             sl_os_pread_all(u->r.os, u->file.fd, u->existing_block, part.len, (off_t)u->written);
         if (got < 0)
