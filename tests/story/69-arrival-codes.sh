@@ -48,6 +48,8 @@ that "  and_nothing_was_recorded" shows "$first" packed False
 
 that "a_message__may_be_unquoted" yields 0 "j.other_codes == ['$other_code']" \
     one send --arrived codes: "${code%-*}" "${code#*-}" "$other_code" missing: "$second"
+that "  and_lists_each_other_code_once" yields 0 "j.other_codes == ['$other_code', '00000-00013']" \
+    one send --arrived codes: "$other_code" 00000-00013 "$code" "$other_code" 00000-00013
 that "  its_code_counts" shows "$first" arrived True
 that "  its_number_does_not" shows "$second" only-here False
 that "  the_other_kit_takes_it_too" confirms "$other" two "codes: $code $other_code"

@@ -155,13 +155,34 @@ static sl_rc add_other_code(struct sl_packing *run, struct sl_entered_text *repo
     return SL_OK;
 }
 
-static sl_rc note_other_code(struct sl_packing *run, struct sl_entered_text *report,
-                             const struct sl_typed_arrival_code *code, struct sl_err *err)
+static int compare_text_then_position(const void *a, const void *b)
 {
-    for (size_t i = 0; i < run->result->other_code_count; i++)
-        if (strcmp(run->result->other_codes[i], code->text) == 0)
-            return SL_OK;
-    return add_other_code(run, report, code->text, err);
+    const char *x = *(char *const *)a, *y = *(char *const *)b;
+    const int order = strcmp(x, y);
+
+    return order != 0 ? order : (x > y) - (x < y);
+}
+
+/* Keeps the first of equal codes, in the order of the text. A chat may have 100,000 of them. */
+static sl_rc drop_repeated_other_codes(struct sl_parcels_sent *result, struct sl_err *err)
+{
+    const size_t count = result->other_code_count;
+    char **sorted = calloc(count + 1, sizeof *sorted);
+
+    SL_TRY(sl_check_alloc(sorted, err));
+    for (size_t i = 0; i < count; i++)
+        sorted[i] = result->other_codes[i];
+    qsort(sorted, count, sizeof *sorted, compare_text_then_position);
+    for (size_t i = count; i > 1; i--)
+        if (strcmp(sorted[i - 1], sorted[i - 2]) == 0)
+            sorted[i - 1][0] = '\0';
+    free(sorted);
+    result->other_code_count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (result->other_codes[i][0] != '\0')
+            memmove(result->other_codes[result->other_code_count++], result->other_codes[i],
+                    sizeof *result->other_codes);
+    return SL_OK;
 }
 
 static sl_rc accept_code(struct sl_packing *run, struct sl_entered_text *report,
@@ -174,7 +195,7 @@ static sl_rc accept_code(struct sl_packing *run, struct sl_entered_text *report,
         }
     }
     return code->is_mistyped ? refuse_if_meant_as_code(run, report, code, err)
-                             : note_other_code(run, report, code, err);
+                             : add_other_code(run, report, code->text, err);
 }
 
 /* A request that cannot be used does not hold up the codes beside it. */
@@ -291,6 +312,7 @@ static sl_rc accept_loose_codes(struct sl_packing *run, struct sl_entered_text *
 
     for (size_t offset = 0; sl_arrival_code_find_next(text, &offset, &code);)
         SL_TRY(accept_code(run, report, &code, err));
+    SL_TRY(drop_repeated_other_codes(result, err));
     if (report->whole.has_closing && result->roll_count == 0 && report->request.count == 0)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("message-foreign"),
                           _("this message is about another film, or is cut off or changed, so "
