@@ -65,12 +65,10 @@ static sl_rc encrypt_as_pieces(struct sl_cli *c, struct sl_pieces_send *job, con
                                struct sl_err *err)
 {
     struct sl_pieces_sent sent = { 0 };
-    struct sl_person_shown to = { 0 };
 
     SL_TRY(sl_cli_get_one_or_more_args(c, "PATH", &job->paths, &job->path_count, err));
     if (size != NULL)
         SL_TRY(sl_cli_parse_size(size, "--piece-size", &job->piece_bytes, err));
-    job->encrypt.recipient_shown = &to;
     const sl_rc rc = sl_pieces_send(c->sl, job, &sent, err);
     sl_cli_erase_progress(&c->out);
     SL_TRY(rc);
@@ -86,13 +84,14 @@ static sl_rc encrypt_as_pieces(struct sl_cli *c, struct sl_pieces_send *job, con
                                       : _("encrypted into '%s': files %ju (%s), pieces %u\n"),
                          sl_cli_escape(job->encrypt.out).text, (uintmax_t)sent.files,
                          sl_amount_format_bytes(sent.bytes).text, sent.pieces);
-    show_recipient(c, writer, &to);
+    show_recipient(c, writer, job->encrypt.recipient_shown);
     return SL_OK;
 }
 
 sl_rc sl_cmd_encrypt(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_pieces_send pieces = { 0 };
+    struct sl_person_shown to = { 0 };
+    struct sl_pieces_send pieces = { .encrypt.recipient_shown = &to };
     struct sl_encrypt *job = &pieces.encrypt;
     const char *folder = NULL, *size = NULL;
     const struct sl_cli_option options[] = {
