@@ -4,8 +4,8 @@
 
 import { UPLOAD_BYTES } from "../core/jobs";
 
-/** A browser adds " (1)" to the name of a second download. */
-const PIECE_NAME = /-\d+-of-\d+ ?(\(\d+\))?\.age$/i;
+/** A browser adds " (1)" to the name of a second download, and a messenger may change hyphens. */
+const PIECE_NAME = /[-_ ]\d+[-_ ]of[-_ ]\d+ ?(\(\d+\))?\.age$/i;
 
 export function hasEncryptedName(name: string) {
     return /\.age$/i.test(name);
