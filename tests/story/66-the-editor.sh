@@ -59,10 +59,13 @@ that "  and_no_others" test "$(find disk -name '*.MXF' | wc -l)" = 1
 
 as director person new --name Director --out ed/director.card --no-passphrase >/dev/null 2>&1
 echo "the cut" >ed/cut.mp4
-that "person_show__gives_the_public_key" types "person show director.card"
-that "encrypt__sends_the_cut_back" types "encrypt -r age1... -o cut.age cut.mp4" \
-    'age1[.]*' "$(grep -o 'age1[a-z0-9]*' .heard)"
-that "  to_the_director" is "$(age -d -i homes/director/identity.txt ed/cut.age)" "the cut"
+that "encrypt__sends_the_cut_back" types "encrypt --pieces 0412 --to director.card cut.mp4"
+that "  to_the_director" \
+    is "$(cat ed/0412/* | age -d -i homes/director/identity.txt | tar -xO cut.mp4)" "the cut"
+rm -r ed/0412 && echo "the mix" >mix.wav
+as director encrypt --pieces ed/0412 --to cards/ed.card mix.wav >/dev/null 2>&1
+that "decrypt__opens_the_answer" types "decrypt --extract mix 0412"
+that "  with_its_files" cmp ed/mix/mix.wav mix.wav
 
 # --- a card from the page, which tests/page/test_hand_over.py makes in a browser
 as you person new --name You --out ed/you.card --no-passphrase >/dev/null 2>&1

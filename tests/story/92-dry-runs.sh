@@ -35,6 +35,7 @@ set_up() { # The server refuses the right to add entries at first.
         as maker signers --out signers && cp -a film released && release &&
         as maker send --parcels parcels && as maker mail make --out journal.mail &&
         invited dd && invited eve && as eve person accept cards/eve.invite &&
+        as maker encrypt --pieces pieces --to cards/ed.card film &&
         echo 'We show the film.' >text.txt
 }
 fall_behind() { # Only the first disk gets a request, and a new locker.
@@ -60,6 +61,8 @@ cat >.runs <<END
 0 maker check-in
 0 maker confirm
 0 maker confirm --reject-unknown
+0 ed decrypt --extract opened pieces
+0 maker encrypt --pieces more --to cards/ed.card film
 5 maker entrust start
 5 nobody erase new3
 0 ed hand-over camera/A001 --to cards/ed.card --out clip.age
