@@ -52,7 +52,7 @@ static struct entry_listing *read_so_many(struct sl_pager *pager, size_t count)
     struct entry_listing *l = NULL;
 
     listed = count;
-    CHECK_EQ(sl_listing_read(&handle, pager, &l, NULL), SL_OK);
+    CHECK_EQ(sl_listing_read(&handle, pager, NULL, &l, NULL), SL_OK);
     if (l == NULL)
         abort();
     CHECK_EQ(sl_listing_build_index(l, NULL), SL_OK);
@@ -122,10 +122,30 @@ static void names__that_cannot_be_read_back_are_not_just_absent(void)
     sl_listing_free(l);
 }
 
+static bool is_third_question(void *asked)
+{
+    return ++*(unsigned *)asked >= 3;
+}
+
+static void listing__ends_at_the_next_name_after_a_stop(void)
+{
+    static const struct sl_keeper_kind kind = { .scheme = "fake", .list = list, .get = get };
+    struct sl_keeper handle = { .kind = &kind };
+    SL_AUTO_CLEAR(pager) pager = { 0 };
+    unsigned asked = 0;
+    const struct sl_reporter reporter = { .ctx = &asked, .is_cancelled = is_third_question };
+    struct entry_listing *l = NULL;
+
+    listed = 100;
+    CHECK_EQ(sl_listing_read(&handle, &pager, &reporter, &l, NULL), SL_E_CANCELLED);
+    CHECK(l == NULL && asked == 3);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(listing__asks_how_long_a_stored_entry_is_where_that_is_not_said),
+        CASE(listing__ends_at_the_next_name_after_a_stop),
         CASE(spilled_names__are_found_alike),
         CASE(names__stay_where_the_home_takes_none),
         CASE(names__that_cannot_be_read_back_are_not_just_absent),

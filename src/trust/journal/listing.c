@@ -45,6 +45,7 @@ static size_t prefix_index_slot(const struct entry_listing *l, const uint8_t nam
 
 struct listing_reader {
     struct entry_listing *listing;
+    const struct sl_reporter *reporter;
     uint8_t rows[ROW_BATCH][ROW_BYTES];
     size_t count;
 };
@@ -55,6 +56,8 @@ static sl_rc append_name_to_listing(void *ctx, const struct sl_object *name, boo
     struct listing_row listed = { .wrong_size = !has_right_size };
     struct listing_reader *r = ctx;
 
+    if (r->reporter != NULL)
+        SL_TRY(sl_reporter_check_cancelled(r->reporter, err));
     memcpy(listed.name, name->name, sizeof listed.name);
     memcpy(r->rows[r->count++], &listed, ROW_BYTES);
     if (r->count < ROW_BATCH)
@@ -63,10 +66,11 @@ static sl_rc append_name_to_listing(void *ctx, const struct sl_object *name, boo
     return sl_table_add_rows(&r->listing->rows, r->rows, ROW_BATCH, err);
 }
 
-sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct entry_listing **ret,
+sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager,
+                      const struct sl_reporter *reporter, struct entry_listing **ret,
                       struct sl_err *err)
 {
-    struct listing_reader r = { .listing = calloc(1, sizeof *r.listing) };
+    struct listing_reader r = { .listing = calloc(1, sizeof *r.listing), .reporter = reporter };
 
     SL_TRY(sl_check_alloc(r.listing, err));
     r.listing->rows = sl_table_new(pager, ROW_BYTES);

@@ -6,6 +6,7 @@
  */
 #pragma once
 
+#include "base/reporter.h"
 #include "base/table.h"
 #include "keeper/object_names.h"
 
@@ -49,9 +50,10 @@ struct entry_listing {
     bool compacted;
 };
 
-/* Reads a keeper's listing. It fails if sl_keeper_list() or the pager fails. The caller owns
- * *ret. */
-sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct entry_listing **ret,
+/* Reads a keeper's listing. It fails if sl_keeper_list() or the pager fails, or if `reporter`,
+ * which may be NULL, cancels. The caller owns *ret. */
+sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager,
+                      const struct sl_reporter *reporter, struct entry_listing **ret,
                       struct sl_err *err);
 /* Builds the prefix index, which lookups require. It works row by row, so do not call it while
  * threads share the pager. */

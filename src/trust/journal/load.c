@@ -32,11 +32,17 @@ void sl_journal_mark_unreachable(struct sl_journal *j, struct sl_journal_keeper 
                                      cause->rc, cause);
 }
 
+struct listing_job {
+    struct sl_journal *j;
+    const struct sl_reporter *reporter;
+};
+
 /* A keeper's first worker connects and reads its listing. The other workers only open extra
  * connections, for fetching entries later. */
 static sl_rc run_listing_worker(void *ctx, size_t keeper_index, unsigned worker, struct sl_err *err)
 {
-    struct sl_journal *j = ctx;
+    const struct listing_job *job = ctx;
+    struct sl_journal *j = job->j;
     struct sl_journal_keeper *k = &j->keepers[keeper_index];
 
     if (worker > 0) {
@@ -48,7 +54,7 @@ static sl_rc run_listing_worker(void *ctx, size_t keeper_index, unsigned worker,
         return SL_OK;
     }
     SL_TRY(sl_connector_open_keeper(&j->handle_pool->connector, keeper_index, &k->handle, err));
-    return sl_listing_read(k->handle, j->pager, &k->listing, err);
+    return sl_listing_read(k->handle, j->pager, job->reporter, &k->listing, err);
 }
 
 static sl_rc fetch_all_listings(struct sl_journal *j, bool thorough,
@@ -61,7 +67,7 @@ static sl_rc fetch_all_listings(struct sl_journal *j, bool thorough,
         .max_threads = extra_connections ? j->keeper_count * (1 + SL_HANDLE_POOL_SIZE)
                                          : sl_journal_max_parallel_keepers(j),
         .query_keeper = run_listing_worker,
-        .ctx = j
+        .ctx = &(struct listing_job){ j, reporter }
     };
     struct sl_connector_results results;
 
