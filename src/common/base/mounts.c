@@ -252,6 +252,14 @@ bool sl_mounts_is_folder_or_image(const struct sl_mounts *m, const char *folder)
     return found;
 }
 
+bool sl_mounts_are_in_browser(const struct sl_mounts *m)
+{
+    struct sl_view rest = sl_buf_view(&m->text);
+    struct mount mount;
+
+    return parse_next_mount(&rest, &mount) && sl_view_is(mount.type, "browser");
+}
+
 bool sl_mounts_is_remote_or_fuse(const struct sl_mounts *m, const char *path)
 {
     struct sl_view rest = sl_buf_view(&m->text);

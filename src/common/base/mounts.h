@@ -36,6 +36,9 @@ sl_rc sl_mounts_each_removable_with_id(const struct sl_mounts *m, sl_mounts_visi
 /* Is this device ("/dev/sdb1") mounted anywhere? */
 bool sl_mounts_has_device(const struct sl_mounts *m, const char *device);
 
+/* Are the mounts the folders that the user has chosen in the app? */
+bool sl_mounts_are_in_browser(const struct sl_mounts *m);
+
 /* Does a program (FUSE) mount any device, as ntfs-3g does? */
 bool sl_mounts_has_fuse_disk(const struct sl_mounts *m);
 

@@ -25,6 +25,9 @@ struct search {
     const struct sl_keeper_config *config;
     char name[SL_ID_TEXT];
     bool wants_received; /* The search reports either only received copies, or none. */
+    /* The app shows each keeper that it has found at the top of its disk, and each lookup there
+     * is slow. */
+    bool top_only;
     dir_copy_fn *each;
     void *ctx;
     /* Each folder is reported once, even if its disk is mounted twice. */
@@ -102,6 +105,8 @@ static sl_rc search_disk_for_keeper(void *ctx, const char *folder, struct sl_err
         return SL_OK;
     struct sl_folder_id found_in = folder_id_of_fd(os, top.fd);
     SL_TRY(report_copy_if_present(s, top.fd, folder, found_in, err));
+    if (s->top_only)
+        return SL_OK;
     for (const char *at = strchr(s->config->url, '/'); at != NULL; at = strchr(at + 1, '/')) {
         SL_AUTO_FD root = { os, -1 };
         if (at[1] == '/' || at[1] == '\0')
@@ -123,6 +128,7 @@ static sl_rc search_all_locations(struct search *s, struct sl_err *err)
     if (config->keeper_count == 0)
         return SL_OK;
     SL_TRY(sl_mounts_read(config->os, &mounts, err));
+    s->top_only = sl_mounts_are_in_browser(&mounts);
     if (!sl_keeper_is_server_url(config->url))
         SL_TRY(report_keeper_folder_at_path(s, config->url, true, err));
     /* Other keepers' paths on network or FUSE file systems are skipped, so that one dead server
