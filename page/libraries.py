@@ -79,7 +79,9 @@ def sodium(tools: Toolchain, group: str, flags: list[str]) -> Library:
                                                    {"SODIUM_LIBRARY_MINIMAL_DEF": ""}))
     includes = [f"-I{top}/include", f"-I{top}/include/sodium", "-Isodium", "-DSODIUM_STATIC"]
     flags = [*flags, *includes, "-Isodium/sodium", "-w", "-DCONFIGURED=1",
-             "-DNATIVE_LITTLE_ENDIAN=1"]
+             "-DNATIVE_LITTLE_ENDIAN=1",
+             # Otherwise it wipes memory byte by byte.
+             "-D_GNU_SOURCE", "-DHAVE_EXPLICIT_BZERO=1"]
     return Library(includes, [
         *tools.objects(group, (f"{top}/{file}" for file in SODIUM + SODIUM_SIPHASH), flags),
         *tools.objects(group, (f"{top}/{file}" for file in SODIUM_FAST), [*flags, "-O3"])])
