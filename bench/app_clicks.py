@@ -13,6 +13,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from typing import NamedTuple
 
 sys.dont_write_bytecode = True
@@ -89,11 +90,15 @@ class Clicks:
         self.page, self.top = page, top
         self.costs: dict[str, list[Cost]] = {}
 
-    def note(self, name: str, until: str, action: str = "true") -> None:
+    def note(self, name: str, until: str, action: Callable[[], object] = lambda: None) -> None:
         take_counts(self.page)
         before = usage_of(self.page)
-        self.page.run(action)
-        while not self.page.run(f"guardWork(true), Boolean({until})"):  # Prevents the lock.
+        action()
+        # guardWork() prevents the lock.
+        look = f"guardWork(true), Boolean({until}) || part('screen').dataset.name"
+        while (screen := self.page.run(look)) is not True:
+            if screen == "permission":
+                self.page.screen()  # It allows writing.
             waited = time.monotonic() - before.clock
             if waited > PATIENCE_S:
                 raise TimeoutError(f"{name}: {self.page.text()}")
@@ -105,7 +110,7 @@ class Clicks:
 
     def click(self, name: str, button: str, shown: str) -> None:
         self.note(name, f"document.querySelector('{shown}')",
-                  f"document.querySelector('[data-does={button}]').click()")
+                  lambda: self.page.run(f"document.querySelector('[data-does={button}]').click()"))
 
     def open_film(self, name: str, stick: str, shown: str) -> None:
         """The time begins once the passphrase is typed and the disks are chosen."""
@@ -127,8 +132,9 @@ class Clicks:
         self.page.list_folder(card)
         self.page.has("#roll")
         self.page.answer_picker(card)
+        self.page.run(f"part('roll').value = '{roll}'")
         self.note(name, "world.runs.some((one) => one.progress || one.steps.length > 0)",
-                  f"part('roll').value = '{roll}'; document.querySelector('[type=submit]').click()")
+                  lambda: self.page.click("[type=submit]"))
 
     def first_opening(self) -> None:
         self.open_film("first opening: Home is usable", "stick", ".banner")
@@ -143,7 +149,7 @@ class Clicks:
             self.click("Footage shows the rolls", "place-footage", ".library")
             if visit == 0:  # Later visits use the kept listings.
                 self.note("then it lists all clips", "document.querySelector('[data-listed]')")
-        self.note("play a clip", "true", FETCH_CLIP)
+        self.note("play a clip", "true", lambda: self.page.run(FETCH_CLIP))
         self.click("People, when the stick becomes writable", "place-people", "#at-people")
         self.click("People, again", "place-people", "#at-people")
         self.click("Back up is usable; member", "place-backup", "#backup-keepers")
