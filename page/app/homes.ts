@@ -6,6 +6,7 @@
 import { sessionState } from "../ui/core/session";
 import { world } from "../ui/core/world";
 import { type InputFiles } from "./engine/messages";
+import { CACHED_ENTRIES } from "./engine/volume";
 import { folders } from "./folders";
 import { keptJournal } from "./kept_journal";
 import { type CommandResult, type FolderChoice, mayWrite, removeFolder, setFolder } from "./runner";
@@ -27,9 +28,6 @@ let homesMade = 0;
  * They outlast a change of disks, as they would on a stick that may be written.
  */
 const CACHE_FILE = /^productions\/[^/]+\/(ledger\/[\w-]+|seen\/(read-\w+|(doubted|passed)\.age))$/;
-
-/** The large part of the journal cache: 500 MB after 150 cards of an earlier release. */
-const CACHED_ENTRIES = /\/seen\/read-\w+$/;
 
 /** The choice that the kept files belong to. Another stick can get the same path. */
 let cachedHome: unknown;

@@ -14,16 +14,20 @@ export type Job = {is: string[], words?: string[]};
 
 export const jobTable = new Map<string, Job>();
 
-/** The only jobs that may use a kept listing. They show footage, and decide nothing. */
+/** These may use a kept listing. They show footage, and decide nothing. */
 const FOOTAGE_VIEWS = ["rolls", "browse", "fetch-clip", "try-proxies", "try-cut", "try-film"];
 
 /** These may too, but only for the overview in People. Other screens choose recipients by them. */
 const TEAM_VIEWS = ["mail-state", "unlock", "motions", "requests", "people", "kits",
     "undecided-work", "rejected-work"];
 
+/** It loads the journal four times. A fresh status follows, before anything is decided. */
+const RECOVERY = "recover-in-memory";
+
 /** Every other job lists the keepers again: also each new one, until it is added here. */
 export function mayUseKeptListings(job: string, fields: Record<string, unknown>) {
-    return FOOTAGE_VIEWS.includes(job) || (TEAM_VIEWS.includes(job) && !!fields.overview);
+    return FOOTAGE_VIEWS.includes(job) || job === RECOVERY ||
+        (TEAM_VIEWS.includes(job) && !!fields.overview);
 }
 
 /** Adds jobs, or flags to known ones. */

@@ -41,6 +41,8 @@ export interface AppRun extends Run {
     movedAt: number;
     /** Any command may read the journal between its own tasks, so that line is kept apart. */
     journalProgress?: string;
+    /** How far it has listed the keepers' entries, from 0 to 1. */
+    listed?: number;
     disk64: string;
     command?: ReturnType<typeof startCommand>;
     done?: Promise<void>;
@@ -234,6 +236,7 @@ function startRun(asked: RouteRequest, input: string) {
         interactive: job.is.includes("GUIDED") || job.is.includes("STREAM"),
         onLine: (line, stream) => stream === "stderr" ? noteLine(one, line) : one.onReply?.(),
         onState: (state) => Object.assign(one, { state }) && noteChange(),
+        onListing: (listed) => Object.assign(one, { listed }) && noteChange(),
         onRestart: () => Object.assign(one, { warnings: [], progress: "" }) && noteChange(),
     });
     one.done = one.command.done.then((end: CommandResult) => {
@@ -276,12 +279,14 @@ async function exchange(fields: { run?: number }, input: string) {
 
 function hostState() {
     const runs = [...jobs.runs.values()].filter((one) => one.shared && hostRun(one));
+    const awaited = [...jobs.runs.values()].filter((one) =>
+        hostRun(one) && !one.shared && !one.ended && !one.stopped);
     return {
         session: jobs.session, plugs: world.plugs, volume_changes: 0, windows: 1,
         warnings: jobs.warnings.splice(0), warnings_omitted: 0, working: isWorking("SHARED"),
         hidden_work: hiddenWork([...jobs.runs.values()]),
-        journal_progress: [...jobs.runs.values()].filter((one) => one.journalProgress &&
-            hostRun(one) && !one.shared && !one.ended && !one.stopped).pop()?.journalProgress,
+        journal_progress: awaited.filter((one) => one.journalProgress).pop()?.journalProgress,
+        listed: awaited.filter((one) => one.listed !== undefined).pop()?.listed,
         practice: !isPractice && !isWorking("SHARED"), // It reloads the page.
         runs: runs.map((one) => ({ ...one, command: undefined, done: undefined, kept: undefined,
             answer: undefined })),

@@ -72,6 +72,7 @@ export async function watchListedDisks() {
 /** Answers one command. The listings that it makes replace the kept ones. */
 export class CommandListings {
     private readonly locks = keptJournal.locks;
+    private readonly fractions = new Map<string, number>();
 
     constructor(private readonly mayUseKept: boolean) {}
 
@@ -88,6 +89,12 @@ export class CommandListings {
             keptJournal.listings.set(folder, listing);
         else
             keptJournal.listings.delete(folder);
+    }
+
+    /** @returns the fraction that is listed of all keepers together */
+    noteProgress({ folder, done, all }: ToPage["listingProgress"]) {
+        this.fractions.set(folder, done < all ? done / all : 1);
+        return [...this.fractions.values()].reduce((sum, one) => sum + one) / this.fractions.size;
     }
 
     noteChange() {

@@ -14,7 +14,7 @@ import { big, heading, sixNumbers, soft, wrong } from "../ui/core/parts";
 import { pathOf } from "../ui/core/paths";
 import { PhraseField } from "../ui/core/phrase_field";
 import {
-    type Back, BACK, draw, moment, never, question, type View, within,
+    type Back, BACK, draw, moment, never, question, type View, waitingBar, within,
 } from "../ui/core/screen";
 import { say } from "../ui/core/text";
 import { keyChoices, unlock } from "../ui/core/unlock";
@@ -133,7 +133,7 @@ async function askPhrase(invited: boolean, parcels?: string): Promise<KeyFile[]>
         refused && phraseProblem(refused),
         input.view(_("Recovery phrase")),
         soft(_("The key stays in memory. Nothing is stored on this computer.")),
-        busy ? big(_("One moment.")) : submit(_("Continue")), back(done))]);
+        busy ? [big(_("One moment.")), waitingBar()] : submit(_("Continue")), back(done))]);
     return found === -1 ? [] : found.films?.map((film: { production?: string }) =>
         addMemoryKey(home, film)) || askInvitation(home, !invited, parcels);
 }

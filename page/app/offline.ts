@@ -12,7 +12,7 @@ import { big, heading, wrong } from "../ui/core/parts";
 import { type Back, BACK, draw, question, within } from "../ui/core/screen";
 import { APART, named, say } from "../ui/core/text";
 import {
-    canWriteFolders, dropFolder, type Folder, folders, isAnyStillThere, mountFolder,
+    canWriteFolders, dropFolder, type Folder, folders, isAnyStillThere,
 } from "./folders";
 import { isPausedOnline } from "./jobs";
 import { isPractice } from "./practice/mode";
@@ -78,7 +78,6 @@ export async function allowWriting(...disks: Folder[]): Promise<true | Back> {
         if (await askPermission(disk) === BACK)
             return BACK;
         disk.writable = true;
-        mountFolder(disk);
     }
     return true;
 }

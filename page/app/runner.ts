@@ -66,6 +66,8 @@ interface CommandRequest {
     onLine?: (line: string, stream: string) => unknown;
     /** "online": it waits until it may write. "checking": the browser reads a large file again. */
     onState?: (state: string) => unknown;
+    /** How far the keepers' entries are listed, from 0 to 1. */
+    onListing?: (fraction: number) => unknown;
     /** The command starts again, so its earlier lines no longer apply. */
     onRestart?: () => unknown;
 }
@@ -350,6 +352,7 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         readBlob: readForWorker,
         keptListing: (question) => listings.find(question),
         newListing: (made) => listings.keep(made),
+        listingProgress: (told) => request.onListing?.(listings.noteProgress(told)),
         changesKeeper: () => listings.noteChange(),
         scrypt: (asked) =>
             request.scrypt?.get(asked.request, runScrypt) ?? runScrypt(asked.request),

@@ -44,6 +44,21 @@ HOLD_READER = """{
         return post(route, ...more);
     };
 }; true"""
+EMPTY_WHEN_LISTED = """{
+    const names = %s, {getFile} = FileSystemFileHandle.prototype;
+    FileSystemFileHandle.prototype.getFile = async function () {
+        const file = await getFile.call(this);
+        if (names.includes(this.name) && file.size > 0)
+            await (await this.createWritable()).close();
+        return file;
+    };
+}"""
+WATCH_BAR = """window.testBars = new Set();
+    new MutationObserver(() => {
+        const value = document.querySelector("#at-moment progress[value]")?.value;
+        if (value)
+            testBars.add(value);
+    }).observe(document.body, {subtree: true, attributes: true}); true"""
 TEAM_VIEWS = ["kits", "mail-state", "motions", "people", "rejected-work", "requests",
               "undecided-work", "unlock"]
 
@@ -166,6 +181,42 @@ def reading_costs_the_same_with_more_rolls(user: AppUser, film: Film) -> None:
     assert answer["exit"] == 0 and counts.listings == 0
 
 
+def a_command_finds_its_keepers_with_few_calls(user: AppUser, film: Film) -> None:
+    """The folders of a keeper's path on Linux are not tried on each disk."""
+    open_film(user, film)
+    calls = run_job(user, film, "rolls")[1].file_calls
+    assert calls < 300, calls
+
+
+def an_entry_that_is_emptied_after_its_listing_is_noticed(user: AppUser, film: Film) -> None:
+    """Although the command reads it through the File that the listing gave."""
+    entries = sorted(film.disks[0].glob("*/s/*/*"))
+    contents = [one.read_bytes() for one in entries]
+    user.again()
+    script = EMPTY_WHEN_LISTED % json.dumps([one.name for one in entries])
+    user.run(f"part('engine-worker').firstChild.insertData(0, {json.dumps(script)})")
+    for number, disk in enumerate(film.disks):
+        user.give(disk, f"disk{number}")
+    user.give(shutil.copytree(film.home, film.top / "reader"))
+    try:
+        answer = user.command("--json", "--home=/media/reader", "--passphrase-fd=0", "status",
+                              "--all", input=film.passphrase + "\n").json
+        assert [one["lied_slips"] > 0 for one in answer["keepers"]] == [True, False, False], answer
+    finally:
+        for one, content in zip(entries, contents):
+            one.write_bytes(content)
+
+
+def people_shows_its_progress(user: AppUser, film: Film) -> None:
+    """The bar moves while the entries are listed, and with each further job."""
+    open_film(user, film)
+    user.run(f"host.dropListings(); {WATCH_BAR}")
+    user.place("people")
+    user.at("people")
+    values = user.run("[...testBars]")
+    assert len(values) >= 4 and values == sorted(values) and values[-1] > 0.5, values
+
+
 def a_macs_own_files_are_not_examined(user: AppUser, film: Film) -> None:
     """Each costs only the call that lists its name."""
     def file_calls() -> int:
@@ -209,7 +260,8 @@ def only_views_use_a_kept_listing(user: AppUser, film: Film) -> None:
         return [one["revoked"] for one in kits if one["alias"] == "spare"]
 
     open_film(user, film)
-    views = ["browse", "fetch-clip", "rolls", "try-cut", "try-film", "try-proxies"]
+    views = ["browse", "fetch-clip", "recover-in-memory", "rolls", "try-cut", "try-film",
+             "try-proxies"]
     for fields, more in ("{}", []), ("{overview: 1}", TEAM_VIEWS):
         assert sorted(user.run("[...jobTable.keys(), 'a-new-job'].filter((job) => "
                                f"mayUseKeptListings(job, {fields}))")) == sorted(views + more)
@@ -348,6 +400,8 @@ def main() -> int:
         return run_cases("app_clicks", [
             one_unlock_costs_one_scrypt_until_the_lock, a_kit_finds_nothing_of_a_members_key,
             reading_costs_the_same_with_more_rolls, footage_lists_each_roll_once,
+            a_command_finds_its_keepers_with_few_calls, people_shows_its_progress,
+            an_entry_that_is_emptied_after_its_listing_is_noticed,
             a_macs_own_files_are_not_examined, only_views_use_a_kept_listing,
             a_disk_that_was_away_is_listed_again, a_disk_from_a_list_of_files_is_checked_too,
             refresh_a_write_and_a_new_disk_drop_the_listings,

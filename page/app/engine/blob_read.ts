@@ -18,8 +18,10 @@ export interface ReadFailure {
 const openReaders = new Set<object>();
 
 export async function readHere({ blob, range }: BlobRead): Promise<Uint8Array> {
-    if (range)
-        return new Uint8Array(await blob.slice(...range).arrayBuffer());
+    if (range) { // Slicing costs a message to the browser's main process.
+        const isWhole = range[0] === 0 && range[1] >= blob.size;
+        return new Uint8Array(await (isWhole ? blob : blob.slice(...range)).arrayBuffer());
+    }
     const reader = blob.stream().getReader();
     openReaders.add(reader);
     // A stream does not say why it has failed, but a plain read does.

@@ -13,7 +13,8 @@ import { mounts } from "./mounts";
 import { askPage, tellPage } from "./page_link";
 import { ReadAhead } from "./read_ahead";
 import { standardInput, writeOutput } from "./standard_streams";
-import { type OpenFile, type Volume } from "./volume";
+import { CACHED_ENTRIES, type OpenFile, type Volume } from "./volume";
+import { preloaded } from "./whole_file";
 
 // As in os_page.c.
 const OPEN = {
@@ -120,7 +121,7 @@ async function openPath(path: string[], flags: number): Promise<OpenFile | null>
         fail(ERRNO.EISDIR);
     if (file && (flags & OPEN.truncate) !== 0)
         await file.truncate(0);
-    return file;
+    return file && !write && CACHED_ENTRIES.test(textOfPath(path)) ? preloaded(file) : file;
 }
 
 /**

@@ -4,54 +4,16 @@
 // asks for the length of each. This volume collects that listing in one pass and gives it to the
 // page, which may return it to a later command (kept_journal.ts). All other calls go to the disk.
 
+import { readBlob } from "./blobs";
+import { EntryLister } from "./entry_lister";
 import { ERRNO, errnoOf, fail } from "./errors";
 import { HandleVolume } from "./handle_volume";
 import { askPage, tellPage } from "./page_link";
-import { SYSTEM_FILE } from "./system_files";
 import { type Chosen, type EntryListing, isEntryFolder, isInKeeper, type OpenMode } from "./volume";
+import { wholeFile } from "./whole_file";
 import { writeGate } from "./write_gate";
 
-const FOLDERS_AT_ONCE = 4;
-const NAMES_MAX = 200000; // A longer listing is not collected, so that a flood cannot fill memory.
-
 type ListedFolder = EntryListing["folders"][number];
-
-interface Totals { names: number, sample?: EntryListing["sample"] }
-
-/** Throws if anything in the folder is unusual, or the command was stopped. */
-async function readSubfolder(folder: FileSystemDirectoryHandle, totals: Totals) {
-    if (writeGate.stopped)
-        fail(ERRNO.ECANCELED);
-    const handles: FileSystemFileHandle[] = [];
-    for await (const handle of folder.values())
-        if (++totals.names > NAMES_MAX || handle.kind !== "file")
-            fail(ERRNO.ENOTSUP);
-        else if (!SYSTEM_FILE.test(handle.name))
-            handles.push(handle);
-    const files = await Promise.all(handles.map((handle) => handle.getFile()));
-    if (files.length > 0)
-        Object.assign(totals, { sample: { handle: handles[0], modified: files[0].lastModified } });
-    return { name: folder.name, files: handles.map(({ name }) => name),
-        sizes: files.map((file) => file.size), times: files.map((file) => file.lastModified) };
-}
-
-/** Throws if the listing is empty or incomplete. */
-async function readListing(top: FileSystemDirectoryHandle): Promise<EntryListing> {
-    const subfolders: FileSystemDirectoryHandle[] = [], otherFiles: string[] = [];
-    const folders: ListedFolder[] = [], totals: Totals = { names: 0 };
-    for await (const handle of top.values())
-        if (++totals.names > NAMES_MAX)
-            fail(ERRNO.ENOTSUP);
-        else if (handle.kind === "directory")
-            subfolders.push(handle);
-        else if (!SYSTEM_FILE.test(handle.name))
-            otherFiles.push(handle.name || "\ufffd");
-    await Promise.all(Array.from({ length: FOLDERS_AT_ONCE }, async () => {
-        for (let next = subfolders.pop(); next; next = subfolders.pop())
-            folders.push(await readSubfolder(next, totals));
-    }));
-    return { folders, otherFiles, sample: totals.sample ?? fail(ERRNO.ENOENT) };
-}
 
 /** @implements {Volume} */
 export class KeeperVolume extends HandleVolume {
@@ -60,6 +22,8 @@ export class KeeperVolume extends HandleVolume {
     private readonly unexamined = new Map<string, { size: number, modified: number }>();
     /** The folders of entries that it lists from the disk, and the first subfolder of each. */
     private readonly begun = new Map<string, { generation: number, first?: string }>();
+    /** The entries that it has listed itself, and has not yet opened. */
+    private readonly unopened = new Map<string, File>();
     private usedKeptListing = false;
     private hasChanged = false;
 
@@ -103,7 +67,9 @@ export class KeeperVolume extends HandleVolume {
         if (!begun || (begun.first ??= names[top.length]) === names[top.length])
             return;
         this.begun.delete(key);
-        const listing = await this.folder(top).then(readListing)
+        const lister = new EntryLister(this.pathOf(top),
+            (path, file) => this.unopened.set(key + "/" + path, file));
+        const listing = await this.folder(top).then((folder) => lister.read(folder))
             .catch((error) => void errnoOf(error));
         if (writeGate.stopped) // The listing that the page has kept is still valid.
             return;
@@ -144,14 +110,27 @@ export class KeeperVolume extends HandleVolume {
             fail(ERRNO.EROFS);
         this.unlisted.clear();
         this.unexamined.clear();
+        this.unopened.clear();
         if (!this.hasChanged)
             tellPage("changesKeeper", {});
         this.hasChanged = true;
     }
 
+    /**
+     * Saves two of the three calls that reading an entry takes. The bytes still come from the disk,
+     * and the browser refuses the read if the file has changed or gone since it was listed.
+     */
+    private async openListed(key: string) {
+        const file = this.unopened.get(key);
+        this.unopened.delete(key);
+        return file && readBlob(file, 0, file.size).then(
+            (bytes) => wholeFile(bytes, file.lastModified), (error) => void errnoOf(error));
+    }
+
     async open(names: string[], how: OpenMode) {
-        if (how.create || how.write)
-            this.beginChange(names);
+        if (!how.create && !how.write)
+            return await this.openListed(names.join("/")) ?? super.open(names, how);
+        this.beginChange(names);
         return super.open(names, how);
     }
 

@@ -100,6 +100,8 @@ export interface ToPage {
     keptListing: { folder: string };
     /** `generation` is from the answer to keptListing. `listing` is absent after an error. */
     newListing: { folder: string, generation: number, listing?: EntryListing };
+    /** It counts the subfolders of a folder of entries. */
+    listingProgress: { folder: string, done: number, all: number };
     changesKeeper: object;
     /** `keeper` is the name of its folder. */
     keeperSpace: { keeper: string };

@@ -71,6 +71,9 @@ export interface EntryListing {
     sample: { handle: FileSystemFileHandle, modified: number };
 }
 
+/** The large part of the journal cache: 500 MB after 150 cards of an earlier release. */
+export const CACHED_ENTRIES = /\/seen\/read-\w+$/;
+
 /** A key folder's spool has the layout of a keeper, but is not one. */
 const SPOOL = /\/(productions|kits)\/[^/]+\/spool\//;
 

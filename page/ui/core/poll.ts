@@ -20,6 +20,7 @@ export interface HostState {
     working: boolean;
     hidden_work: HiddenWork;
     journal_progress?: string;
+    listed?: number;
     guided?: boolean;
     practice?: boolean;
     no_mount?: boolean;
@@ -77,7 +78,7 @@ export async function poll() {
     Object.assign(world, { session: state.session, plugs: state.plugs, windows: state.windows,
         volumeChanges: state.volume_changes, guided: state.guided, noMount: state.no_mount,
         noRemoteKeepers: state.no_remote_keepers, working: state.working,
-        hiddenWork: state.hidden_work,
+        hiddenWork: state.hidden_work, listed: state.listed,
         hasPractice: state.practice, runs: state.runs.sort((a, b) => a.run - b.run) });
     for (const one of world.runs)
         one.steps ??= one.step ? [answerOf<Step>(one.step)] : [];

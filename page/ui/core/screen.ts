@@ -8,6 +8,7 @@ import { type Content, make, patchChildren } from "../../common/dom";
 import { _ } from "../../common/language";
 import { heading } from "./parts";
 import { APART } from "./text";
+import { world } from "./world";
 
 export type View = () => Content;
 
@@ -84,8 +85,18 @@ export function question<T = void>(name: string,
     return new Promise<T>((resolve) => show(name, () => view((answer) => void resolve(answer))));
 }
 
-export function moment(text: View = () => _("One moment.")) {
-    show("moment", () => [heading(text()), make("progress", { "aria-hidden": "true" })]);
+/** Which of a screen's jobs is running, counted from 0, and how many it needs. */
+type JobPosition = [current: number, all: number];
+
+/** It fills while a job lists the keepers' entries, and again while it reads the new ones. */
+export function waitingBar([current, all]: JobPosition = [0, 1]) {
+    const { journalProgress: at, listed = 1 } = world;
+    const ofJob = at ? (at.done_bytes ?? 0) / (at.all_bytes ?? 1) : listed % 1;
+    return make("progress", { value: (current + ofJob) / all || undefined, "aria-hidden": "true" });
+}
+
+export function moment(text: View = () => _("One moment."), position?: JobPosition) {
+    show("moment", () => [heading(text()), waitingBar(position)]);
 }
 
 /** Leaves the current journey, and begins another in the same place. */

@@ -12,7 +12,7 @@ import { type Key } from "./keys";
 import { problemOf } from "./messages";
 import { navigation } from "./navigation";
 import { soft } from "./parts";
-import { draw, stage } from "./screen";
+import { draw, stage, waitingBar } from "./screen";
 import { session, sessionState } from "./session";
 import { type ListedKeeper, type Status } from "./status";
 import { world } from "./world";
@@ -106,7 +106,7 @@ export function currentStatus(key: Key) {
 
 export function lookingForRolls() {
     return make("div row looking", { id: "looking" }, soft(_("Looking for new rolls")),
-        make("progress", { "aria-hidden": "true" }));
+        waitingBar());
 }
 
 /** Takes the place of a status that has not come yet, or has failed. */

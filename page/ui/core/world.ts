@@ -116,6 +116,8 @@ export const world = {
     hiddenWork: "" as HiddenWork,
     /** The screen waits for a job that is reading many journal entries. */
     journalProgress: undefined as Progress | undefined,
+    /** How far such a job has listed the keepers' entries, from 0 to 1. Only the app reports it. */
+    listed: undefined as number | undefined,
     runs: [] as Run[],
     disks: [] as Disk[],
     unmounted: [] as UnmountedDisk[],

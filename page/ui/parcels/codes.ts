@@ -11,7 +11,7 @@ import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { failedWith, problemText } from "../core/messages";
 import { big, heading, pageHead, soft, warning, wrong } from "../core/parts";
-import { type Back, BACK, draw, moment, question } from "../core/screen";
+import { type Back, BACK, draw, moment, question, waitingBar } from "../core/screen";
 import { session } from "../core/session";
 import { say } from "../core/text";
 import { warningNotes } from "../core/warnings";
@@ -61,7 +61,8 @@ function askCodes(key: Key, refusal?: Entered) {
         !busy && fileButton("message", _("Choose the message as a file"),
             ([file]) => verify(file, done)),
         wrong(refused && problemText(refused.answer)), refused && undoButton(refused, done),
-        busy ? soft(_("One moment.")) : actions(submit(_("Continue")), back(done))));
+        busy ? [soft(_("One moment.")), waitingBar()]
+            : actions(submit(_("Continue")), back(done))));
 }
 
 function lostByHand({ again_by_hand: numbers, request }: CodesAnswer) {

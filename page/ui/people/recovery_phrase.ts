@@ -17,7 +17,9 @@ import { big, heading, soft, warning, wrong } from "../core/parts";
 import { WordsOrNumbers } from "../core/passphrase_parts";
 import { bytesOf } from "../core/paths";
 import { PhraseField } from "../core/phrase_field";
-import { type Back, BACK, draw, moment, never, question, type View } from "../core/screen";
+import {
+    type Back, BACK, draw, moment, never, question, type View, waitingBar,
+} from "../core/screen";
 import { say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
@@ -83,7 +85,7 @@ function askUntilAccepted<T extends Answer>(name: string, view: View, input: Phr
     return question<(T & { line: string }) | Back>(name, (done) => form(name,
         () => busy || check(done), view(), refused && phraseProblem(refused),
         input.view(_("All 24 words or their numbers, as they are on your paper")),
-        busy ? big(_("One moment.")) : actions(submit(_("Continue")),
+        busy ? [big(_("One moment.")), waitingBar()] : actions(submit(_("Continue")),
             button("back", backTitle(), () => {
                 input.read();
                 done(BACK);

@@ -31,8 +31,9 @@ import { enterPeople } from "./team";
 import { confirmUnlocking, needsUnlockWarning } from "./unlock_warning";
 
 /** Also updates the key, because the other places use its lockers. */
-export async function readLockers(key: Key, fields: JobFields = {}): Promise<Locker[]> {
-    moment();
+export async function readLockers(key: Key, fields: JobFields = {}, showWaiting = () => moment()):
+    Promise<Locker[]> {
+    showWaiting();
     const { lockers = key.lockers } = await run("unlock", fields, key);
     return Object.assign(key, { lockers }).lockers;
 }

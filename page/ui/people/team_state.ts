@@ -75,6 +75,13 @@ export function mayTakeOffice({ state, motions, people }: Team) {
 /** For the jobs of a screen that only shows the team. The app may then use its kept listings. */
 export const OVERVIEW: JobFields = { overview: 1 };
 
+/** The usual jobs of readTeam(), for its progress bar. */
+const STEPS = ["mail-state", "lockers", "requests", "people", "kits", "questions"] as const;
+
+function showStep(step: typeof STEPS[number]) {
+    moment(undefined, [STEPS.indexOf(step), STEPS.length]);
+}
+
 /** The last status that was loaded for its old kits, and the lists that these follow from. */
 const lastStatus = sessionState((): { lists?: string, status?: Status } => ({}));
 
@@ -89,7 +96,11 @@ async function statusForOldKits(key: Key, kits: ListedKit[], fields: JobFields) 
 
 async function withHolders(team: Team, fields: JobFields): Promise<Team> {
     const { key, state } = team;
-    const persons = await run("people", fields, key), crews = await run("kits", fields, key);
+    showStep("people");
+    const persons = await run("people", fields, key);
+    showStep("kits");
+    const crews = await run("kits", fields, key);
+    showStep("questions");
     const { people = [] } = persons, { kits = [] } = crews;
     // `status` is slow, and a kit can be old only if a locker was replaced.
     const status = kits.length > 0 && key.lockers.some((one) => one.replaced_by)
@@ -110,14 +121,15 @@ async function withHolders(team: Team, fields: JobFields): Promise<Team> {
 
 /** @returns the team, or the answer that failed */
 async function readTeam(key: Key, fields: JobFields): Promise<Team | Answer> {
-    moment();
+    showStep("mail-state");
     const state = await run("mail-state", fields, key);
     if (state.exit !== 0)
         return state;
     const team: Team = { key, state, requests: [], texts: [], motions: [], people: [], kits: [],
         oldKits: {}, questions: [], refused: [] };
     if (state.role !== "trustee")
-        await readLockers(key, fields);
+        await readLockers(key, fields, () => showStep("lockers"));
+    showStep("requests");
     if (!hasKeeper(team) && state.source !== "mail")
         return team;
     const journal: AnswerOf<"requests"> = state.quorum === 0 ? { ...state, requests: [] }
