@@ -166,7 +166,7 @@ def restores_with_a_keeper_missing(page, world):
     result = passes(world.restore(page, "A001", "/media/out/one"))
     assert files_in(world.top / "out/one") == CLIPS
     assert result.json["free_bytes"] == 0 and result.json["keepers"][0]["away"], result
-    assert len(warnings_of(result)) == 1, "a script hears of the absent disk"
+    assert warnings_of(result) == [], "it is normal that a disk is elsewhere"
     assert not [name for name in os.listdir(world.top / "out/one") if name.startswith(".")]
 
 
@@ -318,7 +318,7 @@ def reads_the_productions_of_earlier_releases(page, world):
         top = world.top / archive.stem / "safelight-stored"
         if (top / "pads.py").exists():  # This archive is stored without the cipher's key stream.
             subprocess.run([sys.executable, "pads.py", "in"], cwd=top, check=True)
-        keepers = [*top.glob("k/*"), *top.glob("bag/*")]
+        keepers = [one.parent.parent for where in ("k", "bag") for one in top.glob(f"{where}/**/s")]
         for keeper in keepers:
             page.give(keeper, "stored-" + keeper.name)
         has_passphrase = (top / "pass").exists()
