@@ -18,7 +18,6 @@ from typing import Any
 import browser
 
 PAGE = pathlib.Path(os.environ["SL_SOURCE"], "build-page", "app.html")
-WAIT_MS = 300_000
 
 # Takes one drop before the page's own screens see it.
 CATCH_DROP = """window.testDropped = new Promise((resolve) => {
@@ -119,6 +118,7 @@ class Running:
 class App(browser.Browser):
     """The page, open and offline."""
 
+    patience_s, poll_ms = 300, 20
     first_script = ""  # It runs before the page's own, also after a reload.
 
     def __init__(self, *flags: str, page: pathlib.Path = PAGE, online: bool | None = False,
@@ -135,14 +135,6 @@ class App(browser.Browser):
 
     def __enter__(self) -> App:
         return self
-
-    def wait(self, condition: str) -> None:
-        """Until the page has become so; fails instead of waiting for ever."""
-        self.run(f"""new Promise((done, fail) => {{
-            const until = Date.now() + {WAIT_MS}, look = () => ({condition}) ? done(true) :
-                Date.now() > until ? fail({json.dumps("never true: " + condition)}) :
-                setTimeout(look, 20);
-            look(); }})""")
 
     def set_online(self, online: bool) -> None:
         """What navigator.onLine says, in the page and its workers."""

@@ -14,6 +14,7 @@ import sys
 import tempfile
 from typing import Any
 
+from deadline import BROWSER_PATIENCE_S, poll
 from short_form import SHORT_FORM
 
 PROGRAM = {"darwin": "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
@@ -43,6 +44,8 @@ def pass_pipes(*ends: int) -> tuple[list[str], dict[str, Any]]:
 
 class Browser:
     """One Chromium with one page."""
+
+    patience_s, poll_ms = BROWSER_PATIENCE_S, 5  # of wait()
 
     def __init__(self, *flags: str, preferences: dict[str, Any] | None = None) -> None:
         self.profile = tempfile.mkdtemp()
@@ -137,9 +140,15 @@ class Browser:
         return done["result"].get("value")
 
     def wait(self, condition: str) -> None:
-        """Until the page has become so."""
-        self.run("new Promise((done) => { const look = () => "
-                 f"({condition}) ? done(true) : setTimeout(look, 5); look(); }})")
+        """Until that expression is true. The page checks it, so that a brief state is seen."""
+        watch = f"""(async () => {{
+            for (let testTries = 0; testTries < 200; testTries++) {{
+                if ({condition})
+                    return true;
+                await new Promise((done) => setTimeout(done, {self.poll_ms}));
+            }}
+            return false; }})()"""
+        poll(lambda: self.run(watch), lambda: condition, self.patience_s, 0)
 
     def open(self, page: pathlib.Path) -> None:
         """Open a file as a double click does."""

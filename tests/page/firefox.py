@@ -15,6 +15,8 @@ import tempfile
 import time
 from typing import Any
 
+from deadline import BROWSER_PATIENCE_S, poll
+
 # It may ask nobody anything: every name and address goes to a proxy that is not there.
 PREFERENCES: dict[str, Any] = {
     "marionette.port": 0, "network.proxy.type": 1, "network.proxy.socks": "127.0.0.1",
@@ -95,9 +97,8 @@ class Firefox:
                          sandbox=None)
 
     def wait(self, condition: str) -> None:
-        """Until the page has become so."""
-        while not self.run(condition):
-            time.sleep(0.02)
+        """Until that expression is true."""
+        poll(lambda: self.run(condition), lambda: condition, BROWSER_PATIENCE_S, 0.02)
 
     def open(self, page: pathlib.Path) -> None:
         """Open a file as a double click does."""

@@ -14,10 +14,10 @@ import signal
 import subprocess
 import sys
 import tempfile
-import time
 import traceback
 from typing import Any, Callable
 
+from deadline import poll
 from short_form import Cases, chosen_cases
 
 SAFELIGHT = os.environ["SAFELIGHT"]
@@ -31,12 +31,7 @@ class Skip(Exception):
 
 def until(what: Callable[[], Any], told: Callable[[], Any] = str) -> Any:
     """Wait until it is so."""
-    end = time.monotonic() + PATIENCE
-    pause = 0.03
-    while not (found := what()):
-        assert time.monotonic() < end, f"it did not come: {told()}"
-        time.sleep(pause := min(pause * 1.1, 0.3))
-    return found
+    return poll(what, told, PATIENCE, 0.3)
 
 
 @functools.cache
