@@ -37,10 +37,10 @@ def words(given=None):
 
 
 def make_small(card, count):
-    for folder in range(count // 1000):
-        inner = card / f"{folder:03}"
+    for first in range(0, count, 1000):
+        inner = card / f"{first // 1000:03}"
         inner.mkdir(parents=True)
-        for number in range(1000):
+        for number in range(min(count - first, 1000)):
             (inner / f"frame{number:04}.dpx").write_bytes(os.urandom(1000))
 
 
@@ -227,6 +227,7 @@ class Ratio(typing.NamedTuple):
     value: float
     least: float  # what it were if nothing but the stages took time
     work: float = 1  # and if no core ever waited
+    processor: float | None = None  # the ratio of processor times, if there is a peer
 
 
 def bound(args, seen):
@@ -264,12 +265,14 @@ def ratios(args, rounds):
         yield Ratio(f"offload / {peer}",
                     middle(lambda s: ours(s).seconds / s[peer, "store"].seconds),
                     middle(lambda s: bound(args, s) / s[peer, "store"].seconds),
-                    middle(lambda s: work(ours(s)) / s[peer, "store"].seconds))
+                    middle(lambda s: work(ours(s)) / s[peer, "store"].seconds),
+                    middle(lambda s: ours(s).cores / s[peer, "store"].cores))
     if not args.no_peers:
         theirs = lambda seen: seen["restic", "fetch"].seconds
         yield Ratio("restore / restic", middle(lambda s: back(s).seconds / theirs(s)),
                     middle(lambda s: bound_back(args, s) / theirs(s)),
-                    middle(lambda s: work(back(s)) / theirs(s)))
+                    middle(lambda s: work(back(s)) / theirs(s)),
+                    middle(lambda s: back(s).cores / s["restic", "fetch"].cores))
 
 
 def report_speed(args, rounds):

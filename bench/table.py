@@ -376,7 +376,8 @@ class Table:
         for r in run.ratios(*self.speed):
             if r.name in names:
                 yield Row(r.name, f"{r.value:.2f}", f"stages alone {r.least:.2f}"
-                          + ("" if r.name == run.OWN else f", total CPU {r.work:.2f}"))
+                          + ("" if r.name == run.OWN else f", total CPU {r.work:.2f}")
+                          + (f"; ratio of CPU times {r.processor:.2f}" if r.processor else ""))
 
     def own(self) -> Iterator[Row]:
         return self.ratios(run.OWN)
