@@ -212,6 +212,7 @@ static void name_something(void *key)
     CHECK_EQ(sl_mac_new(&m, NULL), SL_OK);
     sl_mac_set_key(m, (struct sl_view){ key, SL_SHA256_BYTES });
     sl_mac_compute(m, text_view("a name"), mac);
+    sl_hmac_sha256((struct sl_view){ key, SL_SHA256_BYTES }, text_view("a name"), mac);
 }
 
 static void mac__leaves_no_key(void)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * SHA-256, HMAC and HKDF using OpenSSL, and repeated HMAC using libgcrypt. The algorithms are
- * fetched once at start-up, so the only possible failure is the allocation of a small context.
+ * SHA-256 and HKDF using OpenSSL, and HMAC using libgcrypt. The algorithms are fetched once at
+ * start-up, so the only possible failure is the allocation of a small context.
  */
 #include "crypto/derive.h"
 
@@ -111,33 +111,25 @@ void sl_hmac_sha256(struct sl_view key, struct sl_view in, uint8_t ret[SL_SHA256
     sl_hmac_sha256_of_pieces(key, in, NULL, 0, ret);
 }
 
+/* HMAC uses libgcrypt. OpenSSL allocates and wipes many blocks of locked memory for each message,
+ * which costs more than the hashing and makes all threads wait for each other. libsodium does not
+ * use the processor's SHA instructions. */
 void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view prefix,
                               const struct sl_view *pieces, size_t count,
                               uint8_t ret[SL_SHA256_BYTES])
 {
-    char digest[] = "SHA2-256";
-    OSSL_PARAM params[] = { OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest, 0),
-                            OSSL_PARAM_construct_end() };
-    struct sl_view k = non_null_view(key);
-    struct sl_view first = non_null_view(prefix);
     SL_LOCKED_ALLOC_SCOPE;
-    EVP_MAC_CTX *ctx = EVP_MAC_CTX_new(sl_crypto_get_algorithms()->hmac);
-    size_t bytes = 0;
+    gcry_md_hd_t hmac = NULL;
 
-    sl_crypto_abort_unless(ctx != NULL && EVP_MAC_init(ctx, k.at, k.len, params) == 1 &&
-                           EVP_MAC_update(ctx, first.at, first.len) == 1);
-    for (size_t i = 0; i < count; i++) {
-        if (pieces[i].len > 0)
-            sl_crypto_abort_unless(EVP_MAC_update(ctx, pieces[i].at, pieces[i].len) == 1);
-    }
-    sl_crypto_abort_unless(EVP_MAC_final(ctx, ret, &bytes, SL_SHA256_BYTES) == 1 &&
-                           bytes == SL_SHA256_BYTES);
-    EVP_MAC_CTX_free(ctx);
+    sl_crypto_abort_unless(gcry_md_open(&hmac, GCRY_MD_SHA256, GCRY_MD_FLAG_HMAC) == 0 &&
+                           gcry_md_setkey(hmac, non_null_view(key).at, key.len) == 0);
+    gcry_md_write(hmac, non_null_view(prefix).at, prefix.len);
+    for (size_t i = 0; i < count; i++)
+        gcry_md_write(hmac, non_null_view(pieces[i]).at, pieces[i].len);
+    memcpy(ret, gcry_md_read(hmac, GCRY_MD_SHA256), SL_SHA256_BYTES);
+    gcry_md_close(hmac); /* Closing the handle also wipes the key. */
 }
 
-/* Repeated HMAC uses libgcrypt. OpenSSL allocates and wipes locked memory twice per message, which
- * costs more than the hashing and makes all threads wait for each other. libsodium does not use the
- * processor's SHA instructions. */
 struct sl_mac {
     gcry_md_hd_t hmac;
 };
