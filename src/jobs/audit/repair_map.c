@@ -159,9 +159,10 @@ static sl_rc list_shards_of_all_keepers(struct repair *r, struct listings *l, st
     return sl_reporter_check_cancelled(audit->args->reporter, err);
 }
 
+/* `name_mac` has the session's name key. */
 static sl_rc add_pack_row_from_listings(struct repair *r, const struct listings *l,
-                                        const struct sl_journal_session *s, uint64_t number,
-                                        bool readable, struct sl_err *err)
+                                        const struct sl_journal_session *s, struct sl_mac *name_mac,
+                                        uint64_t number, bool readable, struct sl_err *err)
 {
     const struct sl_vault *v = r->audit.args->vault;
     const struct sl_item_id pack = sl_item_id_make(s->summary.session, number);
@@ -180,8 +181,8 @@ static sl_rc add_pack_row_from_listings(struct repair *r, const struct listings 
         for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && presence != SL_INVENTORY_PRESENT;
              attempt++) {
             struct sl_object name;
-            sl_object_derive_name_wrapped(&s->name_key, SL_OBJECT_SHARD, &v->keepers[i].id, number,
-                                          shard, attempt, &name);
+            sl_object_derive_name_with_mac(name_mac, SL_OBJECT_SHARD, &v->keepers[i].id, number,
+                                           shard, attempt, &name);
             SL_TRY(sl_inventory_find(l->inventories[i], &name, &presence, err));
             /* A misplaced shard is missing, but the pack can be rebuilt from it. */
             if (sl_keeper_is_misplaced(r->audit.args->journal->keepers[i].handle, &name))
@@ -210,7 +211,9 @@ static sl_rc add_pack_row_from_listings(struct repair *r, const struct listings 
 static sl_rc build_pack_map(struct repair *r, struct listings *l, struct sl_err *err)
 {
     const struct sl_audit_args *args = r->audit.args;
+    SL_AUTO_FREE(mac) *name_mac = NULL;
 
+    SL_TRY(sl_mac_new(&name_mac, err));
     SL_TRY(build_sorted_pack_spans(r, err));
     SL_TRY(list_shards_of_all_keepers(r, l, err));
     for (size_t i = 0; i < r->map.spans.count; i++) {
@@ -221,8 +224,10 @@ static sl_rc build_pack_map(struct repair *r, struct listings *l, struct sl_err 
         SL_TRY(sl_reporter_check_cancelled(args->reporter, err));
         span.row = r->map.rows.count;
         sl_table_set(&r->map.spans, i, &span);
+        sl_keyring_unwrap_as_mac_key(name_mac, &s.name_key);
         for (uint64_t n = 0; n < span.count; n++)
-            SL_TRY(add_pack_row_from_listings(r, l, &s, span.first.number + n, readable, err));
+            SL_TRY(add_pack_row_from_listings(r, l, &s, name_mac, span.first.number + n, readable,
+                                              err));
     }
     return SL_OK;
 }

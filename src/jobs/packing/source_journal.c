@@ -41,6 +41,9 @@ struct journal_source {
     bool manifest_in_pack;
     uint64_t max_packs; /* of any trusted roll */
     struct sl_journal_shards shards;
+    struct sl_mac *id_mac;   /* derives pack ids; a film has millions, but few sessions */
+    size_t keyed_session;    /* the session whose name key `id_mac` has, or SIZE_MAX */
+    struct sl_id session_id; /* of `keyed_session` */
 };
 
 static struct sl_roll get_journal_roll(const struct journal_source *s, size_t roll)
@@ -381,16 +384,23 @@ static sl_rc locate_pack(struct journal_source *s, size_t roll, uint64_t index,
 static sl_rc get_pack_id(struct sl_source *base, size_t roll, uint64_t index, struct sl_id *ret,
                          struct sl_err *err)
 {
-    struct sl_pack_ref pack = { 0 };
+    struct journal_source *s = (struct journal_source *)base;
+    struct sl_journal_pack pack;
     struct sl_object name;
-    struct sl_id session;
 
-    SL_TRY(locate_pack((struct journal_source *)base, roll, index, &pack, err));
-    memcpy(session.bytes, pack.session.session, sizeof session.bytes);
-    sl_object_derive_name_wrapped(&pack.name_key, SL_OBJECT_SHARD, &session, pack.number, 0, 0,
-                                  &name);
+    SL_TRY(cache_pack_list_of_roll(s, roll, err));
+    sl_table_get(&s->packs, (size_t)index, &pack);
+    if (s->keyed_session != pack.session) {
+        const struct sl_journal_session session = sl_journal_session_at(s->journal, pack.session);
+        SL_TRY(sl_journal_io_status(s->journal, err));
+        sl_keyring_unwrap_as_mac_key(s->id_mac, &session.name_key);
+        memcpy(s->session_id.bytes, session.summary.session, sizeof s->session_id.bytes);
+        s->keyed_session = pack.session;
+    }
+    sl_object_derive_name_with_mac(s->id_mac, SL_OBJECT_SHARD, &s->session_id, pack.number, 0, 0,
+                                   &name);
     memcpy(ret->bytes, name.name, sizeof ret->bytes);
-    return SL_OK;
+    return sl_journal_io_status(s->journal, err);
 }
 
 static size_t part_of_pack(const struct journal_source *s, uint64_t index)
@@ -463,6 +473,7 @@ static void free_source(struct sl_source *base)
 
     sl_buf_clear(&base->excess_names);
     sl_journal_shards_clear(&s->shards);
+    sl_mac_free(s->id_mac);
     sl_table_clear(&s->packs);
     sl_table_clear(&s->indexes);
     sl_journal_free(s->journal);
@@ -490,8 +501,10 @@ sl_rc sl_source_open_from_journal(struct sl *sl, struct sl_production *prod, str
     SL_TRY(sl_check_alloc(s, err));
     *s = (struct journal_source){ .base = { .kind = &JOURNAL_KIND, .sl = sl, .prod = prod },
                                   .listed_roll = SIZE_MAX,
-                                  .examined_part = SIZE_MAX };
+                                  .examined_part = SIZE_MAX,
+                                  .keyed_session = SIZE_MAX };
     SL_AUTO_FREE(source) *source = &s->base;
+    SL_TRY(sl_mac_new(&s->id_mac, err));
     SL_TRY(sl_production_sync_journal(sl, prod, false, &s->journal, err));
     s->shards = (struct sl_journal_shards){ .source = source, .journal = s->journal };
     source->lacks_entries =
