@@ -67,7 +67,9 @@ class Safelight:
             keepers += ["--keeper", f"k{number}={self.at}/keeper-{number},device=d{number}"]
         self.run(self.abroad, "init", "bench", *keepers, "--need", str(self.need),
                  "--locker", "camera", "--no-passphrase")
-        self.run(self.abroad, "home", "abroad", f"--out={self.abroad}-spare", "--new-no-passphrase")
+        # A spare key in memory, as on the peers' tmpfs, would not count.
+        with tempfile.TemporaryDirectory(dir="/var/tmp") as spare:
+            self.run(self.abroad, "home", "abroad", f"--out={spare}", "--new-no-passphrase")
         self.run(self.abroad, "home", "on-set", "--out", str(self.on_set), "--new-no-passphrase")
 
     def store(self, card):  # 7: done, and not yet safe, because a tmpfs is memory
