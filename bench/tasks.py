@@ -213,7 +213,7 @@ def print_tasks(given: argparse.Namespace) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rolls", required=True, type=os.path.abspath, help="bench_rolls")
+    parser.add_argument("--rolls", required=True, help="bench_rolls")
     parser.add_argument("--rows", default="", help="only tasks that match this regular expression")
     parser.add_argument("--sides", nargs="+", choices=["terminal", "app"],
                         default=["terminal", "app"])
@@ -224,6 +224,7 @@ def main() -> None:
     parser.add_argument("--packs", default="240", help="of each long part; 64 GB have 3824")
     parser.add_argument("--folder", default="/var/tmp", help="where to work; on a disk")
     given = parser.parse_args()
+    given.rolls = os.path.abspath(given.rolls)
     if given.cards:
         print_tasks(given)
     if given.files and "terminal" in given.sides:
