@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Processor time of the app beside that of a bare page, for a guided backup to two disks at any 1
-of 3, the update of the third, and a restore. There is no passphrase, so unlocking is not measured.
+of 3, the update of the third, and a restore; and for sending the card as pieces, and opening those.
+There is no passphrase, so unlocking is not measured. With --files, the card has small files.
 With --close-ms, it instead times the copy of a card of 90 MB/s, with and without slow closes."""
 import argparse
 import contextlib
@@ -24,7 +25,8 @@ import common  # noqa: E402
 import unplugging  # noqa: E402
 from browser_cost import Usage, usage_of  # noqa: E402
 
-JOBS = ["copy", "read-back", "update", "restore"]
+JOBS = ["copy", "read-back", "update", "restore", "send", "open"]
+SMALL_FILE_BYTES, FILES_IN_FOLDER = 4096, 250
 WITH_KIT = "--json --home=/media/stick/state {} --kit=/media/stick/set.kit"
 SETTLE_S = 5
 
@@ -97,14 +99,16 @@ def new_film(program: str, top: pathlib.Path) -> None:
 
 
 def back_up(html: pathlib.Path, top: pathlib.Path, script: str = "") -> list[Usage]:
-    """Returns the cost of the copying, and of the read-back."""
+    """Returns the cost of the copying, with the walks before it, and of the read-back."""
     with new_browser(html, top, ["a", "b", "stick", "card"], script) as page:
         command = WITH_KIT.format("offload --unplug /media/card --to=camera --roll=A")
+        card, before = top / "card", usage_of(page)
         running = page.start(*command.split(), interactive=True)
         phases = unplugging.follow_steps(top, output_lines(page, running), running.write,
-                                         lambda: usage_of(page))
+                                         lambda: usage_of(page), lambda: page.give_listing(card))
         check_exit(running)
-        return [end.since(start) for start, end in phases]
+        (_, copied), (returned, end) = phases
+        return [copied.since(before), end.since(returned)]
 
 
 def run_in_page(html: pathlib.Path, top: pathlib.Path, folders: list[str], command: str) -> Usage:
@@ -118,7 +122,20 @@ def run_in_page(html: pathlib.Path, top: pathlib.Path, folders: list[str], comma
         return used
 
 
-def compare_with_bare_page(program: str, html: pathlib.Path, top: pathlib.Path, gib: float) -> None:
+def send_and_open(program: str, html: pathlib.Path, top: pathlib.Path) -> list[Usage]:
+    """Returns the cost of both."""
+    for name in "pieces", "opened":
+        (top / name).mkdir()
+    common.timed([program, "--home=person", "person", "new", "--name=ana", "--out=stick/contact",
+                  "--no-passphrase"], at=top)
+    return [run_in_page(html, top, ["card", "stick", "pieces"], "encrypt --to=/media/stick/contact "
+                        "--pieces=/media/pieces/p /media/card"),
+            run_in_page(html, top, ["person", "pieces", "opened"],
+                        "--home=/media/person decrypt --extract=/media/opened /media/pieces/p")]
+
+
+def compare_with_bare_page(program: str, html: pathlib.Path, top: pathlib.Path, unit: str,
+                           units: float) -> None:
     """The restore reads the updated disk, so its comparison with the card covers every step."""
     with tempfile.TemporaryDirectory(dir=top) as name:
         bare = bare_page.measure(top / "card", pathlib.Path(name), JOBS)
@@ -128,14 +145,16 @@ def compare_with_bare_page(program: str, html: pathlib.Path, top: pathlib.Path, 
     used.append(run_in_page(html, top, ["a", "c", "stick"], WITH_KIT.format("send")))
     used.append(run_in_page(html, top, ["c", "home", "out"],
                             "--home=/media/home restore camera/A /media/out/A"))
-    subprocess.run(["diff", "-r", "-x", "ascmhl", "card", "out/A"], cwd=top, check=True)
-    print("| seconds for each GiB | busiest thread | bare page's | ratio | whole browser | "
+    used += send_and_open(program, html, top)
+    for copy in "out/A", "opened/card":
+        subprocess.run(["diff", "-r", "-x", "ascmhl", "card", copy], cwd=top, check=True)
+    print(f"| {unit} | busiest thread | bare page's | ratio | whole browser | "
           "bare page's | ratio | tab's peak | clock |\n|---|---|---|---|---|---|---|---|---|")
     for job, ours in zip(JOBS, used):
         pairs = (ours.busiest, bare[job].busiest), (ours.whole, bare[job].whole)
-        print(f"| {job} | " + "".join(f"{a / gib:.1f} | {b / gib:.1f} | {a / b:.2f} | "
+        print(f"| {job} | " + "".join(f"{a / units:.1f} | {b / units:.1f} | {a / b:.2f} | "
                                       for a, b in pairs) +
-              f"{ours.tab_peak:.0f} MiB | {ours.clock / gib:.1f} |")
+              f"{ours.tab_peak:.0f} MiB | {ours.clock / units:.1f} |")
 
 
 def compare_slow_closes(program: str, html: pathlib.Path, top: pathlib.Path, close_ms: int,
@@ -150,11 +169,12 @@ def compare_slow_closes(program: str, html: pathlib.Path, top: pathlib.Path, clo
 
 
 def main() -> None:
-    """Needs five times the card's size on the disk."""
+    """Needs eight times the card's size on the disk."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--safelight", required=True)
     parser.add_argument("--page", type=pathlib.Path, default=app.PAGE, help="another app.html")
     parser.add_argument("--mib", type=int, default=2048, help="size of the card")
+    parser.add_argument("--files", type=int, help="number of small files, in place of --mib")
     parser.add_argument("--close-ms", type=int, help="delay of each close")
     parser.add_argument("--card-mb-s", type=int, default=90, help="with --close-ms")
     parser.add_argument("--folder", default="/var/tmp", help="where to work; on a disk")
@@ -162,11 +182,15 @@ def main() -> None:
     program, html = os.path.abspath(given.safelight), given.page.resolve()
     with tempfile.TemporaryDirectory(dir=given.folder) as name:
         top = pathlib.Path(name)
-        common.make_card(top / "card", given.mib)
-        if given.close_ms is None:
-            compare_with_bare_page(program, html, top, given.mib / 1024)
-        else:
+        common.make_card(top / "card", 0 if given.files else given.mib)
+        for i in range(given.files or 0):
+            common.fill(top / f"card/{i // FILES_IN_FOLDER}/IMG_{i:04}.JPG", SMALL_FILE_BYTES)
+        if given.close_ms is not None:
             compare_slow_closes(program, html, top, given.close_ms, given.card_mb_s)
+        elif given.files:
+            compare_with_bare_page(program, html, top, "ms for each file", given.files / 1000)
+        else:
+            compare_with_bare_page(program, html, top, "seconds for each GiB", given.mib / 1024)
 
 
 if __name__ == "__main__":

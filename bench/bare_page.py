@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The least that any page must do for a backup: it moves the same bytes as the app, in files of the
-same size, and computes nothing."""
+same size, and computes nothing. It reads or writes each of the card's files once."""
 import json
 import pathlib
 
 import app
 from browser_cost import Usage, usage_of
 
+# The user chooses the card anew for each of these.
+READS_CARD = ("copy", "read-back", "send")
 WORKER = """const SHARD = 4 << 20;
     const inTurns = (count, width, work) => {
         let next = 0;
@@ -25,26 +27,64 @@ WORKER = """const SHARD = 4 << 20;
     const get = async (disk, i) =>
         (await (await disk.getFileHandle("" + i)).getFile()).arrayBuffer();
 
-    onmessage = async ({data: {job, files, disks, returned, out}}) => {
-        const pieces = files.flatMap((file) => Array.from({length: Math.ceil(file.size / SHARD)},
-            (_, i) => file.slice(i * SHARD, (i + 1) * SHARD)));
-        const each = (width, work) => inTurns(pieces.length, width, work);
-        if (job === "copy")
-            await each(2, async (i) => {
-                const bytes = await pieces[i].arrayBuffer();
-                await Promise.all(disks.map((disk) => put(disk, i, bytes)));
-            });
-        if (job === "read-back")
-            await Promise.all([each(1, (i) => pieces[i].arrayBuffer()),
-                ...disks.map((disk) => each(1, (i) => get(disk, i)))]);
-        if (job === "update")
-            await each(2, async (i) => put(returned, i, await get(disks[0], i)));
-        for (let i = 0, n = 0; job === "restore" && n < files.length; n++) {
-            const to = await create(out, n + ".MXF");
-            for (let at = 0; at < files[n].size; at += SHARD)
-                await to.write(await get(disks[0], i++));
-            await to.close();
+    // Each shard has a slice of a large file, or as many small files as fit.
+    const shardsOf = (files) => {
+        const shards = [];
+        for (const file of files)
+            for (let at = 0; at < file.size; at += SHARD) {
+                const piece = file.size <= SHARD ? file : file.slice(at, at + SHARD);
+                if (!(shards.at(-1)?.size + piece.size <= SHARD))
+                    shards.push({size: 0, pieces: []});
+                const shard = shards.at(-1);
+                shard.pieces.push({piece, file, at, offset: shard.size});
+                shard.size += piece.size;
+            }
+        return shards;
+    };
+    const read = async ({size, pieces}) => {
+        if (pieces.length === 1)
+            return pieces[0].piece.arrayBuffer();
+        const bytes = new Uint8Array(size);
+        for (const {piece, offset} of pieces)
+            bytes.set(new Uint8Array(await piece.arrayBuffer()), offset);
+        return bytes;
+    };
+    const unpack = async (shards, disk, out) => {
+        let to;
+        for (const [i, {pieces}] of shards.entries()) {
+            const bytes = await get(disk, i);
+            for (const {piece, file, at, offset} of pieces) {
+                if (at === 0)
+                    to = await create(await folderOf(out, file.webkitRelativePath), file.name);
+                await to.write(new Uint8Array(bytes, offset, piece.size));
+                if (at + piece.size === file.size)
+                    await to.close();
+            }
         }
+    };
+    const folderOf = async (top, path) => {
+        const key = path.slice(0, path.lastIndexOf("/") + 1), name = key.split("/").at(-2);
+        return key === "" ? top : top[key] ??= await (await folderOf(top, key.slice(0, -1)))
+            .getDirectoryHandle(name, {create: true});
+    };
+
+    let shards;
+    onmessage = async ({data: {job, files, folders: [a, b, c, restored, sent, opened]}}) => {
+        shards = files ? shardsOf(files) : shards;
+        const each = (width, work) => inTurns(shards.length, width, work);
+        const copyTo = (disks) => each(2, async (i) => {
+            const bytes = await read(shards[i]);
+            await Promise.all(disks.map((disk) => put(disk, i, bytes)));
+        });
+        await {
+            "copy": () => copyTo([a, b]),
+            "read-back": () => Promise.all([each(1, (i) => read(shards[i])),
+                ...[a, b].map((disk) => each(1, (i) => get(disk, i)))]),
+            "update": () => each(2, async (i) => put(c, i, await get(a, i))),
+            "restore": () => unpack(shards, a, restored),
+            "send": () => copyTo([sent]),
+            "open": () => unpack(shards, sent, opened),
+        }[job]();
         postMessage(true);
     };"""
 
@@ -52,19 +92,18 @@ WORKER = """const SHARD = 4 << 20;
 def measure(card: pathlib.Path, top: pathlib.Path, jobs: list[str]) -> dict[str, Usage]:
     """Works in the empty folder `top`."""
     (top / "bare.html").write_text("<!doctype html><body>", "ascii")
-    for name in "abcd":
+    for name in "abcdef":
         (top / name).mkdir()
     with app.App(page=top / "bare.html") as page:
-        first, second, returned, out = (page.handle_of(top / name) for name in "abcd")
-        files = page.listing_of(card)
+        folders = ", ".join(page.handle_of(top / name) for name in "abcdef")
         page.run("window.worker = "
                  f"new Worker(URL.createObjectURL(new Blob([{json.dumps(WORKER)}]))); true")
         used = {}
         for job in jobs:
+            files = f"[...{page.listing_of(card)}]" if job in READS_CARD else "null"
             before = usage_of(page)
             page.run(f"""new Promise((done) => {{
                 worker.onmessage = () => done(true);
-                worker.postMessage({{job: "{job}", files: [...{files}], returned: {returned},
-                    disks: [{first}, {second}], out: {out}}}); }})""")
+                worker.postMessage({{job: "{job}", files: {files}, folders: [{folders}]}}); }})""")
             used[job] = usage_of(page).since(before)
         return used

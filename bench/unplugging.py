@@ -10,7 +10,8 @@ Reading = TypeVar("Reading")
 
 
 def follow_steps(top: pathlib.Path, lines: Iterable[str], answer: Callable[[str], object],
-                 meter: Callable[[], Reading]) -> list[tuple[Reading, Reading]]:
+                 meter: Callable[[], Reading], choose_card: Callable[[], object] = lambda: None
+                 ) -> list[tuple[Reading, Reading]]:
     """Answers each step in `lines`. The card is `top / "card"`, and the keepers are beside it.
     Returns what `meter` read before and after the copying, and the same for the read-back."""
     asked: dict[str, Reading] = {}
@@ -28,6 +29,8 @@ def follow_steps(top: pathlib.Path, lines: Iterable[str], answer: Callable[[str]
                 (top / name).rename(top / f"{name}.out")
             elif step.startswith("return"):
                 (top / f"{name}.out").rename(top / name)
+        if step == "return-card":
+            choose_card()
         answered[step] = meter()
         answer("no\n" if step == "eject" else "yes\n")
     if "eject" not in asked:
