@@ -115,11 +115,12 @@ async function openPath(path: string[], flags: number): Promise<OpenFile | null>
     }
     if ((write || create) && await volume.isReadOnly())
         fail(ERRNO.EROFS);
+    const truncate = (flags & OPEN.truncate) !== 0;
     const file = await volume.open(names,
-        { create, exclusive: create && (flags & OPEN.exclusive) !== 0, write });
+        { create, exclusive: create && (flags & OPEN.exclusive) !== 0, write, truncate });
     if (!file && write)
         fail(ERRNO.EISDIR);
-    if (file && (flags & OPEN.truncate) !== 0)
+    if (file && truncate)
         await file.truncate(0);
     return file && !write && CACHED_ENTRIES.test(textOfPath(path)) ? preloaded(file) : file;
 }

@@ -13,6 +13,7 @@ import { type OpenFile, type OpenMode } from "./volume";
 import { writeGate } from "./write_gate";
 
 const FOLDER_HANDLES_MAX = 2000;
+const CREATED_HANDLES_MAX = 4096; // A restore renames so many files in one batch.
 
 /**
  * The browser refuses many names with a TypeError, among them ordinary Persian ones. Such a file
@@ -31,6 +32,8 @@ export class HandleVolume {
     inMemory = false;
     mayWrite = false;
     folders = new Map<string, FileSystemDirectoryHandle>();
+    /** of the newest files that it has created, which saves a lookup when they are renamed */
+    private readonly created = new Map<string, FileSystemFileHandle>();
     openFiles = new Map<string, DiskFile>();
     /** closed files that lack what was written, with the errno */
     incomplete = new Map<string, number>();
@@ -114,8 +117,10 @@ export class HandleVolume {
     }
 
     async open(names: string[], how: OpenMode): Promise<OpenFile | null> {
-        let found = await this.find(names);
-        const isNew = found === "missing", key = names.join("/");
+        const key = names.join("/"), skipsLookup = how.create && how.truncate && !how.exclusive &&
+            names.length > 0 && !this.openFiles.has(key);
+        let found = skipsLookup ? "missing" as const : await this.find(names);
+        const isNew = found === "missing" && !skipsLookup;
         if (!isNew && how.exclusive)
             fail(ERRNO.EEXIST);
         if (found === "folder")
@@ -124,8 +129,10 @@ export class HandleVolume {
         if (found === "missing") {
             if (!how.create)
                 fail(ERRNO.ENOENT);
-            found = await this.create(() =>
-                parent.getFileHandle(names[names.length - 1], { create: true }));
+            found = await unlessRefused(this.create(() =>
+                parent.getFileHandle(names[names.length - 1], { create: true })));
+            if (this.created.set(key, found).size > CREATED_HANDLES_MAX)
+                this.created.delete(this.created.keys().next().value ?? "");
             this.incomplete.delete(key);
             this.lateCloses.forget(key);
         }
@@ -164,6 +171,7 @@ export class HandleVolume {
         this.incomplete.delete(key);
         this.lateCloses.forget(key);
         this.folders.delete(key);
+        this.created.delete(key);
         await file?.unlink();
     }
 
@@ -174,7 +182,8 @@ export class HandleVolume {
         if (lost) // it would get its final name without its content
             fail(lost);
         const open = this.openFiles.get(fromKey);
-        const found = open ? open.handle : await this.find(from);
+        const found = open?.handle ?? this.created.get(fromKey) ?? await this.find(from);
+        this.created.delete(fromKey); // A handle follows its file.
         if (typeof found === "string") // no browser moves a folder
             fail(found === "folder" ? ERRNO.ENOTSUP : ERRNO.ENOENT);
         await open?.sync();

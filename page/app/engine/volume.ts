@@ -28,7 +28,13 @@ export interface OpenFile {
     close(): Promise<void>;
 }
 
-export interface OpenMode { create: boolean, exclusive: boolean, write: boolean }
+export interface OpenMode {
+    create: boolean;
+    exclusive: boolean;
+    write: boolean;
+    /** The caller empties the file next, so it does not matter whether the file exists. */
+    truncate?: boolean;
+}
 
 export interface Volume {
     inMemory: boolean;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Creates files at the destination. Each is written under a temporary name (O_EXCL) in a locked
+ * Creates files at the destination. Each is written under a random temporary name in a locked
  * folder of this run, and finally renamed without replacing anything. dest_paths.c resolves paths,
  * dest_folders.c creates folders, and dest_rename.c decides when a file may be renamed.
  */
@@ -81,7 +81,9 @@ sl_rc sl_restore_prepare_dest(struct restore *r, struct sl_err *err)
     const struct sl_os *os = r->os;
     char name[DISPLAY_PATH_TEXT];
 
-    if (os->mkdirat(os->self, SL_OS_CWD, r->args->dest, 0777) != 0 && errno != EEXIST)
+    if (os->mkdirat(os->self, SL_OS_CWD, r->args->dest, 0777) == 0)
+        memcpy(r->new_folder, ".", sizeof ".");
+    else if (errno != EEXIST)
         return sl_fail_errno(err, _("cannot create the folder '%s'"),
                              sl_restore_display_path(r->args->dest, name));
     r->dest = (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, r->args->dest,
@@ -155,7 +157,9 @@ sl_rc sl_restore_create_temp_file(struct restore *r, const struct plan_line *l,
     sl_id_text(&random_id, hex);
     (void)snprintf(name, TEMP_NAME_TEXT, "%s%.*s", hex, (int)EXTENSION_MAX,
                    sl_restore_name_extension(path));
-    *fd = sl_restore_open_beneath(r, r->temp_dir.fd, name, O_RDWR | O_CREAT | O_EXCL);
+    /* O_EXCL would cost a browser a lookup, and no other file has this random name. */
+    *fd = sl_restore_open_beneath(r, r->temp_dir.fd, name,
+                                  O_RDWR | O_CREAT | (r->in_browser ? O_TRUNC : O_EXCL));
     return *fd >= 0 ? SL_OK : sl_fail_errno(err, _("cannot write to the destination"));
 }
 
@@ -330,12 +334,18 @@ sl_rc sl_restore_rename_temp_file(struct restore *r, const struct plan_line *l, 
     int parent_fd = sl_restore_open_parent(r, path, true, &name);
     if (parent_fd >= 0 && is_stand_in(r, l, parent_fd, name))
         (void)r->os->unlinkat(r->os->self, parent_fd, name, 0); /* The rename reports a failure. */
-    if (parent_fd >= 0 && sl_restore_exists_in_other_case(r, parent_fd, name))
+    const bool replaces = parent_fd >= 0 && may_replace(r, l, parent_fd, name);
+    /* A browser's rename looks the name up anyway, so its case matters only after a refusal. */
+    const bool checks_case_last = r->in_browser && !replaces;
+    if (parent_fd >= 0 && !checks_case_last && sl_restore_exists_in_other_case(r, parent_fd, name))
         return sl_restore_fail_case_collision(r, path, err);
-    if (parent_fd < 0 || sl_restore_rename_with_fallbacks(r, temp, parent_fd, name,
-                                                          may_replace(r, l, parent_fd, name)) != 0)
-        return sl_fail_errno(err, _("cannot write '%s'"), sl_restore_display_path(path, text));
-    return SL_OK;
+    if (parent_fd >= 0 && sl_restore_rename_with_fallbacks(r, temp, parent_fd, name, replaces) == 0)
+        return SL_OK;
+    const int errnum = errno;
+    if (parent_fd >= 0 && checks_case_last && sl_restore_exists_in_other_case(r, parent_fd, name))
+        return sl_restore_fail_case_collision(r, path, err);
+    errno = errnum;
+    return sl_fail_errno(err, _("cannot write '%s'"), sl_restore_display_path(path, text));
 }
 
 /* ---- files that already exist at the destination ---- */
@@ -419,6 +429,8 @@ sl_rc sl_restore_existing_file_matches(struct restore *r, const struct plan_line
     bool continues = l->from > 0 && strcmp(path, r->existing_path) == 0 && r->existing_fd.fd >= 0;
     if (!continues) {
         sl_fd_clear(&r->existing_fd);
+        if (sl_restore_is_in_new_folder(r, path))
+            return SL_OK;
         int parent_fd = sl_restore_open_parent(r, path, false, &name);
         if (parent_fd < 0 && (errno == ELOOP || errno == ENOTDIR))
             return sl_restore_fail_path_occupied(path, err);

@@ -72,6 +72,15 @@ static sl_rc remember_folder_metadata(struct restore *r, const struct plan_line 
                                 err);
 }
 
+bool sl_restore_is_in_new_folder(const struct restore *r, const char *path)
+{
+    const size_t len = strlen(r->new_folder);
+
+    return r->in_browser && len > 0 &&
+           (strcmp(r->new_folder, ".") == 0 ||
+            (strncmp(path, r->new_folder, len) == 0 && path[len] == '/'));
+}
+
 sl_rc sl_restore_create_folder(struct restore *r, const struct plan_line *l, const char *path,
                                struct sl_err *err)
 {
@@ -81,9 +90,12 @@ sl_rc sl_restore_create_folder(struct restore *r, const struct plan_line *l, con
         int parent_fd = sl_restore_open_parent(r, path, true, &name);
         if (parent_fd >= 0 && sl_restore_exists_in_other_case(r, parent_fd, name))
             return sl_restore_fail_case_collision(r, path, err);
-        if (parent_fd < 0 ||
-            (r->os->mkdirat(r->os->self, parent_fd, name, OWNER_BITS) != 0 && errno != EEXIST))
+        const bool is_new =
+            parent_fd >= 0 && r->os->mkdirat(r->os->self, parent_fd, name, OWNER_BITS) == 0;
+        if (parent_fd < 0 || (!is_new && errno != EEXIST))
             return sl_restore_fail_create_folder(path, err);
+        if (!is_new || !sl_restore_is_in_new_folder(r, path))
+            (void)snprintf(r->new_folder, sizeof r->new_folder, "%s", is_new ? path : "");
         SL_AUTO_FD dir = { r->os,
                            sl_restore_open_beneath(r, parent_fd, name, O_RDONLY | O_DIRECTORY) };
         if (dir.fd < 0 || sl_restore_give_owner_access(r, dir.fd) != 0)

@@ -37,7 +37,7 @@
 #define REPORTED_FAILURES_MAX 20u
 #define EXTENSION_MAX         16u /* bytes of ".MP4" and the like */
 #define TEMP_NAME_TEXT        (SL_ID_TEXT + EXTENSION_MAX)
-#define ALLOWED_NAME_SLOTS    1024u
+#define ALLOWED_NAME_SLOTS    (1u << 18)
 /* Limits the memory that a hostile roll can use: about 700,000 folders with typical names. */
 #define FOLDERS_BYTES_MAX     (64u << 20)
 
@@ -219,6 +219,8 @@ struct restore {
     struct sl_buf sound_proxies;    /* see sound_wav.c; each path ends with a NUL */
     bool in_browser;
     uint64_t *allowed_names; /* only in a browser: ALLOWED_NAME_SLOTS hashes; see other_names.c */
+    /* A folder that this run has just created, or "". See sl_restore_is_in_new_folder(). */
+    char new_folder[SL_PATH_MAX + SL_ALIAS_MAX + 32];
     struct sl_fd parent;
     char parent_path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
     struct sl_sha256 *existing_hash; /* hash of an existing file; continues across parts */
@@ -456,6 +458,9 @@ int sl_restore_open_parent(struct restore *r, const char *path, bool create, con
 sl_rc sl_restore_dest_check_space(struct restore *r, struct sl_err *err);
 
 /* dest_folders.c */
+/* Returns whether `path` need not be looked up, which is slow in a browser. If a file has appeared
+ * there after all, the rename still refuses to replace it. */
+bool sl_restore_is_in_new_folder(const struct restore *r, const char *path);
 sl_rc sl_restore_create_folder(struct restore *r, const struct plan_line *l, const char *path,
                                struct sl_err *err);
 /* Describes errno. */

@@ -75,14 +75,36 @@ static bool fits_name_length_limit(const struct restore *r, const char *name)
     return r->os->fstatat(r->os->self, r->dest.fd, name, &st) == 0 || errno != ENAMETOOLONG;
 }
 
+/* A browser judges a name such as "IMG_0042.JPG" only by its extension, because no reserved name
+ * has two digits in a row. Returns that extension, or NULL for any other name. */
+static const char *extension_of_numbered_name(const char *name)
+{
+    unsigned digits = 0;
+
+    for (; *name != '.'; name++) {
+        const bool is_digit = *name >= '0' && *name <= '9';
+        const bool is_letter = (*name >= 'a' && *name <= 'z') || (*name >= 'A' && *name <= 'Z');
+        if (!is_digit && !is_letter && *name != '_' && *name != '-')
+            return NULL;
+        digits = is_digit || digits >= 2 ? digits + 1 : 0;
+    }
+    return digits >= 2 ? name : NULL;
+}
+
 /* The rules for file names differ between browsers and systems, so the browser is asked. That is
  * slow, and the same folder names recur often, so accepted names are cached. */
 static bool browser_allows_name(const struct restore *r, const char *name)
 {
+    const char *extension = extension_of_numbered_name(name);
+    char example[NAME_TEXT];
     uint8_t hash[SL_SHA256_BYTES];
     uint64_t tag = 0;
     struct stat st;
 
+    if (extension != NULL) {
+        (void)snprintf(example, sizeof example, "00%s", extension);
+        name = example;
+    }
     sl_sha256_of(sl_view_of(name), hash);
     memcpy(&tag, hash, sizeof tag);
     uint64_t *slot = &r->allowed_names[tag % ALLOWED_NAME_SLOTS];

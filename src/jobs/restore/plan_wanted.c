@@ -91,5 +91,6 @@ sl_rc sl_restore_prepare_wanted(struct restore *r, struct sl_err *err)
         else
             mark_wanted_unless_at_dest(r, l);
     }
+    r->new_folder[0] = '\0'; /* This part's files come next. */
     return sl_restore_path_index_io_status(r, err);
 }

@@ -61,11 +61,17 @@ static void discard_current_file(struct sl_unpacker *u)
     u->line = NULL;
 }
 
-void sl_unpacker_commit(struct sl_unpacker *u)
+static void commit_batch(struct sl_unpacker *u)
 {
     discard_current_file(u);
     sl_restore_commit_queued(&u->r);
     u->r.plan->count = u->r.plan->paths.len = 0;
+}
+
+void sl_unpacker_commit(struct sl_unpacker *u)
+{
+    u->r.new_folder[0] = '\0'; /* The next archive may have the same files. */
+    commit_batch(u);
 }
 
 void sl_unpacker_free(struct sl_unpacker *u)
@@ -117,7 +123,7 @@ static sl_rc prepare_member(struct sl_unpacker *u, const struct sl_tar_member *m
     if (member->type == SL_TAR_FOLDER)
         return sl_restore_create_folder(&u->r, l, u->path, err);
     SL_TRY(sl_restore_check_fat_size_limit(&u->r, l, err));
-    return open_existing_file(u, l, err);
+    return sl_restore_is_in_new_folder(&u->r, u->path) ? SL_OK : open_existing_file(u, l, err);
 }
 
 sl_rc sl_unpacker_begin(struct sl_unpacker *u, const struct sl_tar_member *member,
@@ -137,7 +143,7 @@ sl_rc sl_unpacker_begin(struct sl_unpacker *u, const struct sl_tar_member *membe
     if (is_folder && strcmp(member->path, ".") == 0)
         return SL_OK;
     if (p->count == BATCH_LINES)
-        sl_unpacker_commit(u);
+        commit_batch(u);
     SL_TRY(sl_restore_plan_add_line(p, &line, sl_view_of(member->path), err));
     struct plan_line *l = &p->lines[p->count - 1];
     if (prepare_member(u, member, l, &cause) != SL_OK) {

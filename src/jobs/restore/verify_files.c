@@ -8,6 +8,8 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
+#define PROGRESS_LINES 64u
+
 void sl_restore_report_failure(struct restore *r, const struct sl_err *cause)
 {
     r->write_failed |= cause->rc == SL_E_SYSTEM;
@@ -238,44 +240,6 @@ static void consume_extent(struct restore *r, struct plan_line *l, const struct 
     l->wanted = false;
 }
 
-static void finish_files_in_pack(struct restore *r, const struct pack_job *pack_job)
-{
-    struct plan *p = r->plan;
-    struct plan_cursor *cursor = &r->finish_cursor;
-
-    for (; cursor->line < p->count; cursor->line++, cursor->extent = 0) {
-        struct plan_line *l = &p->lines[cursor->line];
-        if (l->wanted && cursor->extent == 0 && l->extent_count > 0 &&
-            p->extents[l->first_extent].step > pack_job->step)
-            return;
-        if (cursor->extent == 0 && l->wanted)
-            reset_hash_at_file_start(r, l);
-        for (; l->wanted && cursor->extent < l->extent_count; cursor->extent++) {
-            const struct plan_extent *e = &p->extents[l->first_extent + cursor->extent];
-            if (e->step > pack_job->step)
-                return;
-            consume_extent(r, l, pack_job, e);
-        }
-        finish_file(r, l, pack_job);
-    }
-}
-
-void sl_restore_commit_last_empty_files(struct restore *r)
-{
-    struct plan *p = r->plan;
-    struct plan_cursor *cursor = &r->finish_cursor;
-
-    for (; cursor->line < p->count; cursor->line++) {
-        struct plan_line *l = &p->lines[cursor->line];
-        /* This cannot happen, because every pack with wanted data has been processed. */
-        if (l->extent_count > 0 && l->wanted)
-            continue;
-        if (l->wanted)
-            reset_hash_at_file_start(r, l);
-        finish_file(r, l, NULL);
-    }
-}
-
 /* Returns how much of the unfinished file is hashed. One clip may take many minutes. */
 static uint64_t bytes_of_current_file(const struct restore *r)
 {
@@ -309,6 +273,47 @@ static void report_progress(struct restore *r)
         p.done_bytes = p.all_bytes;
     if (r->args->reporter->progress != NULL)
         r->args->reporter->progress(r->args->reporter->ctx, &p);
+}
+
+static void finish_files_in_pack(struct restore *r, const struct pack_job *pack_job)
+{
+    struct plan *p = r->plan;
+    struct plan_cursor *cursor = &r->finish_cursor;
+
+    for (; cursor->line < p->count; cursor->line++, cursor->extent = 0) {
+        struct plan_line *l = &p->lines[cursor->line];
+        if (l->wanted && cursor->extent == 0 && l->extent_count > 0 &&
+            p->extents[l->first_extent].step > pack_job->step)
+            return;
+        /* A browser takes many seconds for a pack of small files. */
+        if (r->in_browser && l->wanted && cursor->line % PROGRESS_LINES == PROGRESS_LINES - 1)
+            report_progress(r);
+        if (cursor->extent == 0 && l->wanted)
+            reset_hash_at_file_start(r, l);
+        for (; l->wanted && cursor->extent < l->extent_count; cursor->extent++) {
+            const struct plan_extent *e = &p->extents[l->first_extent + cursor->extent];
+            if (e->step > pack_job->step)
+                return;
+            consume_extent(r, l, pack_job, e);
+        }
+        finish_file(r, l, pack_job);
+    }
+}
+
+void sl_restore_commit_last_empty_files(struct restore *r)
+{
+    struct plan *p = r->plan;
+    struct plan_cursor *cursor = &r->finish_cursor;
+
+    for (; cursor->line < p->count; cursor->line++) {
+        struct plan_line *l = &p->lines[cursor->line];
+        /* This cannot happen, because every pack with wanted data has been processed. */
+        if (l->extent_count > 0 && l->wanted)
+            continue;
+        if (l->wanted)
+            reset_hash_at_file_start(r, l);
+        finish_file(r, l, NULL);
+    }
 }
 
 sl_rc sl_restore_commit_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
