@@ -17,7 +17,7 @@ IN_WORKER = """{
     const folder = FileSystemDirectoryHandle.prototype, post = postMessage;
     ["getFileHandle", "getDirectoryHandle", "removeEntry"].forEach((name) => count(folder, name));
     ["getFile", "createWritable"].forEach((name) => count(FileSystemFileHandle.prototype, name));
-    count(Blob.prototype, "arrayBuffer");
+    ["arrayBuffer", "stream"].forEach((name) => count(Blob.prototype, name));
     for (const name of ["keys", "values", Symbol.asyncIterator]) {
         const real = folder[name];
         folder[name] = function () {
@@ -42,8 +42,8 @@ IN_WORKER = """{
     watch(file, "getFile", mark);
     watch(Blob.prototype, "slice", mark);
     watch(file, "move", (_, to, done) => (shardMoves += ofShards.has(to), done));
-    watch(Blob.prototype, "arrayBuffer",
-        (blob, _, done) => (shardReads += ofShards.has(blob), done));
+    for (const name of ["arrayBuffer", "stream"])
+        watch(Blob.prototype, name, (blob, _, done) => (shardReads += ofShards.has(blob), done));
     for (const name of ["keys", "values", Symbol.asyncIterator])
         watch(folder, name, (listed, _, names) => (shardListings += ofShards.has(listed), names));
 

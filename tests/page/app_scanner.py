@@ -65,6 +65,14 @@ IN_WORKER = """{
     watch(file, "move", (_, parent, name) => inside(parent, name));
     ["write", "close"].forEach((call) => watch(stream, call));
     watch(Blob.prototype, "arrayBuffer");
+    // A stream of a held file fails too, and the engine then learns why from a plain read.
+    const streamOf = Blob.prototype.stream;
+    Blob.prototype.stream = function () {
+        const isHeld = this.size > 0 && rules.some((one) => one.call === "arrayBuffer" &&
+            one.times > 0 && new RegExp(one.path).test(placeOf(this).path));
+        return !isHeld ? streamOf.call(this) : new ReadableStream({type: "bytes",
+            start: (source) => source.error(new TypeError("network error"))});
+    };
     const slice = Blob.prototype.slice;
     Blob.prototype.slice = function (...range) {
         const piece = slice.apply(this, range);

@@ -7,9 +7,11 @@
 import { LongRead } from "./long_read";
 import { type OpenFile } from "./volume";
 
-const READ_AHEAD_BYTES = 1 << 20, READ_AHEAD_MS = 1000;
+export const READ_AHEAD_BYTES = 1 << 20, READ_AHEAD_MS = 1000;
 /** A reader that has come so far without a jump is reading a whole clip. */
 const LONG_READ_FROM_BYTES = 4 << 20;
+/** Such a file, when it is read at once, is streamed too. A shard then leaves no garbage. */
+const WHOLE_FILE_BYTES_MIN = 2 << 20;
 
 export class ReadAhead {
     /** where the last read ended, and where those without a jump began */
@@ -35,8 +37,12 @@ export class ReadAhead {
         }
         if (!more)
             this.first = at;
-        const { blob } = file, begins = !long && more && this.mayStream &&
-            at - this.first >= LONG_READ_FROM_BYTES && blob && at < blob.size;
+        const isLarge = this.mayReadAhead && at === 0 && count >= WHOLE_FILE_BYTES_MIN;
+        if (isLarge && !file.blob)
+            await file.stat(); // A file on a disk then has a Blob.
+        const { blob } = file, begins = !long && this.mayStream && blob && at < blob.size &&
+            (isLarge ? blob.size >= WHOLE_FILE_BYTES_MIN && blob.size <= count
+                : more && at - this.first >= LONG_READ_FROM_BYTES);
         if (begins)
             long = new LongRead(blob, at);
         const piece = await long?.next();
