@@ -32,6 +32,7 @@ import {
 import { cardForm } from "./card_form";
 import { converterProblem } from "./converter_workers";
 import { diskSizeForm } from "./disk_size_form";
+import { contentsOf } from "./folder_listing";
 import { folderChooser } from "./folder_screens";
 import { type Folder } from "./folders";
 import { hostRun, post } from "./jobs";
@@ -125,7 +126,9 @@ function returnedCardChooser(one: Run) {
     returnedCard(isFolder(one) ? undefined : _("Choose the card"))];
 }
 
-function takeReturnedCard(card: Folder) {
+async function takeReturnedCard(card: Folder) {
+    // This gets each file's size, which would otherwise block the page.
+    await within(contentsOf(card.chosen, card.files ?? []));
     const one = guidedRun();
     choosers().changedFile = mountReturnedCard(card);
     return one && stepOf(one)?.step === "return-card" && replyToStep(one, card);

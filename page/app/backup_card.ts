@@ -21,6 +21,7 @@ import { type Found, handleTree } from "./folder_scan";
 import { dropFolder, type Folder, folders, hasFiles, rescan } from "./folders";
 import { isWorking } from "./jobs";
 import { setFolder } from "./runner";
+import { noteWalk } from "./walk_count";
 
 export type Unlisted = {folders: string[], unreadable: string[], closed: string[]};
 
@@ -126,7 +127,7 @@ export async function findUnlisted(handle: FileSystemDirectoryHandle, files: Fil
                 const walked = walk(inner, path + "/");
                 await walked.then(() => found.folders.push(path), (why) => failed(path, why));
             } else if (listed.has(path)) {
-                known++;
+                noteWalk(++known);
                 expected.delete(path);
             } else if (inner.kind !== "file" || name === "" || !await isLeftOut(path, inner)) {
                 strange.push(...name === "" ? [] : [path]);

@@ -10,6 +10,7 @@ import { small } from "../ui/core/parts";
 import { draw } from "../ui/core/screen";
 import { amount, facts, named, say } from "../ui/core/text";
 import { pathOnCard } from "./card_files";
+import { noteWalk } from "./walk_count";
 
 export interface Contents {
     name: string;
@@ -42,6 +43,7 @@ export async function contentsOf(name: string, files: File[]) {
     let pauseAt = 0;
     for (const file of files) {
         if (performance.now() >= pauseAt) {
+            noteWalk(top.count);
             await pause();
             pauseAt = performance.now() + WORK_MS_MAX;
         }

@@ -50,6 +50,7 @@ import {
 import { checklistFolders, setupHost } from "./setup";
 import { stepWatch, watchUnplugging } from "./step_watch";
 import { testimonyHost } from "./testimony";
+import { walkBanner } from "./walk_count";
 
 const TICK_MS = 1000;
 
@@ -59,7 +60,7 @@ const appHost: Host = {
     isKnown: () => true,
     canWrite: canWriteFolders,
     isAndroid,
-    banner: isPractice ? practiceBar : onlineBanner,
+    banner: () => [isPractice ? practiceBar() : onlineBanner(), walkBanner()],
     openPractice: enterPractice,
     testComputer: isPractice ? undefined : testComputer,
     chooseKey: askKey,

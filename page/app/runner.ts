@@ -11,12 +11,14 @@ import {
     type Ending, type Handlers, type InputFiles, type ToPage, type WriteObstacle,
 } from "./engine/messages";
 import { type Chosen } from "./engine/volume";
+import { followingFiles } from "./following_files";
 import { HelperWorkers } from "./helper_workers";
 import { CommandListings, dropListings } from "./kept_journal";
 import { answerSimulatedCall } from "./practice/disks";
 import { simulatedSource } from "./practice/handles";
 import { isPractice } from "./practice/mode";
 import { type ScryptResults } from "./scrypt_results";
+import { noteWalk } from "./walk_count";
 
 /** A folder or file that the user chose. */
 export interface FolderChoice {
@@ -157,10 +159,17 @@ function findListed({ folder, names }: ToPage["find"]) {
         engine.folders.get(folder)?.list || "missing");
 }
 
-const LIST_HANDLERS: Handlers<Pick<ToPage, "find" | "list" | "hasChanged" | "isPlugged">> = {
+const LIST_HANDLERS: Handlers<
+    Pick<ToPage, "find" | "findFollowing" | "list" | "hasChanged" | "isPlugged">> = {
     find(question) {
         const found = findListed(question);
         return found instanceof Map ? "folder" : found;
+    },
+    findFollowing({ folder, names, walked }) {
+        const parent = findListed({ folder, names: names.slice(0, -1) });
+        if (walked)
+            noteWalk(walked);
+        return parent instanceof Map ? followingFiles(parent, names[names.length - 1]) : [];
     },
     list(question) {
         const found = findListed(question);

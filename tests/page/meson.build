@@ -21,7 +21,7 @@ if 'cli' in module_dep
                          'late_closes': 'long', 'whole': 'long', 'wrap': 'long',
                          'testimony_engine': 'long',
                          'old_kit': 'long', 'entrust': 'long', 'erase': 'root',
-                         'archive': 'long', 'exchange': 'long'}
+                         'archive': 'long', 'exchange': 'long', 'small_files': 'long'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: [suite, 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

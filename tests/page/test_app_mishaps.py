@@ -409,7 +409,7 @@ def a_part_of_a_refused_next_folder_is_never_a_card(page, top):
 
 
 def small_files_are_progress_and_a_real_stall_is_named(page, top):
-    """The files fill less than one pack. Each read takes 0.1 s, and one takes 14 s."""
+    """The files fill less than one pack. Each takes 0.1 s, also in a run, and one takes 14 s."""
     (days := Days(top)).swap()
     (folder := days.top / "Letters").mkdir()
     for n in range(160):
@@ -417,13 +417,15 @@ def small_files_are_progress_and_a_real_stall_is_named(page, top):
     slow_reads = """{
         const read = Blob.prototype.arrayBuffer;
         Blob.prototype.arrayBuffer = async function () {
-            const bytes = await read.call(this), ms = {2000: 100, 2001: 14000}[bytes.byteLength];
+            const bytes = await read.call(this), files = bytes.byteLength / 2000;
+            const ms = bytes.byteLength === 2001 ? 14000 : Number.isInteger(files) && files * 100;
             if (ms)
                 await new Promise((go) => setTimeout(go, ms));
             return bytes;
         };
     }"""
-    (folder / "stuck.txt").write_bytes(os.urandom(2001))
+    (folder / "later").mkdir()  # A run of files ends with its folder.
+    (folder / "later/stuck.txt").write_bytes(os.urandom(2001))
     page.open_kit(days, days.disks(),
                   f"part('engine-worker').firstChild.insertData(0, {json.dumps(slow_reads)})")
     page.updated_disks()

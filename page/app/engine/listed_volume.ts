@@ -6,6 +6,7 @@
 
 import { readBlob, readFirstPiece } from "./blobs";
 import { ERRNO, errnoOf, fail, isNamed } from "./errors";
+import { FileRuns } from "./file_runs";
 import { type PageAnswers } from "./messages";
 import { askPage } from "./page_link";
 import { Retrier } from "./retry";
@@ -48,8 +49,9 @@ class ListedFile {
         const wanted = Math.min(count, (await this.stat()).size - at);
         if (wanted <= 0)
             return new Uint8Array(0);
-        const bytes = await this.retried(() => readBlob(this.file, at, wanted)).catch((error) =>
-            errnoOf(error) === ERRNO.ENOENT ? this.failAsMissing() : fail(errnoOf(error)));
+        const bytes = await this.volume.runs.read(this.names, wanted === this.file.size) ??
+            await this.retried(() => readBlob(this.file, at, wanted)).catch((error) =>
+                errnoOf(error) === ERRNO.ENOENT ? this.failAsMissing() : fail(errnoOf(error)));
         this.volume.firstRead ??= this;
         return bytes.length === wanted ? bytes : fail(ERRNO.EIO);
     }
@@ -75,8 +77,11 @@ export class ListedVolume {
     inMemory = false;
     firstRead?: ListedFile;
     readonly retrier = new Retrier();
+    readonly runs: FileRuns;
 
-    constructor(public name: string) {}
+    constructor(public name: string) {
+        this.runs = new FileRuns(name);
+    }
 
     read(file: File, at: number, count: number) {
         return this.retrier.run(() => readBlob(file, at, count));
@@ -88,7 +93,7 @@ export class ListedVolume {
 
     /** @returns null for a folder */
     async open(names: string[]): Promise<ListedFile | null> {
-        return this.opened(await askPage("find", { folder: this.name, names }), names);
+        return this.opened(await this.runs.find(names), names);
     }
 
     /** @param found the page's answer to "find" */
@@ -101,7 +106,7 @@ export class ListedVolume {
     }
 
     async stat(names: string[]) {
-        const found = await askPage("find", { folder: this.name, names });
+        const found = await this.runs.find(names);
         const closed = found === "closed", file = closed ? null : this.opened(found, names);
         return file?.stat() ?? { folder: true, size: 0, modified: 0, closed };
     }
@@ -111,6 +116,8 @@ export class ListedVolume {
             names });
         if (typeof entries === "string")
             fail(entries === "missing" ? ERRNO.ENOENT : ERRNO.EIO);
+        if (names.length === 0)
+            this.runs.beginWalk();
         if (isEntryFolder(["", this.name, ...names].join("/")))
             await this.failIfUnplugged(names, entries);
         for (const [name, folder] of entries)

@@ -89,6 +89,8 @@ export interface ToPage {
     lock: { path: string, shared: boolean };
     unlock: { path: string };
     find: { folder: string, names: string[] };
+    /** `walked` counts the files of a walk that reads none of them. */
+    findFollowing: { folder: string, names: string[], walked?: number };
     list: { folder: string, names: string[] };
     hasChanged: { folder: string, names: string[] };
     isPlugged: { folder: string };
@@ -127,6 +129,8 @@ export interface PageAnswers {
     keeperSpace: { total: number, free: number } | undefined;
     simulated: { errno?: number, result?: unknown };
     find: File | "folder" | "missing" | "unreadable" | "closed";
+    /** The files that a walk reaches after this one, in the same folder. */
+    findFollowing: [name: string, file: File][];
     /** These two are known only of a card. */
     hasChanged: boolean | undefined;
     isPlugged: boolean | undefined;
