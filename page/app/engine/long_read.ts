@@ -16,9 +16,12 @@ export class LongRead {
     private readonly pieces: Promise<Uint8Array | undefined>[] = [];
     private last: Promise<unknown>;
     private lent?: Uint8Array;
+    /** A read beyond the end may be cancelled, which loses its buffer to the garbage collector. */
+    private unread: number;
 
     /** @param at where the next piece begins */
     constructor(blob: Blob, public at: number) {
+        this.unread = Math.min(STRETCH_BYTES, blob.size - at);
         openReads.add(this);
         this.last = this.reader = Promise.resolve().then(() =>
             blob.slice(at, at + STRETCH_BYTES).stream().getReader({ mode: "byob" }));
@@ -36,12 +39,13 @@ export class LongRead {
     private async fill(buffer: ArrayBuffer) {
         const reader = await this.reader;
         let used = 0;
-        for (let ended = false; !ended && used < PIECE_BYTES;) {
+        for (let ended = false; !ended && used < PIECE_BYTES && this.unread > 0;) {
             const { value, done } = await reader.read(new Uint8Array(buffer, used));
             if (!value) // It was cancelled.
                 return undefined;
             buffer = value.buffer;
             used += value.byteLength;
+            this.unread -= value.byteLength;
             ended = done;
         }
         return new Uint8Array(buffer, 0, used);
