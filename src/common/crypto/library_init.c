@@ -80,7 +80,7 @@ static sl_rc fetch_openssl_algorithms(struct sl_err *err)
         algorithms.sha256 = EVP_MD_fetch(NULL, "SHA2-256", NULL);
     if (algorithms.chacha20_poly1305 == NULL)
         algorithms.chacha20_poly1305 = EVP_CIPHER_fetch(NULL, "ChaCha20-Poly1305", NULL);
-    if (algorithms.hmac == NULL)
+    if (algorithms.hmac == NULL) /* HKDF needs it. */
         algorithms.hmac = EVP_MAC_fetch(NULL, "HMAC", NULL);
     if (algorithms.sha256 == NULL || algorithms.chacha20_poly1305 == NULL ||
         algorithms.hmac == NULL)
