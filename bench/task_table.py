@@ -78,8 +78,8 @@ SET_UP = [
 ALONE = [
     Task("first `status` of a key folder", ["stick: status"], is_needed=True),
     Task("`status`", ["stick: status"]),
-    Task("make a kit", [f"stick: kit camera --out=@desk/second.kit {NEW_KEY}"]),
-    Task("make a spare key", [f"stick: home abroad --out=@spare/safelight {NEW_KEY}"]),
+    Task("make a kit", [f"stick: kit camera --out=@spare/second.kit {NEW_KEY}"]),
+    Task("make a spare key", [f"stick: home abroad --out=@spare/key {NEW_KEY}"]),
     Task("store a recovery record", ["stick: person words --way-back"], is_needed=True),
     Task("back up a card with a kit", [offload("kit", "A001")], ["-c"], is_needed=True),
     Task("`status` with a kit", [f"kit: status {KIT}"]),
