@@ -181,9 +181,9 @@ def measure(top: pathlib.Path, first_opening: bool) -> dict[str, Cost]:
             clicks.first_opening()
         # A key folder that is used every day has read the earlier entries.
         run(top, KEY + "status")
-        clicks.everyday_use()
-        if first_opening:
+        if first_opening:  # The backups below are interrupted, and leave gaps in the journal.
             clicks.after_a_raid()
+        clicks.everyday_use()
     return {name: sorted(each)[len(each) // 2] for name, each in clicks.costs.items()}
 
 
