@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Hashing and key derivation: SHA-256 (FIPS 180-4), HMAC-SHA-256 (RFC 2104) and HKDF-SHA-256 (RFC
- * 5869), using OpenSSL (libgcrypt for struct sl_mac).
+ * 5869), using OpenSSL (libgcrypt for HMAC).
  */
 #pragma once
 
