@@ -318,7 +318,7 @@ def reads_the_productions_of_earlier_releases(page, world):
         top = world.top / archive.stem / "safelight-stored"
         if (top / "pads.py").exists():  # This archive is stored without the cipher's key stream.
             subprocess.run([sys.executable, "pads.py", "in"], cwd=top, check=True)
-        keepers = [one.parent.parent for where in ("k", "bag") for one in top.glob(f"{where}/**/s")]
+        keepers = [*top.glob("k/*"), *top.glob("bag/*")]
         for keeper in keepers:
             page.give(keeper, "stored-" + keeper.name)
         has_passphrase = (top / "pass").exists()

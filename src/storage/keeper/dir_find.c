@@ -25,9 +25,7 @@ struct search {
     const struct sl_keeper_config *config;
     char name[SL_ID_TEXT];
     bool wants_received; /* The search reports either only received copies, or none. */
-    /* The app shows each keeper that it has found at the top of its disk, and each lookup there
-     * is slow. */
-    bool top_only;
+    bool top_only; /* No folders of the configured path are tried on a disk. */
     dir_copy_fn *each;
     void *ctx;
     /* Each folder is reported once, even if its disk is mounted twice. */
@@ -128,7 +126,6 @@ static sl_rc search_all_locations(struct search *s, struct sl_err *err)
     if (config->keeper_count == 0)
         return SL_OK;
     SL_TRY(sl_mounts_read(config->os, &mounts, err));
-    s->top_only = sl_mounts_are_in_browser(&mounts);
     if (!sl_keeper_is_server_url(config->url))
         SL_TRY(report_keeper_folder_at_path(s, config->url, true, err));
     /* Other keepers' paths on network or FUSE file systems are skipped, so that one dead server
@@ -137,6 +134,12 @@ static sl_rc search_all_locations(struct search *s, struct sl_err *err)
         if (config->keepers[i].url[0] == '/' && strcmp(config->keepers[i].url, config->url) != 0 &&
             !sl_mounts_is_remote_or_fuse(&mounts, config->keepers[i].url))
             SL_TRY(report_keeper_folder_at_path(s, config->keepers[i].url, false, err));
+    /* Lookups are slow in the app, which shows nearly every keeper at the top of its disk. */
+    s->top_only = sl_mounts_are_in_browser(&mounts);
+    SL_TRY(sl_mounts_each_removable(&mounts, search_disk_for_keeper, s, err));
+    if (!s->top_only || s->seen_count > 0)
+        return SL_OK;
+    s->top_only = false;
     return sl_mounts_each_removable(&mounts, search_disk_for_keeper, s, err);
 }
 
