@@ -21,7 +21,7 @@ import { type Found, handleTree } from "./folder_scan";
 import { dropFolder, type Folder, folders, hasFiles, rescan } from "./folders";
 import { isWorking } from "./jobs";
 import { setFolder } from "./runner";
-import { noteWalk } from "./walk_count";
+import { beginWalk } from "./walk_count";
 
 export type Unlisted = {folders: string[], unreadable: string[], closed: string[]};
 
@@ -105,6 +105,7 @@ async function isLeftOut(path: string, handle: FileSystemFileHandle) {
  */
 export async function findUnlisted(handle: FileSystemDirectoryHandle, files: File[],
     changed: string[] = []): Promise<Unlisted | undefined> {
+    const noteWalk = beginWalk();
     const listed = new Set(files.map(pathOnCard)), found = nothingUnlisted();
     const expected = new Set([...listed].filter((path) => NEVER_HIDDEN.test(path)));
     const madeUpName = () => "\ufffd" + (found.unreadable.length + 1);

@@ -10,7 +10,7 @@ import { small } from "../ui/core/parts";
 import { draw } from "../ui/core/screen";
 import { amount, facts, named, say } from "../ui/core/text";
 import { pathOnCard } from "./card_files";
-import { noteWalk } from "./walk_count";
+import { beginWalk } from "./walk_count";
 
 export interface Contents {
     name: string;
@@ -40,6 +40,7 @@ function pause() {
 /** The browser blocks the page while it gets a file's size from the disk, so this pauses. */
 export async function contentsOf(name: string, files: File[]) {
     const top = emptyContents(name);
+    const noteWalk = beginWalk();
     let pauseAt = 0;
     for (const file of files) {
         if (performance.now() >= pauseAt) {

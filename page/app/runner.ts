@@ -18,7 +18,7 @@ import { answerSimulatedCall } from "./practice/disks";
 import { simulatedSource } from "./practice/handles";
 import { isPractice } from "./practice/mode";
 import { type ScryptResults } from "./scrypt_results";
-import { noteWalk } from "./walk_count";
+import { beginWalk } from "./walk_count";
 
 /** A folder or file that the user chose. */
 export interface FolderChoice {
@@ -159,17 +159,15 @@ function findListed({ folder, names }: ToPage["find"]) {
         engine.folders.get(folder)?.list || "missing");
 }
 
-const LIST_HANDLERS: Handlers<
-    Pick<ToPage, "find" | "findFollowing" | "list" | "hasChanged" | "isPlugged">> = {
+function findFollowing({ folder, names }: ToPage["findFollowing"]) {
+    const parent = findListed({ folder, names: names.slice(0, -1) });
+    return parent instanceof Map ? followingFiles(parent, names[names.length - 1]) : [];
+}
+
+const LIST_HANDLERS: Handlers<Pick<ToPage, "find" | "list" | "hasChanged" | "isPlugged">> = {
     find(question) {
         const found = findListed(question);
         return found instanceof Map ? "folder" : found;
-    },
-    findFollowing({ folder, names, walked }) {
-        const parent = findListed({ folder, names: names.slice(0, -1) });
-        if (walked)
-            noteWalk(walked);
-        return parent instanceof Map ? followingFiles(parent, names[names.length - 1]) : [];
     },
     list(question) {
         const found = findListed(question);
@@ -316,7 +314,7 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         stderr: new CommandOutput((line) => onLine?.(line, "stderr"), STDERR_KEPT),
     };
     const locks = new CommandLocks(), listings = new CommandListings(!!request.mayUseKeptListings);
-    const converter = new ConverterWorker();
+    const converter = new ConverterWorker(), noteWalk = beginWalk();
     let resolve: (result: CommandResult) => void = () => {};
     const done: Promise<CommandResult> = new Promise((given) => { resolve = given; });
     let stopped = false, helpers: HelperWorkers;
@@ -355,6 +353,11 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         lock: (wanted) => locks.take(wanted),
         unlock: ({ path }) => locks.release(path),
         ...LIST_HANDLERS,
+        findFollowing(question) {
+            if (question.walked)
+                noteWalk(question.walked);
+            return findFollowing(question);
+        },
         simulated: answerSimulatedCall,
         readAdded: ({ folder, path, at, count }) => (folder ? engine.folders.get(folder) : request)
             ?.added?.get(path)?.slice(at, at + count),

@@ -7,6 +7,7 @@ import { _ } from "../common/language";
 import { isLocked } from "../ui/core/messages";
 import { soft } from "../ui/core/parts";
 import { draw } from "../ui/core/screen";
+import { session } from "../ui/core/session";
 import { say } from "../ui/core/text";
 
 const REDRAW_MS = 500;
@@ -25,11 +26,17 @@ function watch(isFirstRound: boolean) {
         draw();
 }
 
-export function noteWalk(files: number) {
+function noteWalk(files: number) {
     latest = files;
     if (!isWatching)
         setTimeout(() => watch(true), REDRAW_MS);
     isWatching = true;
+}
+
+/** Returns what takes the counts of one walk. It may outlast the lock, but then shows nothing. */
+export function beginWalk() {
+    const began = session;
+    return (files: number) => began === session && noteWalk(files);
 }
 
 export function walkBanner() {

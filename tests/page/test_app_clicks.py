@@ -53,6 +53,15 @@ EMPTY_WHEN_LISTED = """{
         return file;
     };
 }"""
+WALK_FOR_EVER = """{
+    const post = Worker.prototype.postMessage;
+    const data = {type: "findFollowing", folder: "card", names: ["a"], walked: 1234};
+    Worker.prototype.postMessage = function (message, moved) {
+        if (message.args?.[0] !== "version")
+            return post.call(this, message, moved);
+        setInterval(() => this.onmessage({data}), 100);
+    };
+}; true"""
 WATCH_BAR = """window.testBars = new Set();
     new MutationObserver(() => {
         const value = document.querySelector("#at-moment progress[value]")?.value;
@@ -182,7 +191,7 @@ def reading_costs_the_same_with_more_rolls(user: AppUser, film: Film) -> None:
 
 
 def a_command_finds_its_keepers_with_few_calls(user: AppUser, film: Film) -> None:
-    """The folders of a keeper's path on Linux are not tried on each disk."""
+    """A keeper that is at the top of its disk is not looked for in any folder."""
     open_film(user, film)
     calls = run_job(user, film, "rolls")[1].file_calls
     assert calls < 300, calls
@@ -205,6 +214,18 @@ def an_entry_that_is_emptied_after_its_listing_is_noticed(user: AppUser, film: F
     finally:
         for one, content in zip(entries, contents):
             one.write_bytes(content)
+
+
+def the_count_of_a_walk_ends_with_the_lock(user: AppUser, film: Film) -> None:
+    """Also on the screens that follow the lock, which need no passphrase."""
+    open_film(user, film)
+    user.run(WALK_FOR_EVER)
+    user.start("version")
+    user.reads("1234", "#walk-count")
+    user.click("lock")
+    user.at("locked")
+    user.click("on")
+    user.gone("#walk-count")
 
 
 def people_shows_its_progress(user: AppUser, film: Film) -> None:
@@ -402,6 +423,7 @@ def main() -> int:
             reading_costs_the_same_with_more_rolls, footage_lists_each_roll_once,
             a_command_finds_its_keepers_with_few_calls, people_shows_its_progress,
             an_entry_that_is_emptied_after_its_listing_is_noticed,
+            the_count_of_a_walk_ends_with_the_lock,
             a_macs_own_files_are_not_examined, only_views_use_a_kept_listing,
             a_disk_that_was_away_is_listed_again, a_disk_from_a_list_of_files_is_checked_too,
             refresh_a_write_and_a_new_disk_drop_the_listings,

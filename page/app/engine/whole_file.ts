@@ -5,7 +5,9 @@
 import { ERRNO, errnoOf, fail } from "./errors";
 import { type OpenFile } from "./volume";
 
-const CACHE_BYTES_MAX = 16 << 20; // the entries of 800 cards
+const CACHE_BYTES_MAX = 16 << 20; // of all open files together: the entries of 800 cards
+
+let preloadedBytes = 0;
 
 export function wholeFile(bytes: Uint8Array, modified: number): OpenFile {
     return {
@@ -25,9 +27,14 @@ export function wholeFile(bytes: Uint8Array, modified: number): OpenFile {
 export async function preloaded(file: OpenFile) {
     try {
         const { size, modified } = await file.stat();
-        const bytes = size <= CACHE_BYTES_MAX && await file.read(0, size);
-        if (bytes && bytes.length === size)
-            return { ...wholeFile(bytes, modified), close: () => file.close() };
+        const bytes = preloadedBytes + size <= CACHE_BYTES_MAX && await file.read(0, size);
+        if (bytes && bytes.length === size) {
+            preloadedBytes += size;
+            return { ...wholeFile(bytes, modified), close() {
+                preloadedBytes -= size;
+                return file.close();
+            } };
+        }
     } catch (error) {
         errnoOf(error);
     }
