@@ -7,7 +7,7 @@ import { type OpenFile } from "./volume";
 
 const CACHE_BYTES_MAX = 16 << 20; // of all open files together: the entries of 800 cards
 
-let preloadedBytes = 0;
+const sizes = new Map<OpenFile, number>();
 
 export function wholeFile(bytes: Uint8Array, modified: number): OpenFile {
     return {
@@ -27,11 +27,12 @@ export function wholeFile(bytes: Uint8Array, modified: number): OpenFile {
 export async function preloaded(file: OpenFile) {
     try {
         const { size, modified } = await file.stat();
-        const bytes = preloadedBytes + size <= CACHE_BYTES_MAX && await file.read(0, size);
+        const total = [...sizes.values()].reduce((sum, one) => sum + one, size);
+        const bytes = total <= CACHE_BYTES_MAX && await file.read(0, size);
         if (bytes && bytes.length === size) {
-            preloadedBytes += size;
+            sizes.set(file, size);
             return { ...wholeFile(bytes, modified), close() {
-                preloadedBytes -= size;
+                sizes.delete(file);
                 return file.close();
             } };
         }

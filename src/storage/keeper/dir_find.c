@@ -25,7 +25,7 @@ struct search {
     const struct sl_keeper_config *config;
     char name[SL_ID_TEXT];
     bool wants_received; /* The search reports either only received copies, or none. */
-    bool top_only; /* No folders of the configured path are tried on a disk. */
+    bool top_only;       /* No folders of the configured path are tried on a disk. */
     dir_copy_fn *each;
     void *ctx;
     /* Each folder is reported once, even if its disk is mounted twice. */
