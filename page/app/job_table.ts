@@ -25,12 +25,12 @@ const TEAM_VIEWS = ["mail-state", "unlock", "motions", "requests", "people", "ki
 const RECOVERY = "recover-in-memory";
 
 /**
- * Every other job lists the keepers again: also each new one, until it is added here. A job with
+ * Every other job lists the keepers again: also each new one, until it is added here. `unlock` with
  * `key_only` tests a passphrase, and sees keepers only if its key is in memory.
  */
 export function mayUseKeptListings(job: string, fields: Record<string, unknown>) {
-    return FOOTAGE_VIEWS.includes(job) || job === RECOVERY || !!fields.key_only ||
-        (TEAM_VIEWS.includes(job) && !!fields.overview);
+    return FOOTAGE_VIEWS.includes(job) || job === RECOVERY ||
+        (job === "unlock" && !!fields.key_only) || (TEAM_VIEWS.includes(job) && !!fields.overview);
 }
 
 /** Adds jobs, or flags to known ones. */

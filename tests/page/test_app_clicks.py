@@ -283,7 +283,7 @@ def only_views_use_a_kept_listing(user: AppUser, film: Film) -> None:
     open_film(user, film)
     views = ["browse", "fetch-clip", "recover-in-memory", "rolls", "try-cut", "try-film",
              "try-proxies"]
-    for fields, more in ("{}", []), ("{overview: 1}", TEAM_VIEWS):
+    for fields, more in ("{}", []), ("{overview: 1}", TEAM_VIEWS), ("{key_only: 1}", ["unlock"]):
         assert sorted(user.run("[...jobTable.keys(), 'a-new-job'].filter((job) => "
                                f"mayUseKeptListings(job, {fields}))")) == sorted(views + more)
     assert run_job(user, film, "status", overview="1")[1].listings == 3
