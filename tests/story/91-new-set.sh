@@ -75,19 +75,6 @@ that "  and_restores" restores again A002
 only def
 that "a_quick_fill__needs_no_other_set" quietly as maker keeper fill f --quick
 that "  and_copies_its_own_sets_roll" shards f 1
-# Only root may see the paths in a process that holds keys, so this counts the calls instead.
-count_listings() {
-    strace -f -o calls -e trace=getdents64 "$SAFELIGHT" --home homes/maker keeper fill f "$@" >&2 &&
-        grep -c 'getdents64(' calls
-}
-lists_shards() { # ANSWER [OPTION]
-    answer=$1 && shift
-    find keepers/f/*/f -mindepth 1 -type d -empty -delete && before=$(count_listings "$@") &&
-        (cd keepers/f/*/f && seq 10 99 | xargs mkdir -p) && after=$(count_listings "$@") &&
-        is "$([ $((after - before)) -ge 89 ] && echo yes || echo no)" "$answer"
-}
-with_strace "a_full_fill__lists_shards" lists_shards yes
-with_strace "a_quick_fill__lists_none" lists_shards no --quick # SHOOT-11
 that "a_revocation__does_not_wait_for_a_stored_set" quietly as maker kit revoke film
 that "send__has_nothing_for_it" as maker send
 that "keeper_test__does_not_miss_it" quietly as maker keeper test

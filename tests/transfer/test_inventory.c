@@ -29,7 +29,7 @@ static enum sl_inventory_presence stock_of(uint32_t number, uint32_t count)
 
 static sl_rc list(struct sl_home *at, size_t held, uint32_t count, struct sl_inventory **ret)
 {
-    const struct sl_inventory_args room = { at, vault, held };
+    const struct sl_inventory_args room = { .home = at, .vault = vault, .max_names = held };
 
     SL_TRY(sl_inventory_new(&room, ret, NULL));
     for (uint32_t n = 0; n < count; n++) {

@@ -37,7 +37,7 @@ static bool keeper_has_valid_shard(struct audit *audit, struct audit_worker *wor
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
         struct sl_object name;
-        if (!sl_fill_plan_is_shard_listed(audit, worker, &check->pack, number, attempt, &name))
+        if (!sl_fill_plan_is_shard_listed(audit, &check->pack, number, attempt, &name))
             continue;
         if (sl_keeper_get(worker->keepers[audit->fill_index], &name, 0, SL_SHARD_BYTES,
                           worker->shard_buffer, NULL) == SL_OK &&
@@ -463,12 +463,8 @@ static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err
     if (audit->args->entries_only)
         return fail_if_not_all_copied(audit, err);
     SL_TRY(sl_samples_refuse_counterfeit(audit->args->vault, 1u << audit->fill_index, err));
-    /* A disk is asked for single shards. At a server, one listing is cheaper (SHOOT-11). */
-    if (sl_fill_plan_trusts_records(audit) && !audit->locations[audit->fill_index].is_remote)
-        audit->inventory = NULL;
-    else
-        SL_TRY(sl_inventory_fill_from_keeper(audit->inventory, worker->keepers[audit->fill_index],
-                                             SL_OBJECT_SHARD, err));
+    SL_TRY(sl_inventory_fill_from_keeper(audit->inventory, worker->keepers[audit->fill_index],
+                                         SL_OBJECT_SHARD, err));
     SL_TRY(sl_audit_queue_all_trusted_packs(audit, err));
     SL_TRY(sl_given_up_list_packs(audit->args->journal, &audit->given_up, err));
     audit->given_up_unbuilt = audit->given_up.lost;
@@ -531,7 +527,9 @@ static sl_rc copy_untrusted_work(const struct sl_audit_args *args, size_t keeper
 sl_rc sl_audit_fill_keeper(const struct sl_audit_args *args, size_t keeper_index, bool dry_run,
                            struct sl_filled *ret, struct sl_err *err)
 {
-    const struct sl_inventory_args inventory_args = { .home = args->home, .vault = args->vault };
+    const struct sl_inventory_args inventory_args = { .home = args->home,
+                                                      .vault = args->vault,
+                                                      .reporter = args->reporter };
     SL_AUTO_FREE(inventory) *inventory = NULL;
 
     SL_TRY(sl_inventory_new(&inventory_args, &inventory, err));

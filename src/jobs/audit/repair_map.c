@@ -128,7 +128,9 @@ static sl_rc list_keeper_shards(void *ctx, size_t keeper_index, unsigned worker_
 {
     struct listings *l = ctx;
     const struct sl_audit_args *args = l->audit->args;
-    const struct sl_inventory_args inventory_args = { .home = args->home, .vault = args->vault };
+    const struct sl_inventory_args inventory_args = { .home = args->home,
+                                                      .vault = args->vault,
+                                                      .reporter = args->reporter };
 
     (void)worker_index;
     SL_TRY(sl_inventory_new(&inventory_args, &l->inventories[keeper_index], err));

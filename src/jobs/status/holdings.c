@@ -248,7 +248,8 @@ static struct sl_inventory_args reserve_listing_memory(const struct sl_productio
         prod->low_memory || connection_bytes > MEMORY_BYTES ? 0 : MEMORY_BYTES - connection_bytes);
 
     return (struct sl_inventory_args){ prod->home, prod->vault,
-                                       available / j->keeper_count / SL_INVENTORY_BYTES_PER_NAME };
+                                       available / j->keeper_count / SL_INVENTORY_BYTES_PER_NAME,
+                                       &prod->reporter };
 }
 
 sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_journal *j,
@@ -279,7 +280,10 @@ sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_jour
     sl_connector_query_keepers(&j->handle_pool->connector, &request, &results);
     fill_keeper_reports(&q, &results);
     sl_holdings_locate_disks(status, survey, ret);
-    const sl_rc rc = adopt_answers(&q, err);
+    /* A keeper whose listing was stopped must not be reported as unreachable. */
+    sl_rc rc = list_all ? sl_reporter_check_cancelled(&prod->reporter, err) : SL_OK;
+    if (rc == SL_OK)
+        rc = adopt_answers(&q, err);
     for (size_t k = 0; k < j->keeper_count; k++)
         sl_table_clear(&q.answers[k]);
     return rc;

@@ -237,6 +237,8 @@ static sl_rc add_listed_object_to_inventory(void *ctx, const struct sl_object *n
 {
     const struct keeper_listing *listing = ctx;
 
+    if (listing->inventory->args.reporter != NULL)
+        SL_TRY(sl_reporter_check_cancelled(listing->inventory->args.reporter, err));
     if (sl_keeper_is_misplaced(listing->keeper, name))
         return SL_OK;
     return sl_inventory_add(listing->inventory, name, has_right_size, err);

@@ -10,6 +10,7 @@
  */
 #pragma once
 
+#include "base/reporter.h"
 #include "home/home.h"
 #include "keeper/keeper.h"
 
@@ -20,6 +21,7 @@ struct sl_inventory_args { /* home and vault must outlive the inventory */
     struct sl_home *home;  /* NULL: use only memory */
     const struct sl_vault *vault;
     size_t max_names; /* names allowed in memory, if more than SL_INVENTORY_NAMES_MIN */
+    const struct sl_reporter *reporter; /* can stop the listing of a disk; NULL: none */
 };
 
 enum sl_inventory_presence { SL_INVENTORY_ABSENT, SL_INVENTORY_WRONG_SIZE, SL_INVENTORY_PRESENT };
