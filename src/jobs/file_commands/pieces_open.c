@@ -137,10 +137,11 @@ static sl_rc decrypt_block(struct opener *o, struct sl_age_reader *reader, struc
     const sl_rc rc = in.len > 0 ? sl_age_reader_push(reader, in, &o->plaintext, &cause)
                                 : sl_age_reader_finish(reader, &o->plaintext, &cause);
     o->plain_bytes += o->plaintext.len;
+    o->content.block_end = o->progress.done_bytes + in.len;
     if (o->plaintext.len > 0)
         SL_TRY(sl_received_content_put(&o->content, sl_buf_view(&o->plaintext), err));
     o->is_damaged = rc == SL_E_BROKEN;
-    o->progress.done_bytes += in.len;
+    o->progress.done_bytes = o->content.block_end;
     sl_log_progress(o->sl, &o->progress);
     return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
 }
@@ -218,9 +219,11 @@ sl_rc sl_pieces_open(struct sl *sl, const struct sl_pieces_open *job, struct sl_
     SL_TRY(load_keys(&o, err));
     SL_TRY(sl_wiped_buf_new(BLOCK_BYTES, &o.ciphertext, err));
     SL_TRY(sl_wiped_buf_new(BLOCK_BYTES + SL_AGE_STREAM_SLACK, &o.plaintext, err));
-    o.content = (struct sl_received_content){
-        .sl = sl, .folder = job->decrypt.out, .list = &o.list, .result = ret
-    };
+    o.content = (struct sl_received_content){ .sl = sl,
+                                              .folder = job->decrypt.out,
+                                              .list = &o.list,
+                                              .result = ret,
+                                              .progress = &o.progress };
     o.progress.all_bytes = ret->encrypted_bytes;
     for (; o.first < o.list.count; o.first = o.end) {
         o.end = sl_piece_list_end_of_file(&o.list, o.first);

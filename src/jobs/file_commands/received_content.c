@@ -63,6 +63,17 @@ static sl_rc open_folder(struct sl_received_content *c, struct sl_err *err)
 
 /* ---- the members of an archive ---- */
 
+/* One block can hold thousands of files, and a browser writes only about 100 in a second. */
+static void report_member(const struct sl_received_content *c, const struct sl_tar_member *member)
+{
+    const uint64_t left = c->block_end - c->progress->done_bytes;
+    const uint64_t blocks = 1 + (member->bytes + SL_TAR_BLOCK - 1) / SL_TAR_BLOCK;
+
+    if (blocks < left / SL_TAR_BLOCK)
+        c->progress->done_bytes += blocks * SL_TAR_BLOCK;
+    sl_log_progress(c->sl, c->progress);
+}
+
 static sl_rc begin_member(void *ctx, const struct sl_tar_member *member, struct sl_err *err)
 {
     struct sl_received_content *c = ctx;
@@ -78,6 +89,7 @@ static sl_rc begin_member(void *ctx, const struct sl_tar_member *member, struct 
     c->file.in_contact = c->file.members++ == 0 && member->bytes < sizeof c->file.contact &&
                          sl_field_has_prefix(sl_view_of(member->path), SL_SENDER_CONTACT_PREFIX);
     c->file.files += member->type == SL_TAR_FILE && !c->file.in_contact;
+    report_member(c, member);
     SL_TRY(sl_check_cancelled(c->sl, err));
     return sl_unpacker_begin(c->unpacker, &placed, err);
 }

@@ -9,12 +9,14 @@
 #include "file_commands/piece_list.h"
 #include "restore/unpack.h"
 
-/* Initialise the first four members. */
+/* Initialise the first five members. */
 struct sl_received_content {
     struct sl *sl;
     const char *folder;
     const struct sl_piece_list *list;
     struct sl_pieces_opened *result;
+    struct sl_progress *progress;
+    uint64_t block_end; /* what `progress` will have done after the plaintext that is being put */
     struct sl_reporter reporter;
     struct sl_unpacker *unpacker;
     bool has_several; /* age files, whose senders may differ */
