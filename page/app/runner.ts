@@ -365,6 +365,7 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         keptListing: (question) => listings.find(question),
         newListing: (made) => listings.keep(made),
         listingProgress: (told) => request.onListing?.(listings.noteProgress(told)),
+        shardsListed: ({ count }) => noteWalk(count),
         changesKeeper: () => listings.noteChange(),
         scrypt: (asked) =>
             request.scrypt?.get(asked.request, runScrypt) ?? runScrypt(asked.request),

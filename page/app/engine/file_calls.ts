@@ -8,6 +8,7 @@ import { diskWork, hasSlowCloses } from "./disk_meter";
 import { ERRNO, errnoOf, fail } from "./errors";
 import { heap } from "./heap";
 import { syncLateCloses } from "./late_closes";
+import { ListedFiles } from "./listed_files";
 import { MemoryFile, memoryUse } from "./memory_volume";
 import { mounts } from "./mounts";
 import { askPage, tellPage } from "./page_link";
@@ -32,6 +33,7 @@ interface Descriptor {
     offset: number;
     reader: ReadAhead;
     listing: ReturnType<Volume["list"]> | null;
+    listed?: ListedFiles;
     /** the path that it has locked */
     lock: string | null;
 }
@@ -276,7 +278,9 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
         const open = address === 0 ? descriptorOf(dir) : null;
         const { start, path } = open ? { start: open.path, path: open.path }
             : resolvePath(dir, address);
-        const is = await (open?.file ? open.file.stat() : below(start, () => statOf(path)));
+        const is = await (open ? open.file?.stat()
+            : descriptors.get(dir)?.listed?.take(heap.string(address))) ??
+            await below(start, () => statOf(path));
         heap.putNumbers(result,
             [is.folder ? IS_FOLDER : IS_FILE, is.size, is.modified, mounts.deviceOf(path)]);
         heap.putString(result + 32, textOfPath(path), PATH_BYTES);
@@ -325,6 +329,7 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
         const next = await below(open.path, () => listing.next());
         if (next.done)
             return 0;
+        (open.listed ??= new ListedFiles()).add(next.value);
         heap.putString(result, textOfPath([...open.path, next.value.name]), PATH_BYTES);
         return next.value.folder ? IS_FOLDER : IS_FILE;
     },

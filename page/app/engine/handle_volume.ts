@@ -9,7 +9,7 @@ import { ERRNO, fail, isNamed } from "./errors";
 import { LateCloses } from "./late_closes";
 import { mayBeHeld, Retrier } from "./retry";
 import { findWriteObstacle } from "./small_file";
-import { type OpenFile, type OpenMode } from "./volume";
+import { type ListedName, type OpenFile, type OpenMode } from "./volume";
 import { writeGate } from "./write_gate";
 
 const FOLDER_HANDLES_MAX = 2000;
@@ -106,14 +106,23 @@ export class HandleVolume {
         const open = this.openFiles.get(names.join("/"));
         if (open && !open.lost)
             return open.stat();
-        const file = await this.retrier.run(() => found.getFile());
+        return this.examine(found);
+    }
+
+    private async examine(handle: FileSystemFileHandle) {
+        const file = await this.retrier.run(() => handle.getFile());
         return { folder: false, size: file.size, modified: file.lastModified };
     }
 
-    async* list(names: string[]) {
-        // Chromium gives "" for a name that is not UTF-8.
-        for await (const [name, handle] of await this.folder(names))
-            yield { name: name || "\ufffd", folder: handle.kind === "directory" };
+    /** @param isFinal The folder's files are never rewritten. */
+    async* list(names: string[], isFinal = false): AsyncGenerator<ListedName, void> {
+        for await (const [name, handle] of await this.folder(names)) {
+            const isClosed = isFinal && !this.openFiles.has([...names, name].join("/"));
+            // Chromium gives "" for a name that is not UTF-8.
+            yield { name: name || "\ufffd", folder: handle.kind === "directory",
+                examine: isClosed && handle.kind === "file" ? () => this.examine(handle)
+                    : undefined };
+        }
     }
 
     async open(names: string[], how: OpenMode): Promise<OpenFile | null> {

@@ -2,18 +2,24 @@
 //
 // A folder on a disk that may hold keepers. Every command lists each keeper's entries (s/), and
 // asks for the length of each. This volume collects that listing in one pass and gives it to the
-// page, which may return it to a later command (kept_journal.ts). All other calls go to the disk.
+// page, which may return it to a later command (kept_journal.ts). Other calls go to the disk.
 
 import { readBlob } from "./blobs";
 import { EntryLister } from "./entry_lister";
 import { ERRNO, errnoOf, fail } from "./errors";
 import { HandleVolume } from "./handle_volume";
 import { askPage, tellPage } from "./page_link";
-import { type Chosen, type EntryListing, isEntryFolder, isInKeeper, type OpenMode } from "./volume";
+import {
+    type Chosen, type EntryListing, isEntryFolder, isInKeeper, isShardSubfolder, type OpenMode,
+} from "./volume";
 import { wholeFile } from "./whole_file";
 import { writeGate } from "./write_gate";
 
 type ListedFolder = EntryListing["folders"][number];
+
+const SHARDS_BETWEEN_REPORTS = 64;
+/** of all keepers, by this command */
+let listedShards = 0;
 
 /** @implements {Volume} */
 export class KeeperVolume extends HandleVolume {
@@ -77,7 +83,20 @@ export class KeeperVolume extends HandleVolume {
         this.offer(key, listing?.folders.filter(({ name }) => name !== begun.first) ?? []);
     }
 
+    /** A film has half a million shards at each keeper, so the page shows their count meanwhile. */
+    private async* listShards(names: string[]) {
+        for await (const listed of super.list(names, true)) {
+            if (++listedShards % SHARDS_BETWEEN_REPORTS === 0)
+                tellPage("shardsListed", { count: listedShards });
+            yield listed;
+        }
+    }
+
     async* list(names: string[]) {
+        if (isShardSubfolder(this.pathOf(names))) {
+            yield* this.listShards(names);
+            return;
+        }
         if (isEntryFolder(this.pathOf(names))) {
             yield* this.listEntryFolder(names);
             return;

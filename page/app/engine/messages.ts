@@ -104,6 +104,7 @@ export interface ToPage {
     newListing: { folder: string, generation: number, listing?: EntryListing };
     /** It counts the subfolders of a folder of entries. */
     listingProgress: { folder: string, done: number, all: number };
+    shardsListed: { count: number };
     changesKeeper: object;
     /** `keeper` is the name of its folder. */
     keeperSpace: { keeper: string };

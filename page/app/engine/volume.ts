@@ -6,13 +6,20 @@
 
 import { type LateCloses } from "./late_closes";
 
-interface FileFacts {
+export interface FileFacts {
     folder: boolean;
     /** a folder that the user has no permission to open */
     closed?: boolean;
     size: number;
     /** milliseconds since 1970 */
     modified: number;
+}
+
+export interface ListedName {
+    name: string;
+    folder: boolean;
+    /** Saves the lookup of a file that is never rewritten (listed_files.ts). */
+    examine?: () => Promise<FileFacts>;
 }
 
 export interface OpenFile {
@@ -41,7 +48,7 @@ export interface Volume {
     lateCloses?: LateCloses;
     isReadOnly(): Promise<boolean>;
     stat(names: string[]): Promise<FileFacts>;
-    list(names: string[]): AsyncGenerator<{ name: string, folder: boolean }, void>;
+    list(names: string[]): AsyncGenerator<ListedName, void>;
     /** Returns null for a folder. */
     open(names: string[], how: OpenMode): Promise<OpenFile | null>;
     // These three are called only if the volume is not read-only.
@@ -85,6 +92,10 @@ const SPOOL = /\/(productions|kits)\/[^/]+\/spool\//;
 
 export function isEntryFolder(path: string) {
     return path.endsWith("/s") && isInKeeper(path + "/");
+}
+
+export function isShardSubfolder(path: string) {
+    return /\/f\/[0-9a-f]{2}$/.test(path) && isInKeeper(path);
 }
 
 export function isInKeeper(path: string) {
