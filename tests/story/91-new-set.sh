@@ -75,6 +75,9 @@ that "  and_restores" restores again A002
 only def
 that "a_quick_fill__needs_no_other_set" quietly as maker keeper fill f --quick
 that "  and_copies_its_own_sets_roll" shards f 1
+chmod 300 keepers/f/*/f
+that "  also_if_the_disk_cannot_be_listed" as maker keeper fill f --quick
+chmod 700 keepers/f/*/f
 that "a_revocation__does_not_wait_for_a_stored_set" quietly as maker kit revoke film
 that "send__has_nothing_for_it" as maker send
 that "keeper_test__does_not_miss_it" quietly as maker keeper test

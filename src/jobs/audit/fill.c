@@ -37,7 +37,7 @@ static bool keeper_has_valid_shard(struct audit *audit, struct audit_worker *wor
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
         struct sl_object name;
-        if (!sl_fill_plan_is_shard_listed(audit, &check->pack, number, attempt, &name))
+        if (!sl_fill_plan_is_shard_listed(audit, worker, &check->pack, number, attempt, &name))
             continue;
         if (sl_keeper_get(worker->keepers[audit->fill_index], &name, 0, SL_SHARD_BYTES,
                           worker->shard_buffer, NULL) == SL_OK &&
@@ -452,6 +452,23 @@ static sl_rc fail_if_not_all_copied(const struct audit *audit, struct sl_err *er
     return SL_OK;
 }
 
+/* One unreadable file or folder ends the listing of a disk, but must not keep an update from
+ * copying the newest rolls. That disk is asked for each shard instead. */
+static sl_rc list_shards_at_keeper(struct audit *audit, struct sl_err *err)
+{
+    struct sl_keeper *keeper = audit->workers[0].keepers[audit->fill_index];
+    struct sl_err cause = { 0 };
+    const sl_rc rc =
+        sl_inventory_fill_from_keeper(audit->inventory, keeper, SL_OBJECT_SHARD, &cause);
+
+    if (rc != SL_E_CANCELLED && (rc != SL_OK || keeper->list_error.rc != SL_OK) &&
+        sl_fill_plan_trusts_records(audit) && !audit->locations[audit->fill_index].is_remote) {
+        audit->inventory = NULL;
+        return SL_OK;
+    }
+    return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
+}
+
 static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err)
 {
     struct sl_filled *f = audit->filled;
@@ -463,8 +480,7 @@ static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err
     if (audit->args->entries_only)
         return fail_if_not_all_copied(audit, err);
     SL_TRY(sl_samples_refuse_counterfeit(audit->args->vault, 1u << audit->fill_index, err));
-    SL_TRY(sl_inventory_fill_from_keeper(audit->inventory, worker->keepers[audit->fill_index],
-                                         SL_OBJECT_SHARD, err));
+    SL_TRY(list_shards_at_keeper(audit, err));
     SL_TRY(sl_audit_queue_all_trusted_packs(audit, err));
     SL_TRY(sl_given_up_list_packs(audit->args->journal, &audit->given_up, err));
     audit->given_up_unbuilt = audit->given_up.lost;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Plans a fill from this home's records, and from the keeper's list (AWAY-6). No shard is read.
+ * Plans a fill from this home's records, and from the keeper's list or a lookup of each shard
+ * (AWAY-6). No shard is read.
  */
 #include "audit/fill_plan.h"
 
@@ -9,14 +10,20 @@
 #include "transfer/findings.h"
 #include "transfer/inventory.h"
 
-bool sl_fill_plan_is_shard_listed(const struct audit *audit, const struct sl_pack_ref *pack,
-                                  uint8_t shard, uint32_t attempt, struct sl_object *name)
+bool sl_fill_plan_is_shard_listed(const struct audit *audit, const struct audit_worker *worker,
+                                  const struct sl_pack_ref *pack, uint8_t shard, uint32_t attempt,
+                                  struct sl_object *name)
 {
     enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
+    bool present = false;
 
     sl_object_derive_name_wrapped(&pack->name_key, SL_OBJECT_SHARD,
                                   &audit->args->vault->keepers[audit->fill_index].id, pack->number,
                                   shard, attempt, name);
+    if (audit->inventory == NULL)
+        return sl_keeper_has_object(worker->keepers[audit->fill_index], name, &present, NULL) ==
+                   SL_OK &&
+               present;
     return sl_inventory_find(audit->inventory, name, &presence, NULL) == SL_OK &&
            presence == SL_INVENTORY_PRESENT;
 }
@@ -41,7 +48,7 @@ static bool is_shard_present(const struct audit *audit, const struct sl_journal_
 
     return sl_fetch_find_shard_number(
                &pack.session, &audit->args->vault->keepers[audit->fill_index], &shard, &assigned) &&
-           sl_fill_plan_is_shard_listed(audit, &pack, shard, 0, &name);
+           sl_fill_plan_is_shard_listed(audit, &audit->workers[0], &pack, shard, 0, &name);
 }
 
 /* If two copies of the keeper's folder are connected, its list does not show which of them has a

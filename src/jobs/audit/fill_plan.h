@@ -7,8 +7,9 @@
 #include "audit/internal.h"
 
 /* Returns whether the keeper being filled lists this shard with the right length. */
-bool sl_fill_plan_is_shard_listed(const struct audit *audit, const struct sl_pack_ref *pack,
-                                  uint8_t shard, uint32_t attempt, struct sl_object *name);
+bool sl_fill_plan_is_shard_listed(const struct audit *audit, const struct audit_worker *worker,
+                                  const struct sl_pack_ref *pack, uint8_t shard, uint32_t attempt,
+                                  struct sl_object *name);
 
 /* Reorders audit->packs, which must be sorted: missing and damaged shards come first, because
  * reading the others can take hours. A quick fill drops the shards that were verified before

@@ -89,7 +89,7 @@ struct audit { /* one run */
     bool worn_out;                  /* fill.c: all names of some object hold damaged files */
     uint64_t unconfirmed;           /* fill.c: shards computed from just k others */
     struct sl_table entry_missing;  /* fill.c: for each entry, whether the new keeper lacks it */
-    struct sl_inventory *inventory; /* fill.c: what the keeper lists */
+    struct sl_inventory *inventory; /* fill.c: what the keeper lists; NULL: ask it */
 };
 
 /* Counts all packs that a roll needs, including those whose part is lost. */
