@@ -10,10 +10,10 @@ import { host } from "../ui/core/host";
 import { begin, type Begun, ending, progressOf } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
 import { useChrome } from "../ui/core/navigation";
-import { big, heading, progressRow, soft, warning, wrong } from "../ui/core/parts";
+import { big, heading, soft, warning, wrong } from "../ui/core/parts";
 import { mayWriteBlobsToDisk } from "../ui/core/private_window";
 import { nameOf } from "../ui/core/paths";
-import { timeLeft } from "../ui/core/progress";
+import { jobRow, timeLeft } from "../ui/core/progress";
 import { type Back, BACK, moment, question, type View, within } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
 import { amount, say } from "../ui/core/text";
@@ -86,8 +86,8 @@ export async function fetchClip(file: StoredFile, key: Key,
 }
 
 export function fetchProgress(begun?: Begun) {
-    const at = progressOf((begun && hostRun(begun)) ?? { progress: "" });
-    return progressRow(_("Decrypting"), at.done_bytes ?? 0, at.all_bytes ?? 0, timeLeft(at));
+    const one = begun && hostRun(begun);
+    return jobRow(_("Decrypting"), one, one && timeLeft(progressOf(one)));
 }
 
 /** A restore respells a name that the browser refuses, or adds its hash (other_names.c). */

@@ -39,10 +39,6 @@ export interface AppRun extends Run {
     outlastsLock: boolean;
     /** When it started, last made progress, or was told to stop. */
     movedAt: number;
-    /** Any command may read the journal between its own tasks, so that line is kept apart. */
-    journalProgress?: string;
-    /** How far it has listed the keepers' entries, from 0 to 1. */
-    listed?: number;
     disk64: string;
     command?: ReturnType<typeof startCommand>;
     done?: Promise<void>;
@@ -144,7 +140,8 @@ function noteLine(one: AppRun, line: string) {
     if (told.task === "journal")
         one.journalProgress = line;
     else if (told.task !== undefined)
-        one[one.verdict ? "later_progress" : "progress"] = line;
+        Object.assign(one,
+            { [one.verdict ? "later_progress" : "progress"]: line, listedShards: undefined });
     else if (told.verdict !== undefined)
         Object.assign(one, { verdict: line, verdict_s: Math.floor(Date.now() / 1000) });
     else if (told.say === "warning" && one.shared)
@@ -237,6 +234,8 @@ function startRun(asked: RouteRequest, input: string) {
         onLine: (line, stream) => stream === "stderr" ? noteLine(one, line) : one.onReply?.(),
         onState: (state) => Object.assign(one, { state }) && noteChange(),
         onListing: (listed) => Object.assign(one, { listed }) && noteChange(),
+        onShards: (listedShards) =>
+            Object.assign(one, { listedShards, movedAt: performance.now() }) && noteChange(),
         onRestart: () => Object.assign(one, { warnings: [], progress: "" }) && noteChange(),
     });
     one.done = one.command.done.then((end: CommandResult) => {

@@ -7,7 +7,7 @@ import { progressOf } from "../ui/core/jobs";
 import { type HiddenWork } from "../ui/core/world";
 import { type AppRun } from "./jobs";
 
-/** Listing the disks of a long shoot can take minutes, and moves no counter. */
+/** Listing the entries of a long shoot can take minutes, and moves no counter. */
 const WAITING_MS = 300000, STOP_GRACE_MS = 30000;
 
 /** A backup wipes its reading keys before its first question. */

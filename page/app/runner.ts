@@ -70,6 +70,8 @@ interface CommandRequest {
     onState?: (state: string) => unknown;
     /** How far the keepers' entries are listed, from 0 to 1. */
     onListing?: (fraction: number) => unknown;
+    /** Gets the number of shards that it has listed so far. */
+    onShards?: (count: number) => unknown;
     /** The command starts again, so its earlier lines no longer apply. */
     onRestart?: () => unknown;
 }
@@ -365,7 +367,7 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         keptListing: (question) => listings.find(question),
         newListing: (made) => listings.keep(made),
         listingProgress: (told) => request.onListing?.(listings.noteProgress(told)),
-        shardsListed: ({ count }) => noteWalk(count),
+        shardsListed: ({ count }) => request.onShards?.(count),
         changesKeeper: () => listings.noteChange(),
         scrypt: (asked) =>
             request.scrypt?.get(asked.request, runScrypt) ?? runScrypt(asked.request),

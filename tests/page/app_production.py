@@ -74,6 +74,14 @@ class World:
                           f"{self.locker}/{roll}", to, *more)
 
 
+def add_shard_names(disk: pathlib.Path, count: int) -> None:
+    """Sparse files that no roll knows, and that a listing must still examine."""
+    real = next(disk.glob("*/f/*/*"))
+    for _ in range(count):
+        with (real.parent / (real.parent.name + os.urandom(15).hex())).open("wb") as file:
+            file.truncate(real.stat().st_size)
+
+
 class Tap:
     """Runs the cases that the command line names, or all, and prints the results as TAP."""
 

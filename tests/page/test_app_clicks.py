@@ -19,6 +19,7 @@ from typing import Any, Iterator
 import app
 from app_counts import Counts, start_counting, take_counts
 from app_film import Production, show_footage
+from app_production import add_shard_names
 from app_screens import AppUser, run_cases
 from test_app_people import Film as TeamFilm
 
@@ -238,6 +239,25 @@ def people_shows_its_progress(user: AppUser, film: Film) -> None:
     assert len(values) >= 4 and values == sorted(values) and values[-1] > 0.5, values
 
 
+def a_verification_shows_its_preparation(user: AppUser, film: Film) -> None:
+    """Its card has the count of shards, which also keeps the job going behind the lock."""
+    before = set(film.disks[0].glob("*/f/*/*"))
+    add_shard_names(film.disks[0], 3000)
+    try:
+        open_film(user, film)
+        user.place("keepers")
+        user.click("repair")
+        user.reads("Files:", "#keeper-job")
+        moved = "world.runs.at(-1).movedAt"
+        user.wait(f"world.runs.at(-1).listedShards && {moved} > {user.run(moved)}")
+        assert user.count("#walk-count") == 0
+        user.click("stop")
+        user.has("#keeper-job[data-state$=complete]")
+    finally:
+        for added in set(film.disks[0].glob("*/f/*/*")) - before:
+            added.unlink()
+
+
 def a_macs_own_files_are_not_examined(user: AppUser, film: Film) -> None:
     """Each costs only the call that lists its name."""
     def file_calls() -> int:
@@ -423,7 +443,7 @@ def main() -> int:
             reading_costs_the_same_with_more_rolls, footage_lists_each_roll_once,
             a_command_finds_its_keepers_with_few_calls, people_shows_its_progress,
             an_entry_that_is_emptied_after_its_listing_is_noticed,
-            the_count_of_a_walk_ends_with_the_lock,
+            the_count_of_a_walk_ends_with_the_lock, a_verification_shows_its_preparation,
             a_macs_own_files_are_not_examined, only_views_use_a_kept_listing,
             a_disk_that_was_away_is_listed_again, a_disk_from_a_list_of_files_is_checked_too,
             refresh_a_write_and_a_new_disk_drop_the_listings,

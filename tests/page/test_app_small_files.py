@@ -14,7 +14,7 @@ import tempfile
 
 import app
 from app_counts import start_counting, take_counts
-from app_production import KEEPERS, Tap, World, files_in
+from app_production import KEEPERS, Tap, World, add_shard_names, files_in
 
 COUNT = 200
 FILES = {b"%d/IMG_%04d.JPG" % (i % 2, i): os.urandom(i * 7) for i in range(COUNT)}
@@ -89,14 +89,6 @@ def a_run_hides_no_changed_or_missing_file(page: app.App, world: World) -> None:
         assert done.exit != 0 and "source-changed" in done.stdout, done
 
 
-def add_shard_names(world: World, keeper: str, count: int) -> None:
-    """Sparse files that no roll knows, and that a listing must still examine."""
-    real = next((world.top / keeper).glob("*/f/*/*"))
-    for _ in range(count):
-        with (real.parent / (real.parent.name + os.urandom(15).hex())).open("wb") as file:
-            file.truncate(real.stat().st_size)
-
-
 def a_listing_of_shards_is_counted_and_can_be_stopped(page: app.App, world: World) -> None:
     """A shard costs its name and its length, and no lookup."""
     world.offload("one", {b"clip": b"x"})
@@ -104,7 +96,7 @@ def a_listing_of_shards_is_counted_and_can_be_stopped(page: app.App, world: Worl
     fill = "--json", "--home=/media/home", "keeper", "fill", "a", "--quick", "--dry-run"
     calls = []
     for more in 0, SHARDS:
-        add_shard_names(world, "a", more)
+        add_shard_names(world.top / "a", more)
         take_counts(page)
         done = page.command(*fill)
         assert done.exit == 0, done

@@ -10,6 +10,7 @@ import { answerOf } from "../core/jobs";
 import { messageText } from "../core/messages";
 import { type Step } from "../core/offload";
 import { big, soft, warning, wrong } from "../core/parts";
+import { preparationBar } from "../core/progress";
 import { APART, say } from "../core/text";
 import { type Run, world } from "../core/world";
 import {
@@ -74,5 +75,5 @@ export function afterVerdictView(one: Run) {
             { id: "at-looking" }, big(_("Leave everything plugged in.")),
             answerOf<Progress>(one.later_progress ?? "").task === "update-read-back" &&
                 soft(_("Safelight now also verifies the rolls that an update has copied.")),
-            make("progress", { "aria-hidden": "true" }))];
+            preparationBar(one))];
 }

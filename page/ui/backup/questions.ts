@@ -10,6 +10,7 @@ import { host } from "../core/host";
 import { type Step, type StepReply } from "../core/offload";
 import { big, soft, warning, wrong } from "../core/parts";
 import { poll } from "../core/poll";
+import { preparationBar } from "../core/progress";
 import { amount, facts, listed, say } from "../core/text";
 import { warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
@@ -105,7 +106,7 @@ export function guidedView(one: Run) {
     if (step === undefined || one.step_answered || one.stopped)
         return [runningHead(one, 0, pauseButton(one)), make("section card stack",
             { id: "at-looking" }, big(_("Safelight is looking at the card and the disks.")),
-            make("progress", { "aria-hidden": "true" }))];
+            preparationBar(one))];
     if (step.step === "next-card")
         return nextCardView(one, step);
     return [runningHead(one, 0, replyButton(one, "back", _("Back"), "stop")),

@@ -71,9 +71,13 @@ export function progressBar(done: number, all: number) {
     return make("progress", { value: done, max: all || 1, "aria-hidden": "true" });
 }
 
-export function progressRow(name: Content, done: number, all: number, text: Content) {
+export function labelledBar(name: Content, bar: Content, text: Content) {
     return make("div progress-row", {}, make("div row", {}, make("b grow", {}, name), small(text)),
-        progressBar(done, all));
+        bar);
+}
+
+export function progressRow(name: Content, done: number, all: number, text: Content) {
+    return labelledBar(name, progressBar(done, all), text);
 }
 
 export function stepBar(names: string[], current: number) {

@@ -52,9 +52,9 @@ async function fetchResults() {
         }
 }
 
-function noteJournalProgress(line = "") {
+export function unfinishedProgress(line = "") {
     const at = answerOf<Progress>(line);
-    world.journalProgress = (at.done_bytes ?? 0) < (at.all_bytes ?? 0) ? at : undefined;
+    return (at.done_bytes ?? 0) < (at.all_bytes ?? 0) ? at : undefined;
 }
 
 /** Asks the host for its state, and redraws. */
@@ -84,7 +84,7 @@ export async function poll() {
         one.steps ??= one.step ? [answerOf<Step>(one.step)] : [];
     if (locked)
         onPoll.locked();
-    noteJournalProgress(state.journal_progress);
+    Object.assign(world, { journalProgress: unfinishedProgress(state.journal_progress) });
     if (plugged)
         host.lookAround();
     onPoll.updated();

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What every screen shows of a running job: whether it has stalled, the time left, and its stop
-// button.
+// What every screen shows of a running job: its bar, whether it has stalled, the time left, and its
+// stop button.
 
-import { make } from "../../common/dom";
+import { type Content, make } from "../../common/dom";
 import { _, locale } from "../../common/language";
 import { type Progress } from "./answers";
 import { button } from "./controls";
 import { host } from "./host";
-import { big, progressRow, small } from "./parts";
-import { poll } from "./poll";
+import { progressOf } from "./jobs";
+import { big, labelledBar, progressBar, progressRow, small } from "./parts";
+import { poll, unfinishedProgress } from "./poll";
+import { waitingBar } from "./screen";
 import { sessionState } from "./session";
 import { say } from "./text";
 import { type Run, world } from "./world";
@@ -32,6 +34,23 @@ export function timeLeft({ left_s: left = 0 }: Progress) {
     const minutes = new Intl.NumberFormat(locale(),
         { style: "unit", unit: "minute", unitDisplay: "long" });
     return left > 0 && [" ", say(_("About %s."), minutes.format(Math.ceil(left / 60)))];
+}
+
+/** Shows how far a job has listed and read the journal, which precedes its own work. */
+export function preparationBar(one?: Run) {
+    return waitingBar([0, 1],
+        { journalProgress: unfinishedProgress(one?.journalProgress), listed: one?.listed });
+}
+
+export function jobBar(one?: Run) {
+    const { done_bytes: done = 0, all_bytes: all = 0 } = one ? progressOf(one) : {};
+    return all > 0 && !one?.listedShards ? progressBar(done, all) : preparationBar(one);
+}
+
+/** Nobody knows the number of a disk's shards in advance, so their count replaces `text`. */
+export function jobRow(name: Content, one: Run | undefined, text: Content) {
+    return labelledBar(name, jobBar(one),
+        one?.listedShards ? say(_("Files: %s"), one.listedShards) : text);
 }
 
 /** Reading a long shoot in the old layout takes minutes, and does not delay the lock. */

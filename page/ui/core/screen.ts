@@ -89,8 +89,8 @@ export function question<T = void>(name: string,
 type JobPosition = [current: number, all: number];
 
 /** It fills while a job lists the keepers' entries, and again while it reads the new ones. */
-export function waitingBar([current, all]: JobPosition = [0, 1]) {
-    const { journalProgress: at, listed = 1 } = world;
+export function waitingBar([current, all]: JobPosition = [0, 1],
+    { journalProgress: at, listed = 1 }: Pick<typeof world, "journalProgress" | "listed"> = world) {
     const ofJob = at ? (at.done_bytes ?? 0) / (at.all_bytes ?? 1) : listed % 1;
     return make("progress", { value: (current + ofJob) / all || undefined, "aria-hidden": "true" });
 }

@@ -76,6 +76,12 @@ export interface Run {
     superseded?: boolean;
     /** The newest line of progress, for progressOf(). */
     progress: string;
+    /** In the app: any command may read the journal between its tasks, so that line is apart. */
+    journalProgress?: string;
+    /** In the app: how far it has listed the keepers' entries, from 0 to 1. */
+    listed?: number;
+    /** In the app: the number of shards so far, while it lists them. */
+    listedShards?: number;
     /** The line with which an offload reports its verdict before it makes proxy clips. */
     verdict?: string;
     verdict_s?: number;

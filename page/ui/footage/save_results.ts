@@ -9,10 +9,10 @@ import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { progressOf, resultOf } from "../core/jobs";
 import { details, failedWith, hasKind, messageText, problemOf } from "../core/messages";
-import { big, folded, progressRow, small, soft, tile, warning } from "../core/parts";
+import { big, folded, small, soft, tile, warning } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
-import { stopButton, timeLeft, whoStopped } from "../core/progress";
+import { jobRow, stopButton, timeLeft, whoStopped } from "../core/progress";
 import { BACK, moment, within } from "../core/screen";
 import { session } from "../core/session";
 import { amount, listed, named, say } from "../core/text";
@@ -249,7 +249,7 @@ function saveTitles(one: Run): Content[] {
 
 function saveProgress(one: Run) {
     const at = progressOf(one), { done_bytes: done = 0, all_bytes: all = 0 } = at;
-    return [progressRow(say(_("%s of %s"), amount(done), amount(all)), done, all,
+    return [jobRow(say(_("%s of %s"), amount(done), amount(all)), one,
         one.state === "checking" ? _("The browser is checking a file.") : timeLeft(at)),
     actions(stopButton(one))];
 }

@@ -12,10 +12,10 @@ import { begin, type JobFields, progressOf, resultOf, runsOf } from "../core/job
 import { type Key } from "../core/keys";
 import { failedWith, problemOf } from "../core/messages";
 import { goTo, mayChangeKeepers } from "../core/navigation";
-import { big, progressRow, small, soft, warning } from "../core/parts";
+import { big, small, soft, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { poll } from "../core/poll";
-import { stopButton, timeLeft, whoStopped } from "../core/progress";
+import { jobRow, stopButton, timeLeft, whoStopped } from "../core/progress";
 import { BACK, moment, within } from "../core/screen";
 import { type Keeper, type Status } from "../core/status";
 import { facts, listed, percent, say } from "../core/text";
@@ -102,7 +102,7 @@ export function keeperJobProgress(one: Run): Content {
     const task = one.errand === "repair" ? at.task === "rebuild" ? _("Rebuilding") : _("Verifying")
         : one.errand === "fill-keeper" || isSetJob(one) ? _("Updating the keeper")
             : _("Filling the new keeper");
-    return progressRow(task, done, all, facts(all > 0 && percent(done / all), timeLeft(at)));
+    return jobRow(task, one, facts(all > 0 && percent(done / all), timeLeft(at)));
 }
 
 interface JobOutcome {

@@ -8,10 +8,10 @@ import { actions } from "../core/controls";
 import { host } from "../core/host";
 import { begin, progressOf, resultOf, runsOf } from "../core/jobs";
 import { trouble } from "../core/messages";
-import { big, folded, heading, listPanel, progressRow, row, tile } from "../core/parts";
+import { big, folded, heading, listPanel, row, tile } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
-import { stopButton, timeLeft } from "../core/progress";
+import { jobRow, stopButton, timeLeft } from "../core/progress";
 import { moment, question, type View, within } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { percent, say } from "../core/text";
@@ -38,8 +38,7 @@ export function runProgress(started: Run, title: Content, done: (one?: Run) => u
         return done(one);
     const at = progressOf(one);
     return [heading(title), big(_("Leave all disks plugged in")),
-        progressRow(percent((at.done_bytes ?? 0) / (at.all_bytes || 1)), at.done_bytes ?? 0,
-            at.all_bytes ?? 0, timeLeft(at)),
+        jobRow(percent((at.done_bytes ?? 0) / (at.all_bytes || 1)), one, timeLeft(at)),
         actions(stopButton(one)), notes(one)];
 }
 

@@ -9,9 +9,9 @@ import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { begin, type Begun, ending, type JobFields, progressOf, run, runsOf } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { big, heading, progressBar } from "../core/parts";
+import { big, heading } from "../core/parts";
 import { poll } from "../core/poll";
-import { keepInFrontNote, timeLeft } from "../core/progress";
+import { jobBar, keepInFrontNote, timeLeft } from "../core/progress";
 import { moment, show, within } from "../core/screen";
 
 const LONG_JOBS = ["statement", "try-release", "release", "collect-release", "release-signature"];
@@ -28,7 +28,7 @@ export async function followRun<J extends JobName>(begun: Begun<J>, key: Key) {
         return [heading(_("Reading the files")),
             big(_("Leave the disks plugged in. If Safelight locks, open Publish again."),
                 timeLeft(progress)),
-            progressBar(progress.done_bytes ?? 0, progress.all_bytes ?? 0),
+            jobBar(one),
             actions(!one?.stopped && button("stop", _("Stop for now"),
                 () => host.post("/stop", { run: begun.run }).then(poll)), keepInFrontNote())];
     });

@@ -12,9 +12,9 @@ import { answerOf, begin, isChangeRunning, progressOf, resultOf } from "../core/
 import { type Key } from "../core/keys";
 import { details, failedWith, problemText, trouble } from "../core/messages";
 import { goTo, mayChangeKeepers, navigation } from "../core/navigation";
-import { progressBar, small } from "../core/parts";
+import { small } from "../core/parts";
 import { poll } from "../core/poll";
-import { timeLeft, whoStopped } from "../core/progress";
+import { jobBar, timeLeft, whoStopped } from "../core/progress";
 import { disksBehind, type Rotation } from "../core/rotation";
 import { go, pause, within } from "../core/screen";
 import { sessionState } from "../core/session";
@@ -162,7 +162,7 @@ function runningUpdate(update: Update, rotation: Rotation): Task {
             : _("Updating the keeper"),
         text: [facts(all > 0 && percent(done / all), timeLeft(at)), " ",
             _("Leave the disks plugged in. You can back up a card at any time."),
-            progressBar(done, all), updateWarnings(update, "keeper-unreachable")],
+            jobBar(one), updateWarnings(update, "keeper-unreachable")],
         tool: one.stopped ? small(_("Stopping in a few seconds."))
             : button("stop-update", _("Stop for now"), () => stopUpdate().then(poll)) };
 }
