@@ -184,7 +184,8 @@ def one_yes_confirms_the_rolls_of_a_revoked_kit(laptop: Laptop) -> None:
     laptop.say("", "kit", "revoke", "cam")
     for roll in ("A001", "A002"):
         laptop.card(roll, roll)
-        laptop.say("set", "offload", roll, "--kit", "cam.kit", "--to", "camera", "--roll", roll)
+        laptop.say("set", "offload", roll, "--kit", "cam.kit", "--to", "camera", "--roll", roll,
+                   exits=7)
     window = health(laptop, "weak")
     window.reads("must answer: 1.", "#health")
     for button in ("open-questions", "[data-reply=yes]", "save-answers"):
@@ -200,7 +201,8 @@ def a_decision_names_the_keeper_that_lacks_it(laptop: Laptop) -> None:
     laptop.say("", "kit", "camera", "--out", "cam.kit", "--new-no-passphrase")
     laptop.say("", "kit", "revoke", "cam")
     laptop.card("CARD", "A001")
-    laptop.say("set", "offload", "CARD", "--kit", "cam.kit", "--to", "camera", "--roll", "A001")
+    laptop.say("set", "offload", "CARD", "--kit", "cam.kit", "--to", "camera", "--roll", "A001",
+               exits=7)
     window = health(laptop, "weak")
     for button in ("open-questions", "[data-reply=yes]"):
         window.click(button)
