@@ -137,7 +137,8 @@ class Screens(Browser):
 
     def visit(self) -> None:
         """For test_every_screen.py: checks this screen, unless SL_VISITED has its findings."""
-        if "SL_VISITED" not in os.environ:
+        # The same browser may show a trustee's page, which has its own rules.
+        if "SL_VISITED" not in os.environ or self.run("typeof world") == "undefined":
             return
         name, language, *size = self.run("""[document.getElementById("screen")?.dataset.name,
             document.documentElement.lang, innerWidth, innerHeight]""")
