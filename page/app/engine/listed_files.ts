@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Examines the files of one open listing together. A command takes a batch of names, and then asks
-// for the length of each. One lookup after another would take three times as long.
+// for the length of each. The browser answers calls faster when they arrive together.
 
 import { errnoOf } from "./errors";
 import { type FileFacts, type ListedName } from "./volume";

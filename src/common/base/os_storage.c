@@ -225,7 +225,7 @@ static void walk_from_device_to_disks(struct storage_walk *w, const char *folder
         if (walk_linked_devices(w, text) == 0) {
             w->ret->in_memory =
                 w->ret->in_memory || strncmp(name, "zram", 4) == 0 || strncmp(name, "ram", 3) == 0;
-            /* Caches are dropped for each file, and this would be half of the walk. */
+            /* Caches are dropped for each file, and that caller ignores the answer. */
             bool removable = !w->drop_caches && can_be_unplugged(w, disk);
             w->ret->removable = w->ret->removable || removable;
             if (removable)
