@@ -69,6 +69,13 @@ WATCH_BAR = """window.testBars = new Set();
         if (value)
             testBars.add(value);
     }).observe(document.body, {subtree: true, attributes: true}); true"""
+# The newest run's count of shards and when it last moved, now and at the next count.
+TWO_COUNTS = """(async () => {
+    const read = () => [world.runs.at(-1).listedShards, world.runs.at(-1).movedAt], first = read();
+    while (read()[0] === first[0])
+        await new Promise((done) => setTimeout(done, 10));
+    return [first, read()];
+})()"""
 TEAM_VIEWS = ["kits", "mail-state", "motions", "people", "rejected-work", "requests",
               "undecided-work", "unlock"]
 
@@ -248,8 +255,8 @@ def a_verification_shows_its_preparation(user: AppUser, film: Film) -> None:
         user.place("keepers")
         user.click("repair")
         user.reads("Files:", "#keeper-job")
-        moved = "world.runs.at(-1).movedAt"
-        user.wait(f"world.runs.at(-1).listedShards && {moved} > {user.run(moved)}")
+        (count, moved), (later_count, later_moved) = user.run(TWO_COUNTS)
+        assert later_count > count and later_moved > moved
         assert user.count("#walk-count") == 0
         user.click("stop")
         user.has("#keeper-job[data-state$=complete]")
