@@ -41,7 +41,7 @@ class Desk:
 
     def __init__(self, laptop: Laptop, passphrase: str = "", kit_on: str = "",
                  need: int = 2) -> None:
-        """`kit_on`: the kit is on this keeper's disk instead."""
+        """`kit_on`: the kit is moved to this keeper's disk, where `kit` would not write it."""
         if not os.path.exists("/dev/loop-control") or shutil.which("mkfs.ext4") is None:
             raise Skip("no loop devices, or no mkfs.ext4")
         laptop.use_real_scrypt()
@@ -49,7 +49,7 @@ class Desk:
         self.places: dict[str, pathlib.Path] = {}
         for name in KEEPERS:
             (self.new_disk(name) / "film").mkdir()
-        self.stick = self.places.get(kit_on, laptop.top / "STICK")
+        self.stick = laptop.top / "STICK"
         self.stick.mkdir(exist_ok=True)
         keepers = [f"--keeper={name}={self.places[name]}/film,device={name}" for name in KEEPERS]
         laptop.say("maker", "init", "film", *keepers, f"--need={need}", "--locker=camera",
@@ -58,6 +58,9 @@ class Desk:
         (laptop.top / "words").write_text(passphrase, "utf-8")
         laptop.say("maker", "kit", "camera", "--out", self.stick / "set.kit", "--low-memory",
                    "--new-passphrase-file=words" if passphrase else "--new-no-passphrase")
+        if kit_on:
+            shutil.move(self.stick / "set.kit", self.places[kit_on])
+            self.stick = self.places[kit_on]
 
     def new_disk(self, name: str) -> pathlib.Path:
         """Formats one, and plugs it in."""
