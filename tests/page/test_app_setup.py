@@ -122,9 +122,9 @@ def alone_with_pulled_disks_a_lock_and_a_reload(film):
     user.choose_folders(spare := film.stick("tired/SPARE"))
     choose_passphrase(user, "laptop-passphrase")
     steps.at("own-kit-stick")
-    for wrong in (key, spare, disks[1]):
+    for wrong, reason in (key, "KEY"), (spare, "SPARE"), (disks[1], "That disk holds a keeper"):
         user.choose_folders(wrong)
-        user.reads(wrong.name, ".wrong")
+        user.reads(reason, ".wrong")
     user.choose_folders(kit)
     user.has("#at-founded #first-trip")
     user.click("#at-founded .main")
