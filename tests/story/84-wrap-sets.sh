@@ -118,6 +118,22 @@ that "  so_its_report_is_refused" yields 5 "said('message-counts-lost', keeper='
 that "  until_the_mark_is_removed" as maker keeper lost --undo b
 that "  and_then_counts" answers all-abroad again.txt
 
+# Reports are ordered by milliseconds, so the time of entering one must be as exact.
+cp -R homes/friend homes/quick && cp -R homes/maker homes/prompt
+second=$(date -d '+1 minute' '+%F %T')
+at() { # FRACTION HOME ARGUMENT...: on a clock that stands still
+    fraction=$1 && who=$2 && shift 2
+    DONT_FAKE_MONOTONIC=1 faketime -f "$second.$fraction" "$SAFELIGHT" --home "homes/$who" "$@"
+}
+only bc && cp -R keepers whole && find keepers/b keepers/c -mindepth 3 -type f -delete
+that "one_second__has_a_bad_report" yields 6 True at 100 quick receive --report --out bad.txt
+cp -R whole/. keepers
+that "  and_a_good_one" at 400 quick receive --report --out good.txt
+only ad
+that "  which_is_entered" at 700 prompt send --arrived good.txt
+that "  before_the_bad_one" yields 3 "said('message-old')" at 800 prompt send --arrived bad.txt
+that "  and_still_counts" at 900 prompt send --arrived good.txt
+
 cp -R homes/friend homes/hasty
 ahead() { only bc && faketime -f +10h "$SAFELIGHT" --home homes/hasty receive --report "$@"; }
 that "a_clock__is_ahead" ahead --out ahead.txt

@@ -73,7 +73,7 @@ static sl_rc refuse_if_old_or_lost(const struct sl_packing *run, const struct sl
 }
 
 sl_rc sl_packing_enter_message(struct sl_packing *run, const struct sl_whole_message *m,
-                               const struct sl_compared_rolls *rolls, int64_t now,
+                               const struct sl_compared_rolls *rolls, int64_t now_ms,
                                uint32_t *entered_slots, struct sl_err *err)
 {
     const struct sl_vault *v = run->prod.vault;
@@ -81,7 +81,7 @@ sl_rc sl_packing_enter_message(struct sl_packing *run, const struct sl_whole_mes
     const uint32_t slots = sl_standing_slots_of(v, &m->closing);
     const uint32_t counted = sl_standing_keepers_of(v, &m->closing);
     const uint32_t here = sl_standing_find_disks_here(run->prod.home, v, counted);
-    const sl_rc rc = refuse_if_old_or_lost(run, &m->closing, slots, now, err);
+    const sl_rc rc = refuse_if_old_or_lost(run, &m->closing, slots, now_ms / 1000, err);
 
     if (rc != SL_OK) {
         heed_bad_news(standing, slots, m, rolls);
@@ -89,7 +89,7 @@ sl_rc sl_packing_enter_message(struct sl_packing *run, const struct sl_whole_mes
     }
     if (here == 0 && (counted == 0 || !was_doubted(standing, slots, m->closing.time_ms))) {
         *entered_slots |= slots;
-        return sl_standing_add(standing, slots, m, now * 1000, err);
+        return sl_standing_add(standing, slots, m, now_ms, err);
     }
     /* Unplugging the disk must not make the message true. */
     sl_standing_doubt(standing, slots, m->closing.time_ms);
