@@ -119,7 +119,7 @@ that "  until_the_mark_is_removed" as maker keeper lost --undo b
 that "  and_then_counts" answers all-abroad again.txt
 
 # Reports are ordered by milliseconds, so the time of entering one must be as exact.
-cp -R homes/friend homes/quick && cp -R homes/maker homes/prompt
+cp -R homes/friend homes/quick && cp -R homes/maker homes/prompt && cp -R homes/maker homes/slow
 second=$(date -d '+1 minute' '+%F %T')
 at() { # FRACTION HOME ARGUMENT...: on a clock that stands still
     fraction=$1 && who=$2 && shift 2
@@ -133,11 +133,14 @@ only ad
 that "  which_is_entered" at 700 prompt send --arrived good.txt
 that "  before_the_bad_one" yields 3 "said('message-old')" at 800 prompt send --arrived bad.txt
 that "  and_still_counts" at 900 prompt send --arrived good.txt
+cat bad.txt good.txt >mended.txt
+that "a_slow_clock__enters_both" at 200 slow send --arrived mended.txt
+that "  and_may_paste_them_again" at 300 slow send --arrived mended.txt
 
 cp -R homes/friend homes/hasty
 ahead() { only bc && faketime -f +10h "$SAFELIGHT" --home homes/hasty receive --report "$@"; }
 that "a_clock__is_ahead" ahead --out ahead.txt
-only ad && cp -R homes/maker homes/misled && cp -R homes/maker homes/pasting
+only ad && for who in misled pasting belated; do cp -R homes/maker homes/$who; done
 that "  and_its_report_counts" as misled send --arrived ahead.txt
 
 only bc
@@ -153,6 +156,12 @@ that "  and_takes_back_only_its_set" answers cards-missing newer.txt \
 only ad
 that "bad_news__seems_older" yields 3 "said('message-old')" as misled send --arrived empty.txt
 that "  but_ends_the_yes" yields 0 "j.abroad.answer == 'stale'" as misled send --arrived newer.txt
+cat newer.txt ahead.txt >seeming.txt
+that "good_news__is_entered_after_the_bad_was_made" yields 0 "j.abroad.answer == 'all-abroad'" \
+    as belated send --arrived seeming.txt
+that "  and_the_bad_is_refused" yields 3 "said('message-old')" as belated send --arrived empty.txt
+that "  but_ends_that_yes_too" yields 0 "j.abroad.answer == 'stale'" \
+    as belated send --arrived newer.txt
 
 # WRAP-1
 only bc

@@ -258,8 +258,8 @@ static sl_rc enter_messages(struct sl_packing *run, struct sl_entered_text *repo
     sl_rc rc = SL_OK;
 
     for (size_t i = 0; i < report->whole.count && rc != SL_E_SYSTEM; i++)
-        rc = sl_packing_enter_message(run, &report->whole.at[i], &report->compared, now_ms, &slots,
-                                      &refusal);
+        rc = sl_packing_enter_message(run, &report->whole.at[i], &report->whole, &report->compared,
+                                      now_ms, &slots, &refusal);
     SL_TRY(sl_compared_rolls_update_record(&report->compared, slots, &run->record,
                                            &run->result->abroad.withdrawn, err));
     if (rc == SL_OK)
@@ -288,7 +288,7 @@ static sl_rc accept_whole_messages(struct sl_packing *run, struct sl_entered_tex
 
     if (run->os->clock(run->os->self, &now) != 0)
         return sl_fail_errno(err, _("cannot read the clock"));
-    SL_TRY(enter_messages(run, report, now.tv_sec * 1000 + now.tv_nsec / 1000000, err));
+    SL_TRY(enter_messages(run, report, (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000, err));
     report->told.count = 0;
     text[newest->end] = '\0';
     SL_TRY(sl_requests_explain(run, text + newest->begin, &requests, err));

@@ -31,9 +31,23 @@ static bool was_doubted(const struct sl_standing *s, uint32_t slots, int64_t tim
     return false;
 }
 
+/* A report from a clock that was ahead only seems to be newer. Entering it before its own date
+ * shows such a clock. The wrong clock may be the sender's, though, who must still be able to paste
+ * a chat again. */
+static bool may_be_older(const struct sl_standing_message *report, int64_t time_ms,
+                         const struct sl_whole_messages *text)
+{
+    bool is_in_text = false;
+
+    for (size_t i = 0; i < text->count; i++)
+        is_in_text |= text->at[i].closing.time_ms == report->closing.time_ms;
+    return report->made_by_ms < (is_in_text ? time_ms : report->closing.time_ms);
+}
+
 /* A report that is refused may still be the newest on one of its sets. If it has bad news, no
  * earlier report on that set may lead to a yes. */
 static void heed_bad_news(struct sl_standing *s, uint32_t slots, const struct sl_whole_message *m,
+                          const struct sl_whole_messages *text,
                           const struct sl_compared_rolls *rolls)
 {
     uint32_t bad_sets = m->closing.spare == 0 || m->closing.lacks_key ? slots : 0;
@@ -43,10 +57,10 @@ static void heed_bad_news(struct sl_standing *s, uint32_t slots, const struct sl
             sl_closing_count_code(sl_buf_view(&m->codes), roll->code) == 0)
             bad_sets |= 1u << roll->set & slots;
     sl_standing_doubt(s, bad_sets & ~(1u << SL_STANDING_PARCELS), m->closing.time_ms - 1);
-    /* A standing report from a clock that was ahead may only seem to be newer. */
     for (unsigned set = 1; set <= SL_SETS_MAX; set++) {
         const struct sl_standing_message *report = sl_standing_find(s, set);
-        if ((bad_sets >> set & 1) != 0 && report != NULL && report->made_by_ms < m->closing.time_ms)
+        if ((bad_sets >> set & 1) != 0 && report != NULL &&
+            may_be_older(report, m->closing.time_ms, text))
             sl_standing_doubt(s, 1u << set, report->closing.time_ms);
     }
 }
@@ -73,6 +87,7 @@ static sl_rc refuse_if_old_or_lost(const struct sl_packing *run, const struct sl
 }
 
 sl_rc sl_packing_enter_message(struct sl_packing *run, const struct sl_whole_message *m,
+                               const struct sl_whole_messages *text,
                                const struct sl_compared_rolls *rolls, int64_t now_ms,
                                uint32_t *entered_slots, struct sl_err *err)
 {
@@ -84,7 +99,7 @@ sl_rc sl_packing_enter_message(struct sl_packing *run, const struct sl_whole_mes
     const sl_rc rc = refuse_if_old_or_lost(run, &m->closing, slots, now_ms / 1000, err);
 
     if (rc != SL_OK) {
-        heed_bad_news(standing, slots, m, rolls);
+        heed_bad_news(standing, slots, m, text, rolls);
         return rc;
     }
     if (here == 0 && (counted == 0 || !was_doubted(standing, slots, m->closing.time_ms))) {

@@ -209,9 +209,10 @@ sl_rc sl_packing_resolve_names(struct sl_packing *run, struct sl_err *err);
 
 /* ---- enter_message.c, compare_abroad.c and lost_parcels.c ---- */
 
-/* Makes the message a standing one, and adds to *entered_slots. A refusal may change the record
- * too. */
+/* Makes `m`, which is one of `text`, a standing message, and adds to *entered_slots. A refusal may
+ * change the record too. */
 sl_rc sl_packing_enter_message(struct sl_packing *run, const struct sl_whole_message *m,
+                               const struct sl_whole_messages *text,
                                const struct sl_compared_rolls *rolls, int64_t now_ms,
                                uint32_t *entered_slots, struct sl_err *err);
 /* Fills the result's `abroad`. `is_report` is about the message that was entered. */
