@@ -140,7 +140,8 @@ def enough_old_keepers(life, home, view):
 def announce(life, home, disks, result):
     """She runs `send`, as an addition advises when keepers are away. Whoever reads a copy from
     parcels is abroad, and is not sent to those keepers: the promises must hold without that."""
-    if life.model.homes[home].received and "safelight send" not in result.messages:
+    is_abroad = life.model.homes[home].received and "the copy from parcels" in result.messages
+    if is_abroad and "safelight send" not in result.messages:
         return
     life.expect("safelight send" in result.messages, "step-missing", f"{home} adds {disks}")
     for keeper in send(life, home):
